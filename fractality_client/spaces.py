@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
+from unicodedata import normalize
 
 import msgspec
 
@@ -45,7 +46,8 @@ def chosen_space(spaces: Sequence[ListedSpace], text: str) -> ListedSpace:
     Other people choose names, so an id comes first, and equal names are an error.
     """
     found = [each for each in spaces if each.id == text]
-    found = found or [each for each in spaces if each.name == text]
+    name = normalize("NFC", text)
+    found = found or [each for each in spaces if normalize("NFC", each.name) == name]
     if not found:
         message = f"There is no space {text!r}. 'fractality space list' shows them."
         raise UnknownSpaceError(message)

@@ -282,6 +282,9 @@ class ImportQuery(Request, frozen=True):
     """Whether these are only some files of the source, so that none counts as gone."""
     as_attachments: bool = False
     """Whether only `.md` files are notes. Then an archive needs none."""
+    ask: bool = False
+    """Whether to refuse what resembles a source with another name, so that a person can
+    decide. Otherwise it becomes a source of its own."""
 
 
 class PathDocument(msgspec.Struct, frozen=True):

@@ -20,6 +20,7 @@ from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BY
 from daemon.interchange.markdown.note_index import OTHER_SUFFIXES
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.interchange.note_apps.joplin import ITEM_PATH
+from daemon.interchange.note_apps.titles import UNTITLED_PATH
 from daemon.interchange.records import KnownNotes, RecordFailure
 from daemon.interchange.tar import ArchivedFile, StreamedFile
 from daemon.packing.folder import NOTE, FilesDigest, Notes
@@ -34,7 +35,8 @@ def is_plain_vault(notes: Notes) -> bool:
     paths = [file.as_posix() for file in notes.files]
     has_others = any(each.lower().endswith(OTHER_SUFFIXES) for each in paths)
     own = [each for each in paths if each.lower().endswith(NOTE)]
-    return bool(own) and not has_others and not any(map(ITEM_PATH.fullmatch, own))
+    is_converted = any(ITEM_PATH.fullmatch(e) or UNTITLED_PATH.search(e) for e in own)
+    return bool(own) and not has_others and not is_converted
 
 
 def read_notes(

@@ -16,6 +16,7 @@ from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
 from daemon.interchange.markdown import writer as markdown_writer
 from daemon.interchange.note_apps import xmind
+from daemon.interchange.note_apps.advice import is_hidden_json
 from daemon.interchange.note_apps.detection import ConversionOptions, NoteFinder
 from daemon.interchange.note_apps.google_keep import MAX_KEEP_BYTES, keep_note
 from daemon.interchange.records import (
@@ -167,5 +168,5 @@ def _read_notes(  # noqa: PLR0917 - the first three are bound
     if name == "enex":
         files = chain(finder.notebook(chunks), finder.files(()))
     else:
-        files = chain(finder.files(markdown_reader.files_in(chunks)))
+        files = chain(finder.files(markdown_reader.files_in(chunks, is_hidden_json)))
     return markdown_reader.commands(files, known, keep)

@@ -8,13 +8,13 @@ from xml.sax.saxutils import escape
 import msgspec
 
 from daemon.interchange import opml_extension as extension
+from daemon.interchange.escaping import escaped
 from daemon.interchange.opml_extension import OutlineLink
 
 MapFormatName: TypeAlias = Literal["opml", "markdown"]
 _CHUNK_CHARACTERS: Final = 256 * 1024
 _MAX_INDENT: Final = 40
 _IN_ATTRIBUTE: Final = {'"': "&quot;", "\n": "&#10;", "\r": "&#13;", "\t": "&#9;"}
-_MARKUP: Final = re.compile(r"[\\`*_\[\]<>&~|#$=%^]|^[-+]|(?<=\d)[.)](?= |$)")
 _INVISIBLE: Final = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]|^\s|\s\Z")
 _LINE_END: Final = re.compile(r"\r\n|[\r\n]")
 
@@ -113,7 +113,7 @@ def _indent(depth: int) -> str:
 
 def escaped_label(label: str) -> str:
     """Return one line of Markdown that shows a label as it is."""
-    return _INVISIBLE.sub(lambda c: f"&#{ord(c[0])};", _MARKUP.sub(r"\\\g<0>", label))
+    return _INVISIBLE.sub(lambda c: f"&#{ord(c[0])};", escaped(label, is_in_link=True))
 
 
 def _markdown_lines(topics: Sequence[ExportedTopic]) -> Iterator[str]:

@@ -25,6 +25,7 @@ from daemon.interchange.ignore_rules import (
     read_rules,
     with_marked,
 )
+from daemon.interchange.note_apps.advice import is_hidden_json
 from daemon.sources import foreign_files
 from fractality_client import platform
 from fractality_client.platform import cloud_files
@@ -209,14 +210,14 @@ def find_notes(folder: Path) -> Notes:
     from daemon.interchange.markdown.graph_file import GRAPH_FILE
 
     notes = Notes(folder)
-    hidden = folder / GRAPH_FILE
-    is_export = hidden.is_file() and not hidden.is_symlink()
+    is_export = (hidden := folder / GRAPH_FILE).is_file() and not hidden.is_symlink()
     if is_export:
         notes.add(hidden)
     rules = read_rules(Path(platform.long_path(folder)))
     if rules.text:
         notes.add(folder / IGNORE_FILE)
     others: list[tuple[Path, int]] = []
+    hidden_json: list[tuple[Path, int]] = []
 
     top = platform.long_path(folder)
 
@@ -239,24 +240,35 @@ def find_notes(folder: Path) -> Notes:
             )
             if original is not None and not os.path.lexists(Path(place, original)):
                 others.append((inner / original, 0))  # as an unreadable one
+            elif is_hidden_json(name) and stat.S_ISREG(state.st_mode):
+                hidden_json.append((inner / name, state.st_size))
             elif name.startswith(".") or is_foreign or not stat.S_ISREG(state.st_mode):
                 notes.left_out += 1
             elif name.lower().endswith(NOTE):
                 notes.add_sized(inner / name, state.st_size)
             else:
                 others.append((inner / name, state.st_size))
+    if has_markdown(notes.files):
+        notes.left_out += len(hidden_json)
+    else:
+        others += hidden_json
     for file, size in others:
         notes.add_sized(file, size)
     if rules.marked:
-        notes.ignore_file = with_marked(rules).encode(errors="replace")
-        if not rules.text:
-            notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
-            notes.files.insert(int(is_export), notes.files.pop())
-        notes.ignored -= len(rules.marked)
-        notes.remarks.append(
-            f"Left out, as folders of shared spaces: {', '.join(sorted(rules.marked))}."
-        )
+        _ignore_marked(notes, rules, is_export=is_export)
     return notes
+
+
+def _ignore_marked(notes: Notes, rules: IgnoreRules, *, is_export: bool) -> None:
+    """Name the folders of shared spaces in the ignore file that is sent."""
+    notes.ignore_file = with_marked(rules).encode(errors="replace")
+    if not rules.text:
+        notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
+        notes.files.insert(int(is_export), notes.files.pop())
+    notes.ignored -= len(rules.marked)
+    notes.remarks.append(
+        f"Left out, as folders of shared spaces: {', '.join(sorted(rules.marked))}."
+    )
 
 
 def _is_listed(folder: str, name: str) -> bool:
@@ -285,10 +297,17 @@ def _walk(
         yield place, inner, kept
 
 
-def is_sent(file: Path) -> bool:
+def has_markdown(files: Iterable[Path]) -> bool:
+    """Whether there is a Markdown note among some files."""
+    return any(each.suffix.lower() == NOTE for each in files)
+
+
+def is_sent(file: Path, *, may_be_keep: bool = False) -> bool:
     """Whether a file with this relative path is the person's, or explains those."""
     from daemon.interchange.markdown.graph_file import GRAPH_FILE
 
+    if may_be_keep and is_hidden_json(file.as_posix()):
+        return True
     is_hidden = any(part.startswith(".") for part in file.parts)
     is_own = not is_hidden and not foreign_files.is_foreign(file.as_posix())
     return is_own or file.as_posix() in (GRAPH_FILE, IGNORE_FILE)
@@ -296,7 +315,8 @@ def is_sent(file: Path) -> bool:
 
 def is_ignored(file: Path, rules: IgnoreRules) -> bool:
     """Whether the rules leave out a file that `is_sent`."""
-    return not file.as_posix().startswith(".") and rules.ignores(file.as_posix())
+    path = file.as_posix()
+    return (is_hidden_json(path) or not path.startswith(".")) and rules.ignores(path)
 
 
 class Readable(Protocol):

@@ -27,6 +27,7 @@ from daemon.packing.folder import (
     NOTE,
     Notes,
     OpenedFile,
+    has_markdown,
     is_ignored,
     is_sent,
 )
@@ -84,11 +85,12 @@ def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) ->
         files = _inner_files(notes, [*files.values()], encoding, size)
         check_members([member for _, member in files.values()], size)
     rules = _rules(files.get(Path(IGNORE_FILE)))
+    may_be_keep = not has_markdown(files)
     for file in sorted(files, key=_order):
         member = files[file]
         if is_ignored(file, rules):
             notes.ignored += 1
-        elif is_sent(file):
+        elif is_sent(file, may_be_keep=may_be_keep):
             notes.members[file] = member
             notes.add_sized(file, member[1].file_size)
         else:

@@ -74,11 +74,14 @@ class GraphTools:
                 " tag:, path:, file: and [property:value]"
             ),
         ] = "words",
+        offset: Annotated[int, Field(ge=0, le=50, description="Hits to skip")] = 0,
     ) -> str:
         """Find thoughts by words, by meaning or by both, the best first."""
         mode = _MODES[by]
         with self._graph() as graph:
-            found = graph.search_results(text, mode=mode, limit=limit, syntax=syntax)
+            found = graph.search_results(
+                text, mode=mode, limit=offset + limit, syntax=syntax
+            )
         hits = [
             {
                 **_short(hit.node),
@@ -86,7 +89,7 @@ class GraphTools:
                 "passage": hit.passage.text if hit.passage else _excerpt(hit),
                 "page": hit.location and hit.location.page,
             }
-            for hit in found.items
+            for hit in found.items[offset:]
         ]
         # On the line of the notice, so that the JSON stays the second line.
         remark = f"Only words were searched. {found.cause} " if found.cause else ""

@@ -55,6 +55,7 @@ from daemon.sources.importing import (
     ItemRefusal,
     Meanwhile,
     PassedOverError,
+    UnclearSourceError,
     Vanished,
 )
 from daemon.sources.items import effect_of, taking
@@ -62,7 +63,7 @@ from daemon.sources.likeness import Sample, identify
 from daemon.sources.linking.linker import GetLinker, Linker
 from daemon.sources.linking.placeholders import needed_again, unneeded
 from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.naming import source_name
+from daemon.sources.naming import is_copy_of, source_name
 from daemon.sources.parts import Part, ReadItem, WholeDigest, parts
 from daemon.sources.renames import renamed
 from daemon.sources.source_keys import SourceIdentity, SourceKeys
@@ -72,7 +73,7 @@ from daemon.sources.unnamed_items import recognised
 from daemon.sources.vanishing import IN_IMPORTS
 from fractality_client.messages import Message
 
-_RULES: Final = 6
+_RULES: Final = 7
 """Grows when files are understood in another way, so that all are read again."""
 _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
@@ -108,6 +109,8 @@ class ReadingOptions(msgspec.Struct, frozen=True):
     """Whether it is a table, a map or the like: others may have some equal items."""
     is_part: bool = False
     """Whether somebody has picked some of its files, so that no other is gone."""
+    can_ask: bool = True
+    """If not, what resembles only sources with other names is a source of its own."""
 
 
 class SourceReading:
@@ -115,6 +118,8 @@ class SourceReading:
 
     other_table = ""
     """The source with the nodes for these edges, or the edges for these nodes."""
+    similar: Sequence[str] = ()
+    """The sources that it resembles, and from which it was kept apart."""
     _linker: Linker | None = None
     _has_more_to_link = False
     _is_known_source = False
@@ -397,12 +402,21 @@ class SourceReading:
         elif known is not None:
             identity = SourceIdentity(known.source)
         else:
-            name = source_name(options.file_name)
-            identity = identify(replica, name, items, is_short=options.has_short_items)
+            identity = self._identify(replica, items)
         self.source = identity.name
         self._keys = SourceKeys(replica, identity)
         self._given = self._keys.given
         self._is_known_source = bool(self._keys.by_item)
+
+    def _identify(self, replica: Replica, items: Sequence[ReadItem]) -> SourceIdentity:
+        options, name = self._options, source_name(self._options.file_name)
+        try:
+            return identify(replica, name, items, is_short=options.has_short_items)
+        except UnclearSourceError as error:
+            if options.can_ask or any(is_copy_of(e, name) for e in error.sources):
+                raise
+            self.similar = error.sources
+            return SourceIdentity(error.new_source)
 
     def _taken(
         self,

@@ -2,6 +2,7 @@
 
 import secrets
 from typing import Any
+from unicodedata import category
 
 from crdt.errors import RefusedError
 from crdt.keys.crypto import KEY_BYTES
@@ -23,6 +24,8 @@ async def found_shared_space(
     coordinator: SpaceCoordinator, name: str, member: str, device: str | None
 ) -> tuple[SharedSpace[Any], str]:
     """Return a new space and its 24 words. Raises a `RefusedError`."""
+    # Something must be left without zero-width characters.
+    check_name("".join(each for each in name if category(each) != "Cf"), "name")
     entropy = marked_as_shared(secrets.token_bytes(ENTROPY_BYTES))
     identity = new_identity(
         entropy,

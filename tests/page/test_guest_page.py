@@ -192,15 +192,11 @@ def test_each_of_many_texts_comes_once(browser, town):
     round_.ask("POST", "guests/proposals", {"ids": ids, "accept": True})
     wait_until(lambda: len(round_.at.texts()) == 60)
     with as_guest(browser, round_.at.url) as page:
-        page.clock.install()
         for left in range(60, 0, -1):
             if left == 5:
                 page.reload()
             expect(page.get_by_text(f"{left} left", exact=True)).to_be_visible()
-            agree = page.get_by_role("button", name="I agree")
-            while not agree.is_enabled():
-                page.clock.fast_forward(400)
-            agree.dispatch_event("click")
+            tap(page, "I agree")
         says(page, "You have voted on every post.")
         says(page, "60 votes saved.")
     assert round_.stances() == ["affirm"] * 60
@@ -283,6 +279,7 @@ def test_what_is_not_there_is_said(browser, square):
 
 
 def test_a_double_tap_is_one_vote(browser, square):
+    """The second tap would fall on a text that nobody has read."""
     twice = "async it => { it.click(); await new Promise(setTimeout); it.click(); }"
     with as_guest(browser, square.at.url) as page:
         page.get_by_role("button", name="I agree").evaluate(twice)
@@ -291,6 +288,7 @@ def test_a_double_tap_is_one_vote(browser, square):
 
 
 def test_code_and_votes_are_sent_again_after_a_restore(browser, town):
+    """The browser still has them."""
     relay, round_ = town[0], opened_round(*town, access="codes")
     (code,) = round_.ask("POST", "guests/codes", {"count": 1})["items"]
     backup = str(relay.folder.with_name("backup"))
@@ -309,6 +307,7 @@ def test_code_and_votes_are_sent_again_after_a_restore(browser, town):
 
 
 def test_a_guest_sees_their_group_and_saves_the_report_without_it(browser, town):
+    """A saved report is handed to others."""
     round_ = opened_round(*town, texts=[HOSTILE, *(f"Plan {n}" for n in range(6))])
     ids = round_.at.texts().values()
     for stance in [Stance.AFFIRM] * 20 + [Stance.DISSENT] * 10:

@@ -15,7 +15,7 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.chunks import gathered
 from daemon.interchange.ignore_rules import IgnoreRules, decoded
-from daemon.packing.folder import Notes, is_ignored, is_sent
+from daemon.packing.folder import Notes, has_markdown, is_ignored, is_sent
 from fractality_client.messages import Message
 
 GZIP: Final = "application/gzip"
@@ -52,7 +52,8 @@ async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
 
     def choose() -> list[str]:
         rules = IgnoreRules(decoded(body.ignore_file))
-        sent = (each for each in body.paths if is_sent(Path(each)))
+        may_be_keep = not has_markdown(map(Path, body.paths))
+        sent = (e for e in body.paths if is_sent(Path(e), may_be_keep=may_be_keep))
         return [each for each in sent if not is_ignored(Path(each), rules)]
 
     return json_response(FolderPaths(await asyncio.to_thread(choose)))

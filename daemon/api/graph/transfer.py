@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from daemon.sources.reading import SourceReading
 
 _ARCHIVES: Final = (".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz")
-_MAX_LOG_BYTES: Final = 32 * 1024 * 1024
+_MAX_LOG_BYTES: Final = 64 * 1024 * 1024
 """The snapshot of an export keeps SQLite from shortening its write-ahead log. Below
 this size the client may wait: perhaps a person types a passphrase for `gpg`."""
 
@@ -278,6 +278,15 @@ class _Report(msgspec.Struct):
                     name=name,
                 )
             )
+        if reading is not None and reading.similar:
+            self.remarks.append(
+                Message(
+                    "import.kept_apart",
+                    "It resembles '{name}', and was imported as a source of its own. To"
+                    " merge the two, undo this and give that name with --source.",
+                    name=reading.similar[0],
+                )
+            )
         for remark in self.remarks:
             await self.answer.add(encode_line(RemarkLine(remark)))
         done = Done(done=True, applied=self.applied, failed=self.failed)
@@ -311,6 +320,7 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
         is_trial=query.dry_run,
         may_delete=query.force_deletions,
         is_part=query.partial,
+        can_ask=query.ask,
         has_short_items=query.format not in (*FORMATS, *NOTE_FORMATS),
     )
     request = secrets.token_bytes(REQUEST_BYTES)

@@ -141,6 +141,7 @@ def import_file(
         "force_deletions": force_deletions,
         "encoding": encoding,
         "as_attachments": as_attachments,
+        "ask": sys.stdin.isatty() and not session.as_json,
     }
     query: _Query = {name: value for name, value in options.items() if value}
     send = partial(_import, session, path, query)
@@ -204,7 +205,7 @@ def _send_read(
         if error.status != HTTPStatus.CONFLICT or "sources" in error.document:
             raise
         return None
-    report.remarks += unread_kinds(file.name for file in given.notes.files)
+    report.remarks += unread_kinds([file.as_posix() for file in given.notes.files])
     return report
 
 

@@ -22,6 +22,7 @@ from crdt.graph.commands import PutEdge, PutNode
 from crdt.graph.sibling_order import ORDER
 from crdt.ids import MAX_LABEL_BYTES
 from daemon.interchange import opml_extension as extension
+from daemon.interchange.escaping import escaped_lines
 from daemon.interchange.foreign.inline_html import plain_text
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
@@ -280,7 +281,7 @@ def _take_rich_text(topic: _Topic, kind: str, text: str) -> None:
     elif kind == extension.NOTE:
         topic.notes = [extension.whole_text(note, text) for note in topic.notes]
     elif text:
-        topic.notes.append(text)
+        topic.notes.append(escaped_lines(text))
 
 
 def _without_layout(text: str) -> str:

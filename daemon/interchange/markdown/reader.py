@@ -75,10 +75,13 @@ def read_again(
 
 
 def files_in(
-    chunks: Iterable[bytes],
+    chunks: Iterable[bytes], is_wanted: Callable[[str], bool] = lambda _: False
 ) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
-    """Yield the notes of a tar archive, and its other files as streams."""
-    return _files(chunks, is_attachment)
+    """Yield the notes of a tar archive, and its other files as streams.
+
+    Of hidden files, only those that `is_wanted` accepts are streamed.
+    """
+    return _files(chunks, lambda path: is_attachment(path) or is_wanted(path))
 
 
 def _files(

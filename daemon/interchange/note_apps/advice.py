@@ -1,8 +1,9 @@
 """Says what an import holds instead of notes, and what to export instead."""
 
 import posixpath
+import re
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from typing import Final
 
 from crdt.errors import RefusedError
@@ -14,15 +15,22 @@ _READ_ALONE: Final = {
 }
 _MAY_HOLD_NOTES: Final = {
     *_READ_ALONE,
-    *(".bear2bk", ".docx", ".gexf", ".json", ".odt", ".one", ".onepkg", ".org"),
-    *(".rtf", ".tgz", ".xml", ".znote"),
+    *(".bear2bk", ".gexf", ".json", ".one", ".onepkg", ".org"),
+    *(".tgz", ".xml", ".znote"),
 }
+_HIDDEN_JSON: Final = re.compile(r"(?:[^./][^/]*/)*+\.(?!_)[^/]*\.json")
+_OF_KEEP: Final = re.compile(r"(?:^|/)(?:Google )?(?:Keep|Notizen)/[^/]+\.json$")
 _KINDS_SHOWN: Final = 5
 
 
 def suffix_of(path: str) -> str:
     """Return the suffix of a file name, in lower case."""
     return posixpath.splitext(path)[1].lower()
+
+
+def is_hidden_json(path: str) -> bool:
+    """Whether a hidden file may be a note of Keep, which names files after titles."""
+    return _HIDDEN_JSON.fullmatch(path) is not None
 
 
 def advice_for(paths: Collection[str]) -> str | None:
@@ -90,7 +98,7 @@ def no_notes(paths: Collection[str], advice: str | None) -> RefusedError:
     )
 
 
-def unread_kinds(paths: Iterable[str]) -> list[str]:
+def unread_kinds(paths: Collection[str]) -> list[str]:
     """Return a remark if some of these attachments could be read if imported alone."""
     kinds = sorted({*map(suffix_of, paths)} & _READ_ALONE)
     remark = Message(
@@ -98,4 +106,14 @@ def unread_kinds(paths: Iterable[str]) -> list[str]:
         "{kinds}: kept as attachments. To read such a file, import it alone.",
         kinds=", ".join(kinds),
     )
-    return [remark] if kinds else []
+    remarks: list[str] = [remark] if kinds else []
+    if count := sum(_OF_KEEP.search(each) is not None for each in paths):
+        remarks.append(
+            Message(
+                "import.keep_beside_markdown",
+                "Notes of Google Keep that became attachments, because there are other"
+                " notes: {count:,}. To read them, import Keep's folder alone.",
+                count=count,
+            )
+        )
+    return remarks

@@ -18,6 +18,7 @@ from daemon.interchange.records import KeepFile, KnownNotes, RecordFailure
 from fractality_client.messages import Message
 
 ATTACHMENTS: Final = "attachments"
+NOTE_TOO_LARGE: Final = Message("import.note_too_large", "the note is too large")
 MAX_WAITING: Final = 500_000
 """Notes and files together."""
 _MAX_HELD_BYTES: Final = 1024 * 1024 * 1024
@@ -53,7 +54,9 @@ class Conversion:
         """By path. A converter removes those that it has read."""
         self.files: dict[str, KeptFile] = {}
         """The attachments by path. They get their nodes after the notes."""
-        self.omitted = Counter[Literal["trash", "encrypted", "files", "links"]]()
+        self.omitted = Counter[
+            Literal["trash", "encrypted", "files", "links", "addresses", "objects"]
+        ]()
 
     def hold(self, content: bytes) -> HeldText:
         """Compress a text; raise `RefusedError` if too many wait already."""
@@ -122,6 +125,20 @@ class Conversion:
                 "import.unresolved_links",
                 "Links to notes that could not be found in the export: {count:,}. They"
                 " keep their address. Import all notebooks together to connect them.",
+                count=count,
+            )
+        if count := self.omitted["addresses"]:
+            yield Message(
+                "import.dropped_addresses",
+                "Links and images that point into an unknown website, and lost their"
+                " address: {count:,}.",
+                count=count,
+            )
+        if count := self.omitted["objects"]:
+            yield Message(
+                "import.dropped_objects",
+                "Drawings, form fields and formulas without TeX, which were left out"
+                " or became plain text: {count:,}.",
                 count=count,
             )
         if self.files and not self._known.is_source:

@@ -10,6 +10,7 @@ from urllib.parse import quote
 import msgspec
 
 from crdt.properties import front_matter
+from daemon.interchange.escaping import escaped, link_text
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import media_type_of
 from daemon.interchange.markdown.note_names import folded
@@ -21,7 +22,6 @@ from daemon.interchange.timestamps import format_time
 UNTITLED: Final = "Untitled"
 _SEPARATORS: Final = re.compile(r"[,\s]+")
 _SPECIAL_IN_URLS: Final = re.compile(r"""[\s%#?()<>\[\]\\|"'&:]""")
-_SPECIAL_IN_TEXT: Final = re.compile(r"[\\\[\]`*_<#$]")
 
 
 class ConvertedNote(msgspec.Struct):
@@ -60,7 +60,7 @@ class ConvertedNote(msgspec.Struct):
     def embedding(self, path: str) -> str:
         """Return Markdown that shows an image, or links to another attachment."""
         mark = "!" if media_type_of(path).startswith("image/") else ""
-        return f"{mark}[{escaped(posixpath.basename(path))}]({self.address_of(path)})"
+        return f"{mark}[{link_text(posixpath.basename(path))}]({self.address_of(path)})"
 
 
 def name_notes(notes: Sequence[ConvertedNote]) -> None:
@@ -94,12 +94,8 @@ def folder_of(names: Iterable[str]) -> str:
 
 def task_line(text: str, *, is_done: bool) -> str:
     """Return an item of a checklist."""
-    return f"- [{'x' if is_done else ' '}] {' '.join(text.split())}"
-
-
-def escaped(text: str) -> str:
-    """Return one line of plain text as the text of a Markdown link."""
-    return _SPECIAL_IN_TEXT.sub(r"\\\g<0>", " ".join(text.split()))
+    words = escaped(" ".join(text.split()), starts_line=False, has_hashtags=True)
+    return f"- [{'x' if is_done else ' '}] {words}"
 
 
 def _tag(name: str) -> str:

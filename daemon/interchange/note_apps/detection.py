@@ -29,8 +29,13 @@ from daemon.interchange.note_apps.conversion import (
 )
 from daemon.interchange.note_apps.converted_notes import folder_of
 from daemon.interchange.note_apps.enex import EnexNote, read_enex
-from daemon.interchange.note_apps.google_keep import convert_keep
+from daemon.interchange.note_apps.google_keep import (
+    MAX_KEEP_BYTES,
+    convert_keep,
+    keep_note,
+)
 from daemon.interchange.note_apps.simplenote import convert_simplenote
+from daemon.interchange.note_apps.titles import with_title
 from daemon.interchange.records import KeepFile, KnownNotes, RecordFailure
 from daemon.interchange.tar import ArchivedFile, StreamedFile
 from fractality_client.messages import Message, message_of
@@ -53,7 +58,7 @@ class ConversionOptions(msgspec.Struct, frozen=True):
     """What is known of an import besides its files."""
 
     is_archive: bool = False
-    """If not, it is a folder, which may hold only attachments on purpose."""
+    """If not, it is a folder, which may be empty on purpose."""
     as_attachments: bool = False
     """Whether only `.md` files are notes, and none is needed."""
     synced: Collection[str] = ()
@@ -78,6 +83,8 @@ class NoteFinder:
         """The paths of the attachments that came as files."""
         self._markdown: list[WaitingFile] = []
         """Notes with other suffixes; their names depend on all other notes."""
+        self._hidden: dict[str, WaitingFile] = {}
+        """Notes of Keep whose titles begin with a dot."""
         self._evernote: list[tuple[str, EnexNote]] = []
         self._joplin: list[joplin.JoplinItem] = []
 
@@ -85,15 +92,21 @@ class NoteFinder:
         self, given: Iterable[ArchivedFile | StreamedFile | RecordFailure]
     ) -> Iterator[ImportedFile]:
         """Yield notes and attachments; raise `RefusedError` if there is no note."""
-        if self._options.as_attachments:
-            yield from given
-            return
         for file in given:
-            if self._is_export:
+            if isinstance(file, StreamedFile) and advice.is_hidden_json(file.path):
+                self._take_hidden(file)
+            elif self._is_export or self._options.as_attachments:
                 yield file
             else:
                 yield from self._take(file)
-        yield from self._finish()
+        if not self._options.as_attachments:
+            yield from self._finish()
+
+    def _take_hidden(self, file: StreamedFile) -> None:
+        content = b"".join(file.chunks) if file.size <= MAX_KEEP_BYTES else b""
+        if keep_note(content) is not None:
+            held = self._conversion.hold(content)
+            self._hidden[file.path] = WaitingFile(file.path, held)
 
     def notebook(
         self, chunks: Iterable[bytes], path: str = ""
@@ -134,7 +147,7 @@ class NoteFinder:
             yield damaged_note(file.path)
         else:
             self._note_paths.add(folded(file.path))
-            yield file
+            yield with_title(file)
             yield from self._begin_markdown()
 
     def _take_other(self, file: StreamedFile) -> Iterator[ImportedFile]:
@@ -208,6 +221,7 @@ class NoteFinder:
             for path, held in [*conversion.held.items()]:
                 if suffix_of(path) in _PAGES and _is_takeout_index(held):
                     del conversion.held[path]
+            conversion.held |= self._hidden
             waiting = len(conversion.held)
             yield from convert_keep(conversion)
             yield from convert_simplenote(conversion)
@@ -217,7 +231,7 @@ class NoteFinder:
     def _renamed_markdown(self) -> Iterator[ArchivedFile]:
         for file in self._markdown:
             path = self._note_path(file.path)
-            yield ArchivedFile(path, file.content.read(), file.modified_ms)
+            yield with_title(ArchivedFile(path, file.content.read(), file.modified_ms))
 
     def _pages_and_texts(self) -> Iterator[ArchivedFile | RecordFailure]:
         held = self._conversion.held
@@ -257,10 +271,8 @@ class NoteFinder:
         if not paths and (self._has_failures or not self._options.is_archive):
             return
         known = advice.advice_for(paths)
-        if self._options.is_archive or known or advice.may_hold_notes(paths):
+        if not paths or known or advice.may_hold_notes(paths):
             raise advice.no_notes(paths, known)
         self._reading.remarks.append(
-            Message(
-                "import.only_attachments", "The folder has no notes, only attachments."
-            )
+            Message("import.only_attachments", "It has no notes, only attachments.")
         )

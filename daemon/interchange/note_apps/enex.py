@@ -14,7 +14,7 @@ from crdt.errors import InvalidError
 from crdt.properties.days import read_time
 from daemon.interchange.chunks import as_utf8
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
-from daemon.interchange.note_apps.conversion import Conversion, HeldText
+from daemon.interchange.note_apps.conversion import NOTE_TOO_LARGE, Conversion, HeldText
 from daemon.interchange.records import RecordFailure
 from daemon.interchange.xml_parser import XmlParser
 from fractality_client.messages import Message
@@ -188,4 +188,4 @@ class _Parser(XmlParser):
             )
 
     def _too_large(self) -> InvalidError:
-        return self._fault(Message("import.note_too_large", "the note is too large"))
+        return self._fault(NOTE_TOO_LARGE)

@@ -7,9 +7,11 @@ sets to the note's title; other links with the same id then lead there, too.
 import posixpath
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from datetime import datetime
 from typing import Any, Final
+from zoneinfo import ZoneInfo
 
 from turbohtml import Document, Element, Node, Text
 
@@ -34,7 +36,6 @@ _NOTE_LINK: Final = re.compile(
 )
 _ATTACHED: Final = "attachment:"
 """Begins the address that stands for an `en-media` element."""
-_SELF_CLOSING: Final = re.compile(r"<(?!br\b)([\w-]++)([^<>]*+)(?<=/)>")
 _TASK_GROUP: Final = re.compile(r"--en-id:\s*([\w-]+)")
 _TEXT_FIELDS: Final = ("author", "source-url", "place-name", "latitude", "longitude")
 _TIME_FIELDS: Final = ("subject-date", "reminder-time", "reminder-done-time")
@@ -82,8 +83,7 @@ def _described(folder: str, raw: EnexNote) -> ConvertedNote:
 
 def _page(raw: EnexNote) -> Document:
     text = raw.content.read().decode() if raw.content else ""
-    # An HTML parser would put all that follows `<en-todo/>` inside it.
-    return parse_html(_SELF_CLOSING.sub(r"<\1\2></\1>", text))
+    return parse_html(text, is_xml=True)
 
 
 def _link_targets(pairs: Sequence[tuple[EnexNote, ConvertedNote]]) -> dict[str, str]:
@@ -122,10 +122,7 @@ def _replace_tasks(page: Document, raw: EnexNote) -> None:
     groups = defaultdict[str, list[Node]](list)
     for task in sorted(raw.tasks, key=lambda each: each.get("sortWeight", "")):
         state = "true" if task.get("taskStatus") == "completed" else "false"
-        due = evernote_time(task.get("dueDate", ""))
-        text = task.get("title", "") + (
-            f" (due {format_time(due)[:10]})" if due else ""
-        )
+        text = task.get("title", "") + _due(task)
         item = Element("li", {}, [Element("en-todo", {"checked": state}), Text(text)])
         groups[task.get("taskGroupNoteLevelID", "")].append(item)
     for each in page.select('[style*="--en-task-group"]'):
@@ -133,6 +130,19 @@ def _replace_tasks(page: Document, raw: EnexNote) -> None:
         each.replace_with(Element("ul", {}, groups.pop(found[1], []) if found else []))
     for items in groups.values():
         _append(page, Element("ul", {}, items))
+
+
+def _due(task: Mapping[str, str]) -> str:
+    """Return when a task is due in its own time zone, as the end of its text."""
+    due_ms = evernote_time(task.get("dueDate", ""))
+    if not due_ms:
+        return ""
+    try:
+        due = datetime.fromtimestamp(due_ms / 1000, ZoneInfo(task["timeZone"]))
+    except (KeyError, ValueError, OSError, OverflowError):
+        return f" (due {format_time(due_ms)[:16].replace('T', ' ')} UTC)"
+    has_time = task.get("dueDateUIOption") == "date_time"
+    return f" (due {due:%Y-%m-%d %H:%M})" if has_time else f" (due {due:%Y-%m-%d})"
 
 
 def _replace_media(page: Document, raw: EnexNote, conversion: Conversion) -> None:

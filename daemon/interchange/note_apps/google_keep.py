@@ -8,15 +8,16 @@ import msgspec
 
 from crdt.graph.schema import MAX_TIME_MS
 from daemon.interchange.chunks import as_utf8
+from daemon.interchange.escaping import escaped_lines, link_text
 from daemon.interchange.note_apps.conversion import (
     ATTACHMENTS,
+    NOTE_TOO_LARGE,
     Conversion,
     WaitingFile,
     damaged_note,
 )
 from daemon.interchange.note_apps.converted_notes import (
     ConvertedNote,
-    escaped,
     name_notes,
     task_line,
 )
@@ -87,7 +88,10 @@ def convert_keep(conversion: Conversion) -> Iterator[ArchivedFile | RecordFailur
     for path in [e for e in conversion.held if posixpath.dirname(e) in folders]:
         stem, suffix = posixpath.splitext(path)
         if suffix == ".json":
-            yield damaged_note(path)
+            is_large = len(conversion.held[path].content.read()) > MAX_KEEP_BYTES
+            yield (
+                RecordFailure(path, NOTE_TOO_LARGE) if is_large else damaged_note(path)
+            )
         elif suffix != ".html" and posixpath.basename(stem) != "Labels":
             continue
         del conversion.held[path]
@@ -133,11 +137,12 @@ def _text(raw: KeepNote) -> str:
         task_line(e.text or "", is_done=e.is_checked) for e in raw.list_content or ()
     )
     links = (
-        f"[{escaped(each.title or each.url)}](<{each.url}>)"
+        f"[{link_text(each.title or each.url)}](<{each.url}>)"
         for each in raw.annotations or ()
         if each.url not in text
     )
-    return "\n\n".join(filter(None, (text, "\n".join(tasks), *links)))
+    written = escaped_lines(text, has_hashtags=True)
+    return "\n\n".join(filter(None, (written, "\n".join(tasks), *links)))
 
 
 def _first_line(raw: KeepNote) -> str:

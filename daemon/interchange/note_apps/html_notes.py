@@ -50,7 +50,7 @@ def _note(
                 return found
         return None
 
-    page = parse_html(file.content.read())
+    page = parse_html(file.content.read(), is_xml=file.path.lower().endswith(".xhtml"))
     note = _described(page)
     note.path = path
     return note.file(markdown_of(page, note, conversion, resolve), file.modified_ms)

@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
-from urllib.parse import unquote_to_bytes, urljoin
+from urllib.parse import quote, unquote_to_bytes, urljoin
 
 import turbohtml
 from turbohtml import Document, Element, Markdown, Node, Text
@@ -19,51 +19,72 @@ from turbohtml import Document, Element, Markdown, Node, Text
 from crdt.errors import InvalidError
 from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote
+from daemon.interchange.note_apps.html_blocks import (
+    fit_code,
+    fit_formulas,
+    fit_notion_blocks,
+    previous_content,
+)
+from daemon.interchange.note_apps.html_inline import InlineWriter, styles_of_classes
 from daemon.interchange.note_apps.html_tables import fit_tables
 from fractality_client.messages import Message
 
 MAX_TAGS: Final = 250_000
 """The tree of a page takes about 250 bytes for each."""
+_MAX_HEADING: Final = 200
 _MAX_COPIES: Final = 1_000_000
 _STYLE: Final = re.compile(
     rb"<(/?)(b|big|code|em|font|i|nobr|s|small|strike|strong|tt|u)(?=[\s/>])[^<>]*+>",
     re.IGNORECASE,
 )
-_OPTIONS: Final = Markdown(tables=Markdown.Tables(cell_blocks="text"))
-# Noncharacters mark places in the tree, for what the library would escape.
-_OPEN, _DONE, _LINE_END, _HASH, _UNDERSCORE = map(chr, range(0xFDD0, 0xFDD5))
+_SELF_CLOSING: Final = re.compile(rb"<(?!br\b)([\w-]++)([^<>]*+)(?<=/)>")
+_OPTIONS: Final = Markdown(
+    tables=Markdown.Tables(cell_blocks="text"),
+    escaping=Markdown.Escaping("none", asterisks=False, underscores=False),
+)
+# Noncharacters mark places in the tree whose Markdown depends on the whole line.
+_OPEN, _DONE, _LINE_END = map(chr, range(0xFDD0, 0xFDD3))
 _TASK: Final = re.compile(
-    rf"^([ >]*+)((?:-|\d+\.) +)?([{_OPEN}{_DONE}]) *", re.MULTILINE
+    rf"^([ >]*+)((?:(?:[-*+]|\d+[.)]) +)*+)[\xa0 ]*+([{_OPEN}{_DONE}])[\xa0 ]*",
+    re.MULTILINE,
 )
+_LAST_TASK: Final = re.compile(
+    rf"^([ >]*+)([\xa0 ]*+[{_OPEN}{_DONE}].*)  \n(?![\xa0 >]*+[{_OPEN}{_DONE}])",
+    re.MULTILINE,
+)
+"""The line after it would count as a part of the task."""
 _NEXT_LINE: Final = re.compile(rf"{_LINE_END}\n[ >]*\n")
-_MARKS: Final = str.maketrans(
-    {_OPEN: "☐ ", _DONE: "☑ ", _LINE_END: "", _HASH: r"\#", _UNDERSCORE: "_"}
+_ONLY_INDENT: Final = re.compile(r"(?<!\xa0)\xa0++(?= *+$)", re.MULTILINE)
+_MARKS: Final = str.maketrans({_OPEN: "☐ ", _DONE: "☑ ", _LINE_END: ""})
+_NOT_SHOWN: Final = (
+    "head, script, style, template, svg[aria-hidden=true], .icon > svg,"
+    ' body :is([hidden], [style*="display:none"], [style*="display: none"])'
+    ":not(en-note, input)"
 )
-_HASHTAG: Final = re.compile(r"(?<!\S)#(?=\S)")
-_INSIDE_WORD: Final = re.compile(r"(?<=[^\W_])_(?=[^\W_])")
+_OBJECTS: Final = "svg, canvas, math, select, input:not([type=checkbox], [type=hidden])"
 _LOCAL: Final = re.compile(r"(?![A-Za-z][A-Za-z0-9+.-]*:|#|$)")
-_INLINE: Final = ("b", "em", "font", "i", "span", "strong", "u")
+_INLINE: Final = ("b", "em", "font", "i", "s", "span", "strike", "strong", "u")
 _BLOCKS: Final = (
     "div, p, ul, ol, table, pre, blockquote, hr, h1, h2, h3, h4, h5, h6, figure"
 )
 _BOXES: Final = "en-todo, input[type=checkbox], .checkbox-on, .checkbox-off"
 _ITEMS: Final = 'li[style*="--en-checked"], .checklist > li'
 _OWN_BOX: Final = f":scope > :is({_BOXES}), :scope > div > :is({_BOXES})"
-_CODE: Final = "pre, code, kbd, samp, tt"
 _CHECKED: Final = (
     "[checked]:not([checked=false]), .checkbox-on, li.checked,"
     ' [style*="--en-checked:true"]'
 )
-_LANGUAGE: Final = re.compile(r"codeblockLanguage:\s*([\w+#-]+)\s*(?:;|$)")
 _DATA_URL: Final = re.compile(r"data:([^,;]*)([^,]*),", re.IGNORECASE)
 
 
-def parse_html(content: str | bytes) -> Document:
+def parse_html(content: str | bytes, *, is_xml: bool = False) -> Document:
     """Parse a page as a browser does; raise `InvalidError` if it is too complex."""
     if isinstance(content, bytes) and content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
         content = content.decode("utf-16", "replace")
     if isinstance(content, str):
         content = BOM_UTF8 + content.encode()
+    if is_xml:  # an HTML parser would put all that follows `<script/>` inside it
+        content = _SELF_CLOSING.sub(rb"<\1\2></\1>", content)
     tags = content.count(b"<")
     if tags > MAX_TAGS:
         detail = Message(
@@ -100,28 +121,62 @@ def markdown_of(
     `resolve` returns the path of the note or file that an address means, or None.
     Without `has_hashtags`, a `#word` is escaped, and so does not become a tag.
     """
-    for each in page.select("head, script, style, template, svg"):
+    inline = InlineWriter(styles_of_classes(page), has_hashtags=has_hashtags)
+    fit_formulas(page)
+    for each in page.select(_NOT_SHOWN):
+        each.extract()
+    conversion.omitted["objects"] += len(page.select(_OBJECTS))
+    for each in page.select("svg"):
         each.extract()
     _link_media(page)
+    _resolve_addresses(page, note, conversion, resolve)
+    fit_code(page)
+    fit_notion_blocks(page)
+    fit_tables(page)
+    for each in page.select("div, p"):
+        if len(each) == 1 and isinstance(each[0], Text) and not each.text.strip():
+            each.clear()  # an empty line, often written as `&nbsp;`
+    inline.rewrite(page)
+    for each in page.select("body"):
+        each.normalize()
+    _mark_checkboxes(page)
+    _mark_lines(page)
+    text = _ONLY_INDENT.sub("", _NEXT_LINE.sub("  \n", page.to_markdown(_OPTIONS)))
+    text = _LAST_TASK.sub(r"\1\2\n\1\n", text)
+    return _TASK.sub(_task, text).translate(_MARKS)
+
+
+def _resolve_addresses(
+    page: Document,
+    note: ConvertedNote,
+    conversion: Conversion,
+    resolve: Callable[[str], str | None],
+) -> None:
+    headings = {
+        f"#{each.attr('id')}": " ".join(each.text.split())[:_MAX_HEADING]
+        for each in page.select(":is(h1, h2, h3, h4, h5, h6)[id]")
+    }
     for each in page.select("a[href], img[src]"):
         name = "href" if each.tag == "a" else "src"
         address = (each.attr(name) or "").strip()
         if _DATA_URL.match(address):
             path = _stored(address, each, conversion)
             each.attrs[name] = note.address_of(path) if path else ""
+        elif address in headings:
+            each.attrs[name] = f"#{quote(headings[address])}"
         elif path := resolve(address):
             each.attrs[name] = note.address_of(path)
         elif _LOCAL.match(address):
             each.attrs[name] = _web_address(address, note)
+            conversion.omitted["addresses"] += not each.attr(name)
         if name == "href" and not each.attr(name):
             each.unwrap()
-    _mark_code(page)
-    fit_tables(page)
-    _mark_text(page, has_hashtags=has_hashtags)
-    _mark_checkboxes(page)
-    _mark_lines(page)
-    text = _NEXT_LINE.sub("  \n", page.to_markdown(_OPTIONS))
-    return _TASK.sub(_task, text).translate(_MARKS)
+    for each in page.select("img"):
+        address, words = each.attr("src") or "", each.attr("alt") or ""
+        if not address:
+            each.replace_with(Text(words))
+        elif address.startswith("http") and not words:  # it is shown as a link
+            each.attrs["alt"] = address.partition("?")[0].rpartition("/")[2]
 
 
 def _web_address(address: str, note: ConvertedNote) -> str:
@@ -131,19 +186,6 @@ def _web_address(address: str, note: ConvertedNote) -> str:
         if base.startswith("http") or address.startswith("//"):
             return urljoin(base if base.startswith("http") else "https:", address)
     return "" if address.startswith("/") else address
-
-
-def _mark_text(page: Document, *, has_hashtags: bool) -> None:
-    for each in page.descendants:
-        if not isinstance(each, Text):
-            continue
-        text = _INSIDE_WORD.sub(_UNDERSCORE, each.data.replace("\xa0", " "))
-        if "#" in text and not has_hashtags:
-            parent = each.parent
-            if not (isinstance(parent, Element) and parent.closest(_CODE)):
-                text = _HASHTAG.sub(_HASH, text)
-        if text != each.data:
-            each.data = text
 
 
 def _link_media(page: Document) -> None:
@@ -171,20 +213,6 @@ def _stored(address: str, element: Element, conversion: Conversion) -> str | Non
     return None
 
 
-def _mark_code(page: Document) -> None:
-    """Turn Evernote's code blocks into `pre`."""
-    for block in page.select('div[style*="-en-codeblock:"]'):
-        language = _LANGUAGE.search(block.attr("style") or "")
-        for each in block.select("div"):
-            if each.select_one("div, br") is None:
-                each.append(Text("\n"))
-        for each in block.select("br"):
-            each.replace_with(Text("\n"))
-        kind = {"class": f"language-{language[1]}"} if language else {}
-        code = Element("code", kind, [Text(block.text.rstrip())])
-        block.replace_with(Element("pre", {}, [code]))
-
-
 def _mark_checkboxes(page: Document) -> None:
     for box in page.select(f"{_BOXES}, {_ITEMS}"):
         mark = Text(_DONE if box.matches(_CHECKED) else _OPEN)
@@ -210,14 +238,16 @@ def _mark_checkboxes(page: Document) -> None:
 def _mark_lines(page: Document) -> None:
     """Mark each `div` that is followed by another line, not by a paragraph."""
     for each in page.select("div + div"):
-        before = each.previous_sibling
-        while isinstance(before, Text) and not before.data.strip():
-            before = before.previous_sibling
+        before = previous_content(each)
         if isinstance(before, Element) and _is_line(before) and _is_line(each):
             last = before[-1]
             if isinstance(last, Element) and last.tag == "br":
                 last.extract()
-            before.append(Text(_LINE_END))
+            is_in_cell = before.closest("td, th") is not None
+            before.append(Text("<br>" if is_in_cell else _LINE_END))
+    for each in page.select(":is(td, th) br:not(code br)"):
+        if _next_content(each) is not None:
+            each.replace_with(Text("<br>"))
 
 
 def _is_line(element: Element) -> bool:

@@ -4,6 +4,7 @@ Each note, notebook, tag and attachment has a file `ID.md`: a title, an empty li
 text, an empty line, and lines of `name: value`. Texts link to `:/ID`.
 """
 
+import html
 import posixpath
 import re
 from collections import defaultdict
@@ -14,6 +15,7 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.properties.days import read_time
+from daemon.interchange.escaping import link_text
 from daemon.interchange.note_apps.conversion import (
     ATTACHMENTS,
     Conversion,
@@ -22,7 +24,6 @@ from daemon.interchange.note_apps.conversion import (
 )
 from daemon.interchange.note_apps.converted_notes import (
     ConvertedNote,
-    escaped,
     folder_of,
     name_notes,
 )
@@ -163,7 +164,11 @@ def _text(
 
     def as_markdown(found: re.Match[str]) -> str:
         image, target, words = found.groups()
-        return f"![](:/{image})" if image else f"[{escaped(words)}](:/{target})"
+        return (
+            f"![](:/{image})"
+            if image
+            else f"[{link_text(html.unescape(words))}](:/{target})"
+        )
 
     text = item.text.read().decode()
     if item.get("markup_language") != _HTML:

@@ -10,6 +10,7 @@ from typing import Any, Final
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutEdge, PutNode
 from crdt.ids import MAX_LABEL_BYTES
+from daemon.interchange.escaping import escaped_lines
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
 from daemon.interchange.labels import label_of
@@ -170,8 +171,12 @@ class _Topics:
         is_shown = "\n" not in title and len(title.encode()) <= MAX_LABEL_BYTES
         note = topic.notes.plain.content if topic.notes and topic.notes.plain else ""
         texts = (note, *(each.content for each in topic.comments or ()))
-        body = filter(None, ("" if is_shown else title, *map(_lines, texts)))
-        node = PutNode(key=key, label=label_of(title) or NO_TEXT, metadata=metadata)
+        plain = filter(None, ("" if is_shown else title, *map(_lines, texts)))
+        body = [*map(escaped_lines, plain)]
+        if formula := topic.formula():
+            body.append(f"$$\n{formula}\n$$")
+        label = label_of(title) or label_of(formula) or NO_TEXT
+        node = PutNode(key=key, label=label, metadata=metadata)
         yield from self._rows.node(node, "\n\n".join(body), key)
         labels = topic.labels or ()
         yield from self._rows.tags(

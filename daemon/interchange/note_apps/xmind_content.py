@@ -1,6 +1,7 @@
 """Parses the sheets of an XMind map: `content.json`, or `content.xml` of XMind 8."""
 
 from collections import defaultdict
+from contextlib import suppress
 from typing import Final
 
 import msgspec
@@ -25,6 +26,11 @@ class _Notes(msgspec.Struct, gc=False):
     plain: _Part | None = None
 
 
+class _Extension(msgspec.Struct, gc=False):
+    provider: str = ""
+    content: msgspec.Raw = msgspec.Raw()
+
+
 class XmindTopic(msgspec.Struct, gc=False):
     """A topic, as `content.json` has it."""
 
@@ -40,6 +46,15 @@ class XmindTopic(msgspec.Struct, gc=False):
     children: "dict[str, list[XmindTopic]] | None" = None
     """By their kind: `attached`, `detached`, `summary` or `callout`."""
     timestamp: int | str | None = None
+    extensions: tuple[_Extension, ...] | None = None
+
+    def formula(self) -> str:
+        """Return the TeX of its formula, if it has one."""
+        for each in self.extensions or ():
+            if each.provider == "org.xmind.ui.mathJax":
+                with suppress(msgspec.MsgspecError, RecursionError):
+                    return msgspec.json.decode(each.content, type=_Part).content.strip()
+        return ""
 
 
 class XmindLine(msgspec.Struct, gc=False):
@@ -62,7 +77,10 @@ def sheets_of_json(content: bytes) -> list[XmindSheet]:
     """Return the sheets in UTF-8, or raise `InvalidError`."""
     try:
         return msgspec.json.decode(content, type=list[XmindSheet])
-    except (msgspec.MsgspecError, RecursionError):
+    except RecursionError:
+        detail = Message("import.xmind_too_deep", "the map has too many levels")
+        raise InvalidError("file", detail) from None
+    except msgspec.MsgspecError:
         raise not_a_map() from None
 
 

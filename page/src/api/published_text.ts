@@ -49,7 +49,10 @@ export function lengthOf(text: string): { size: number; most: number } {
   if (read < text.length) {
     return { size, most: [...text.slice(0, read)].length };
   }
-  return { size, most: size + Math.floor((MOST_TEXT_BYTES - written) / (Math.round(written / size) || 1)) };
+  return {
+    size,
+    most: size + Math.floor((MOST_TEXT_BYTES - written) / (Math.round(written / size) || 1)),
+  };
 }
 
 /** Returns what somebody typed or pasted as a text that may be published: one line in NFC. */

@@ -54,9 +54,7 @@ export function Propose({ guest }: { guest: Guest }) {
           >
             {words.propose.send}
           </button>
-          <span class={size > most ? "error-line" : "faint"}>
-            {words.propose.size(size, most)}
-          </span>
+          <span class={size > most ? "error-line" : "faint"}>{words.propose.size(size, most)}</span>
         </p>
         <div role="status">
           {refusal && <p class="error-line">{`${words.propose.notSent} ${reasonOf(refusal)}`}</p>}

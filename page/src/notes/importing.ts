@@ -90,7 +90,7 @@ async function imported(parcel: Parcel, deletes: boolean, source: string, change
     throw new Problem(words.import.unknown, 422);
   }
   const format = parcel.kind === "file" ? parcel.format : "markdown";
-  const query = { format, file: parcel.name, source, partial: parcel.kind === "some", force_deletions: deletes };
+  const query = { format, file: parcel.name, source, partial: parcel.kind === "some", force_deletions: deletes, ask: true };
   const body = await bodyOf(parcel, change);
   const before = await lastStep();
   const report = reportOf(await upload(addressOf("/v1/import", {}, query), body, (sent) => change({ sent })));

@@ -14,7 +14,9 @@ const LEAST_VOTES = 7;
 const STEPS = 100;
 const NEAREST = 0.55; // of the largest distance, so that circles do not hide each other
 
-function chanceFor({ affirm, dissent }: StanceCount = { affirm: 0, dissent: 0, passed: 0 }): number {
+function chanceFor(
+  { affirm, dissent }: StanceCount = { affirm: 0, dissent: 0, passed: 0 },
+): number {
   return (affirm + 1) / (affirm + dissent + 2);
 }
 
@@ -22,10 +24,18 @@ function chanceFor({ affirm, dissent }: StanceCount = { affirm: 0, dissent: 0, p
 export function groupPoints(count: number, texts: readonly Row[]): GroupPoint[] {
   const groups = [...Array(count).keys()];
   const distance = (one: number, other: number) =>
-    Math.sqrt(texts.reduce((sum, row) => sum + (chanceFor(row.groups[one]) - chanceFor(row.groups[other])) ** 2, 0));
+    Math.sqrt(
+      texts.reduce(
+        (sum, row) => sum + (chanceFor(row.groups[one]) - chanceFor(row.groups[other])) ** 2,
+        0,
+      ),
+    );
   const distances = groups.map((one) => groups.map((other) => distance(one, other)));
   const largest = Math.max(...distances.flat()) || 1;
-  let points = groups.map((at) => ({ x: -Math.cos((2 * Math.PI * at) / count), y: Math.sin((2 * Math.PI * at) / count) }));
+  let points = groups.map((at) => ({
+    x: -Math.cos((2 * Math.PI * at) / count),
+    y: Math.sin((2 * Math.PI * at) / count),
+  }));
   for (let step = 0; step < STEPS; step++) {
     points = points.map((own, at, all) => {
       const moved = { x: 0, y: 0 };
@@ -42,7 +52,11 @@ export function groupPoints(count: number, texts: readonly Row[]): GroupPoint[] 
 }
 
 /** Returns how likely a voter belongs to each group, or null if they have too few votes. */
-export function ownShares(sizes: readonly number[], texts: readonly Row[], own: OwnVotes): number[] | null {
+export function ownShares(
+  sizes: readonly number[],
+  texts: readonly Row[],
+  own: OwnVotes,
+): number[] | null {
   const voted = texts.filter(({ id }) => own[id]);
   const decided = voted.filter(({ id }) => own[id] !== "pass");
   if (voted.length < LEAST_VOTES || decided.length === 0) {

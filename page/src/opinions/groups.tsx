@@ -24,7 +24,13 @@ export function OpinionGroups({ groups, texts, own, words }: GroupsProps) {
       <h2 class="kind">{words.groups}</h2>
       <p class="faint">{words.groupsMean(groups.length)}</p>
       <Picture sizes={sizes} texts={texts} shares={shares} words={words} />
-      {own && <p class="opinion-own">{shares ? words.ownGroup(groupName(shares.indexOf(Math.max(...shares)))) : words.noOwnGroup}</p>}
+      {own && (
+        <p class="opinion-own">
+          {shares
+            ? words.ownGroup(groupName(shares.indexOf(Math.max(...shares))))
+            : words.noOwnGroup}
+        </p>
+      )}
       <div class="opinion-lists">
         {groups.map(({ people, distinctive }, at) => (
           <div key={at}>
@@ -38,7 +44,10 @@ export function OpinionGroups({ groups, texts, own, words }: GroupsProps) {
                     <li key={id}>
                       <q dir="auto">{row.text}</q>
                       <small>
-                        <strong class="opinion-divided">{votes.affirm > votes.dissent ? words.agrees : words.disagrees}</strong> {words.votes(votes)}
+                        <strong class="opinion-divided">
+                          {votes.affirm > votes.dissent ? words.agrees : words.disagrees}
+                        </strong>{" "}
+                        {words.votes(votes)}
                       </small>
                     </li>
                   )
@@ -68,9 +77,15 @@ function Picture({ sizes, texts, shares, words }: PictureProps) {
     return [start, Math.max(...circles.map((each) => each[axis])) + RADIUS + 4 - start];
   };
   const [[left, width], [top, height]] = [range("x"), range("y")];
-  const mean = (axis: "x" | "y") => circles.reduce((sum, each, at) => sum + each[axis] * (shares?.[at] ?? 0), 0);
+  const mean = (axis: "x" | "y") =>
+    circles.reduce((sum, each, at) => sum + each[axis] * (shares?.[at] ?? 0), 0);
   return (
-    <svg class="opinion-picture" viewBox={`${left} ${top} ${width} ${height}`} role="img" aria-label={words.groups}>
+    <svg
+      class="opinion-picture"
+      viewBox={`${left} ${top} ${width} ${height}`}
+      role="img"
+      aria-label={words.groups}
+    >
       {circles.map(({ x, y, r }, at) => (
         <g key={at} transform={`translate(${x} ${y})`}>
           <circle r={r} />

@@ -17,7 +17,7 @@ interface ReportFrameProps {
 
 export function ReportFrame({ name, about, words, children }: ReportFrameProps) {
   const shown = useRef<HTMLDivElement>(null);
-  const printed = useRef<HTMLElement>();
+  const printed = useRef<HTMLElement | null>(null);
   const title = about.question || name;
   const sheet = () => {
     const copy = element("main", "");
@@ -41,14 +41,21 @@ export function ReportFrame({ name, about, words, children }: ReportFrameProps) 
     document.body.append(printed.current);
     print();
   };
-  const save = () => download(new Blob([htmlOf(title, sheet())], { type: "text/html" }), "report.html");
+  const save = () =>
+    download(new Blob([htmlOf(title, sheet())], { type: "text/html" }), "report.html");
   return (
     <>
       <p class="opinion-ways">
-        <button type="button" class="button button-text" onClick={printSheet}>{words.print}</button>
-        <button type="button" class="button button-text" onClick={save}>{words.save}</button>
+        <button type="button" class="button button-text" onClick={printSheet}>
+          {words.print}
+        </button>
+        <button type="button" class="button button-text" onClick={save}>
+          {words.save}
+        </button>
       </p>
-      <div class="opinion-report" ref={shown}>{children}</div>
+      <div class="opinion-report" ref={shown}>
+        {children}
+      </div>
     </>
   );
 }
@@ -58,7 +65,9 @@ function element(tag: string, text: string): HTMLElement {
 }
 
 function htmlOf(title: string, sheet: HTMLElement): string {
-  const rules = [...document.styleSheets].flatMap((each) => [...each.cssRules].map((rule) => rule.cssText));
+  const rules = [...document.styleSheets].flatMap((each) =>
+    [...each.cssRules].map((rule) => rule.cssText),
+  );
   return [
     `<!doctype html><html lang="${document.documentElement.lang}"><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,

@@ -1,6 +1,12 @@
 // What the votes show, with or without guests: groups, lists, and the table of all posts.
 
-import type { CircleReport, GuestReport, StanceCount, TextResult, TextVerdict } from "../api/schema.ts";
+import type {
+  CircleReport,
+  GuestReport,
+  StanceCount,
+  TextResult,
+  TextVerdict,
+} from "../api/schema.ts";
 import type { OwnVotes } from "./group_layout.ts";
 import { OpinionGroups } from "./groups.tsx";
 import { groupName, ReportList, type ReportWords, VoteBar } from "./report_parts.tsx";
@@ -21,17 +27,24 @@ export function Results({ report, own, words }: ResultsProps) {
   const meanings = basis === "sides" ? words.withGroups : words.withoutGroups;
   const having = (verdict: TextVerdict) => texts.filter((each) => each.verdict === verdict);
   const unlisted = report.turnout.texts - texts.length;
-  const count = (verdict: TextVerdict) => having(verdict).length + (verdict === "too_few" ? unlisted : 0);
+  const count = (verdict: TextVerdict) =>
+    having(verdict).length + (verdict === "too_few" ? unlisted : 0);
   return (
     <>
       <p>
-        {[...CLAIMS, "mixed" as const, "too_few" as const].map((each) => `${words.verdicts[each]}: ${count(each)}. `)}
+        {[...CLAIMS, "mixed" as const, "too_few" as const].map(
+          (each) => `${words.verdicts[each]}: ${count(each)}. `,
+        )}
         {words.confidence} {basis !== "sides" && words[basis]}
       </p>
       {groups.length > 0 && <OpinionGroups groups={groups} texts={texts} own={own} words={words} />}
       <div class="opinion-lists">
         {CLAIMS.map((verdict) => (
-          <ReportList key={verdict} title={[words.verdicts[verdict], meanings[verdict]]} empty={words.nothingYet}>
+          <ReportList
+            key={verdict}
+            title={[words.verdicts[verdict], meanings[verdict]]}
+            empty={words.nothingYet}
+          >
             {having(verdict).map((each) => (
               <Listed key={each.id} row={each} words={words} />
             ))}
@@ -58,7 +71,9 @@ function countsOf({ members, guests, groups }: TextResult, words: ReportWords) {
 
 function Listed({ row, words }: { row: TextResult; words: ReportWords }) {
   const lead = ({ affirm, dissent }: StanceCount) => affirm - dissent;
-  const counts = countsOf(row, words).filter(({ votes }) => votes.affirm + votes.dissent + votes.passed > 0);
+  const counts = countsOf(row, words).filter(
+    ({ votes }) => votes.affirm + votes.dissent + votes.passed > 0,
+  );
   return (
     <li>
       <q dir="auto">{row.text}</q>
@@ -86,9 +101,13 @@ function Table({ rows, words }: { rows: readonly TextResult[]; words: ReportWord
       <table class="opinion-table">
         <thead>
           <tr>
-            {[words.post, words.result, ...countsOf(first, words).map(({ name }) => name)].map((name) => (
-              <th key={name} scope="col">{name}</th>
-            ))}
+            {[words.post, words.result, ...countsOf(first, words).map(({ name }) => name)].map(
+              (name) => (
+                <th key={name} scope="col">
+                  {name}
+                </th>
+              ),
+            )}
           </tr>
         </thead>
         <tbody>
@@ -97,7 +116,10 @@ function Table({ rows, words }: { rows: readonly TextResult[]; words: ReportWord
               <td dir="auto">{row.text}</td>
               <td>{words.verdicts[row.verdict]}</td>
               {countsOf(row, words).map(({ name, votes }) => (
-                <td key={name} data-name={name}>{`${votes.affirm} / ${votes.dissent} / ${votes.passed}`}</td>
+                <td
+                  key={name}
+                  data-name={name}
+                >{`${votes.affirm} / ${votes.dissent} / ${votes.passed}`}</td>
               ))}
             </tr>
           ))}

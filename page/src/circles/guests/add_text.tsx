@@ -25,7 +25,9 @@ export function AddText({ circle }: { circle: CircleDocument }) {
   const [typed, setTyped] = useState("");
   const [isAsking, setAsking] = useState(false);
   const statements = statementsIn(typed);
-  const long = statements.map((each, at) => ({ ...lengthOf(each), at })).find(({ size, most }) => size > most);
+  const long = statements
+    .map((each, at) => ({ ...lengthOf(each), at }))
+    .find(({ size, most }) => size > most);
   const close = () => setAsking(false);
   const publish = async () => {
     const given = { path: { id: circle.id }, body: { texts: statements } };
@@ -36,10 +38,24 @@ export function AddText({ circle }: { circle: CircleDocument }) {
   return (
     <section>
       <h2 class="kind">{words.texts}</h2>
-      <Labelled name={words.newText} hint={long ? words.tooLong(long.at + 1, long.size, long.most) : words.textMeans}>
-        {(ids) => <textarea {...ids} dir="auto" rows={4} value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />}
+      <Labelled
+        name={words.newText}
+        hint={long ? words.tooLong(long.at + 1, long.size, long.most) : words.textMeans}
+      >
+        {(ids) => (
+          <textarea
+            {...ids}
+            dir="auto"
+            rows={4}
+            value={typed}
+            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          />
+        )}
       </Labelled>
-      <Button disabled={statements.length === 0 || long !== undefined} onClick={() => setAsking(true)}>
+      <Button
+        disabled={statements.length === 0 || long !== undefined}
+        onClick={() => setAsking(true)}
+      >
         {words.addText}
       </Button>
       {isAsking && (
@@ -47,13 +63,17 @@ export function AddText({ circle }: { circle: CircleDocument }) {
           <CircleQuestion circle={circle} />
           <ol>
             {statements.map((each) => (
-              <li key={each} dir="auto">{each}</li>
+              <li key={each} dir="auto">
+                {each}
+              </li>
             ))}
           </ol>
           <Readers circle={circle} />
           <div class="dialog-ways">
             <Button onClick={close}>{texts.tell.keepHere}</Button>
-            <Button kind="others" onClick={publish}>{words.publishAll}</Button>
+            <Button kind="others" onClick={publish}>
+              {words.publishAll}
+            </Button>
           </div>
         </Dialog>
       )}

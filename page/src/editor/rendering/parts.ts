@@ -291,6 +291,6 @@ function trimmed(parts: Part[]): Part[] {
     typeof part === "string" ? part.trim() !== "" : !("tag" in part && part.tag === "br");
   const kept = parts.slice(parts.findIndex(says), parts.findLastIndex(says) + 1);
   return kept.map((part, index) =>
-    typeof part === "string" && index === 0 ? part.trimStart() : part,
+    typeof part === "string" && index === 0 ? part.replace(/^[ \t]+/, "") : part,
   );
 }

@@ -40,6 +40,7 @@ def result(ballots, **options):
 )
 @pytest.mark.parametrize("seed", range(3))
 def test_planted_groups_are_found_and_none_is_overruled(sizes, seed):
+    """Common ground needs each of them."""
     dice = Random(seed)
     views = ["+-+" + "".join(dice.choices("+-", k=40)) for _ in sizes]
     views[-1] = "+--" + views[-1][3:]
@@ -74,10 +75,12 @@ def test_planted_groups_are_found_and_none_is_overruled(sizes, seed):
     ],
 )
 def test_only_what_the_votes_show_is_claimed(ballots, expected):
+    """Few votes are no evidence."""
     assert result(ballots) == expected
 
 
 def test_groups_are_described_alike_with_and_without_guests():
+    """Both reports come from one analysis."""
     members = opinions(["++++++--"] * 20 + ["++++--++"] * 12)
     own = members.report([], {})
     joint = JointOpinions(members, GuestStances({}, set())).report("mill")
@@ -89,6 +92,7 @@ def test_groups_are_described_alike_with_and_without_guests():
 
 
 def test_guests_draw_all_texts_and_a_late_one_most():
+    """A text with few votes weighs more."""
     dice = Random(1)
     weights = [*map(draw_weight, [StanceCount(), *[StanceCount(30, 10)] * 19])]
     firsts = [drawn_order(weights, dice)[0] for _ in range(400)]

@@ -245,3 +245,16 @@ def test_a_second_download_of_an_edge_table_asks():
 
         with pytest.raises(UnclearSourceError):
             it.file("csv", content, "/knows (1).csv", has_short_items=True)
+
+
+def test_a_script_gets_a_source_of_its_own_for_an_unrelated_name():
+    """A second download is still the same source."""
+    content = b"Id,Label\n1,Dig\n2,Sow\n3,Reap\n"
+    with readings() as it:
+        found = [
+            it.file("csv", content, name, has_short_items=True, can_ask=False)
+            for name in ("/plan.csv", "/plan (1).csv", "/budget.csv")
+        ]
+
+    assert [each.source for each in found] == ["plan.csv", "plan.csv", "budget.csv"]
+    assert [[*each.similar] for each in found] == [[], [], ["plan.csv"]]

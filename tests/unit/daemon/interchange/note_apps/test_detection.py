@@ -67,10 +67,10 @@ def test_plain_texts_are_notes_if_nothing_else_is(graph):
 @pytest.mark.parametrize(
     ("names", "options", "said"),
     [
-        ("a.png b.png c.pdf", ARCHIVE, r"\(2 .png, 1 .pdf\).*--as-attachments"),
+        ("a.one b.one c.pdf", ARCHIVE, r"\(2 .one, 1 .pdf\).*--as-attachments"),
         ("", ARCHIVE, "holds no notes"),
-        ("archive_browser.html a.docx", ARCHIVE, "1 .docx"),
-        ("a.docx b.one c.png", None, "Export the notes as Markdown"),
+        ("archive_browser.html a.xml", ARCHIVE, "1 .xml"),
+        ("a.org b.one c.png", None, "Export the notes as Markdown"),
         ("notebook.zim a.txt", None, "In Zim"),
         ("a.opml a.txt", ARCHIVE, "each .opml file"),
     ],
@@ -103,10 +103,11 @@ def test_the_html_library_loads_only_for_html():
 
 
 def test_attachments_alone_can_be_imported_on_purpose(graph):
-    """A folder of pictures needs no option."""
+    """Pictures and documents need no option."""
+    graph.file("markdown", packed({"c.docx": "text"}), "/letters.zip", ARCHIVE)
     graph.file("markdown", packed({"a.png": "png"}), "/pictures")
     options = ConversionOptions(is_archive=True, as_attachments=True)
     graph.file("markdown", packed({"b.html": "<p>"}), "/pages.zip", options)
 
-    assert graph.labels().keys() == {"a.png", "b.html"}
-    assert graph.remarks == ["The folder has no notes, only attachments."]
+    assert graph.labels().keys() == {"a.png", "b.html", "c.docx"}
+    assert graph.remarks == ["It has no notes, only attachments."] * 2

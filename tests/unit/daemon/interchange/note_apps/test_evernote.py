@@ -138,3 +138,23 @@ def test_tasks_arrive_and_what_is_left_out_is_counted(graph):
         "import.encrypted_passages",
         "import.absent_files",
     ]
+
+
+@pytest.mark.parametrize(
+    ("zone", "option", "due"),
+    [
+        ("America/New_York", "date_only", "2026-03-10"),
+        ("Asia/Tokyo", "date_time", "2026-03-11 12:59"),
+        ("../Nowhere", "date_only", "2026-03-11 03:59 UTC"),
+    ],
+)
+def test_a_task_is_due_in_its_own_time_zone(graph, zone, option, due):
+    """Evernote stores a day as its last second."""
+    task = (
+        "<task><title>Tax</title><dueDate>20260311T035959Z</dueDate>"
+        f"<dueDateUIOption>{option}</dueDateUIOption><timeZone>{zone}</timeZone></task>"
+    )
+
+    graph.file("enex", enex(enex_note("N", more=task)), "/a.enex")
+
+    assert graph.text("N") == f"- [ ] Tax (due {due})\n"

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from daemon.packing.folder import find_notes
 from tests.support.replicas.app_exports import joplin_item, keep_json, packed
 
 JEX = {
@@ -133,3 +134,44 @@ def test_simplenote_is_read_from_its_json(graph):
     assert graph.labels().keys() == {"Beans", "Soil", "tag:x"}
     assert graph.targets("Beans") == {"Soil", "tag:x"}
     assert graph.node("Soil").created_ms == 1_706_696_100_000
+
+
+def test_each_note_of_keep_is_imported_or_named(graph, tmp_path):
+    """Other hidden files stay out."""
+    files = {
+        ".NET.json": keep_json(".NET", textContent="2*3*4"),
+        ".secrets.json": "{}",
+        "Large.json": keep_json("Large", textContent="a" * 2**22),
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+
+    graph.file("markdown", b"".join(find_notes(tmp_path).stream()), "/Keep")
+
+    ((key, label),) = graph.labels().items()
+    assert (label, graph.text(key)) == (".NET", "2\\*3\\*4\n")
+    assert [(e.item, str(e.error)) for e in graph.refusals] == [
+        ("Large.json", "the note is too large")
+    ]
+
+
+def test_notes_of_keep_beside_markdown_get_a_remark(graph):
+    """They become attachments."""
+    files = {"Drive/README.md": "Hello", "Keep/Milk.json": keep_json("Milk")}
+
+    graph.file("markdown", packed(files), "/Takeout")
+
+    assert [each.code for each in graph.remarks] == ["import.keep_beside_markdown"]
+
+
+def test_a_file_name_that_is_no_title_is_not_the_label(graph):
+    """Those of Notion end in an id, and those of TextBundles are all `text`."""
+    graph.notes(
+        {
+            f"Plan 1 2 {'a' * 32}": "# Plan: 1/2\n\n# Spring\n",
+            "Ferry.textbundle/text": "## A chapter\n",
+            "Other.textbundle/text": "# A text\n",
+        }
+    )
+
+    assert sorted(graph.labels().values()) == ["A text", "Ferry", "Plan: 1/2"]

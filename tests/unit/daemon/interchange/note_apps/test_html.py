@@ -29,11 +29,46 @@ from tests.support.replicas.app_exports import enex, enex_note, packed
             "| a | b |  |\n| --- | --- | --- |\n|  | c | d |",
         ),
         ("<table><tr><td><pre>a</pre></td></tr></table>", "```\na\n```"),
+        ("10<sup>6</sup> H<sub>2</sub>O", "10<sup>6</sup> H<sub>2</sub>O"),
+        ('<span style="text-decoration: line-through">a </span>b', "~~a~~ b"),
+        (
+            '<style>.c1{vertical-align:super}</style>m<span class="c1">2</span>',
+            "m<sup>2</sup>",
+        ),
+        ('<span style="--en-highlight:yellow">a</span> b==c', r"==a== b\=\=c"),
+        ("<div>if a:</div><div>&nbsp; &nbsp;b</div>", "if a:  \n\xa0\xa0\xa0b"),
+        ("<div><en-todo/>a</div><div>b</div>", "- [ ] a\n\nb"),
+        ("<ul><li><en-todo/>a</li></ul>" * 2, "- [ ] a\n- [ ] a"),
+        (
+            '<ol><li>a</ol><ol start="2"><li>b</ol><ol start="3"><li>c</ol>',
+            "1. a\n2. b\n3. c",
+        ),
+        (
+            '<div style="--en-codeblock:true;--en-syntaxLanguage:go">a</div>',
+            "```go\na\n```",
+        ),
+        (
+            '<pre><a href="https://a.org">b</a></pre>',
+            "```\nb\n```\n\n[b](https://a.org)",
+        ),
+        (
+            '<figure class="callout" style="white-space:pre-wrap">a\nb</figure>',
+            "> a  \n> b",
+        ),
+        (
+            (
+                '<span class="katex"><math><mi>ez</mi><annotation'
+                ' encoding="application/x-tex">e^z</annotation></math>ez</span>'
+            ),
+            "$e^z$",
+        ),
+        ('<a href="#x">a</a><h2 id="x">b c</h2>', "[a](#b%20c)\n\n## b c"),
+        ("<table><tr><td>1<br/>2</td></tr></table>", "| 1<br>2 |\n| --- |"),
         ('<a href="/wiki/Bean">a</a><script>b</script>', "a"),
     ],
 )
 def test_markup_of_note_apps_becomes_markdown(graph, content, text):
-    """No HTML is left, and plain text makes no tags or links."""
+    """Plain text makes no tags or links."""
     graph.file("enex", enex(enex_note("N", content)), "/a.enex")
 
     assert (graph.text("N"), graph.links("N")) == (text + "\n", set())
@@ -84,3 +119,16 @@ def test_a_page_that_is_too_complex_costs_only_itself(graph, monkeypatch):
 
     assert graph.labels() == {"a": "a"}
     assert [each.item for each in graph.refusals] == ["b.html"]
+
+
+def test_what_is_dropped_is_counted(graph):
+    """Also in XHTML, where an empty script hides nothing."""
+    page = '<head><script src="a.js"/></head><a href="/b">Slate</a><svg/><canvas/>'
+
+    graph.file("markdown", packed({"a.xhtml": page}), "/export")
+
+    assert graph.text("a") == "Slate\n"
+    assert [(each.code, each[-2]) for each in graph.remarks] == [
+        ("import.dropped_addresses", "1"),
+        ("import.dropped_objects", "2"),
+    ]

@@ -96,3 +96,24 @@ def test_an_unreadable_map_is_an_error(content):
     """It names a password as a possible cause."""
     with readings() as graph, pytest.raises(InvalidError, match="password"):
         graph.file("xmind", content, "/garden.xmind")
+
+
+def test_a_formula_is_kept_and_a_note_stays_plain_text(graph):
+    """A topic that has only a formula is labelled by it."""
+    formula = {"provider": "org.xmind.ui.mathJax", "content": {"content": "E=mc^2"}}
+    topic = {"id": "a", "notes": {"plain": {"content": "$1"}}, "extensions": [formula]}
+    content = zipped({"content.json": json.dumps([{"rootTopic": topic}])})
+
+    graph.file("xmind", content, "/a.xmind")
+
+    assert graph.labels() == {"a": "E=mc^2"}
+    assert graph.text("a") == "\\$1\n\n$$\nE=mc^2\n$$"
+
+
+def test_a_deep_map_is_not_called_damaged(graph):
+    """The message names the cause."""
+    topic = '{"id":"a","children":{"attached":[' * 90_000 + "]}}" * 90_000
+    content = zipped({"content.json": f'[{{"rootTopic":{topic}}}]'})
+
+    with pytest.raises(InvalidError, match="too many levels"):
+        graph.file("xmind", content, "/a.xmind")

@@ -17,10 +17,12 @@ from daemon.cli.commands.circles.post_lists import statements_in
     ],
 )
 def test_the_same_statements(content, is_table):
+    """However the list was saved."""
     assert statements_in(content, is_table=is_table) == ["Trees, please", "1. Mai frei"]
 
 
 @pytest.mark.parametrize("content", ["", "a,b\n1,2", "text\n", 'text\n"open\nnext'])
 def test_a_table_without_statements_is_refused(content):
+    """Its other columns are not posted."""
     with pytest.raises(InvalidError):
         statements_in(content, is_table=True)

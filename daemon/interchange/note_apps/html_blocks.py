@@ -1,0 +1,89 @@
+"""Turns the code, formulas, callouts and lists of note apps into ordinary HTML."""
+
+import re
+from typing import Final
+
+from turbohtml import Document, Element, Node, Text
+
+from daemon.interchange.note_apps.html_inline import FORMULA
+
+_CODE_BLOCKS: Final = (
+    'div[style*="-en-codeblock:"],'
+    ' div[style*=monospace]:is([style*="white-space:pre"], [style*="white-space: pre"])'
+)
+_LANGUAGE: Final = re.compile(r"(?:codeblock|syntax)Language:\s*([\w+#-]+)\s*(?:;|$)")
+_TEX_COMMENT: Final = re.compile(r"(\\.)|%.*")
+
+
+def fit_code(page: Document) -> None:
+    """Turn code blocks into `pre`, and take links and images out of code."""
+    for block in page.select(f"pre, {_CODE_BLOCKS}"):
+        for each in reversed(block.select("a[href], img")):
+            if each.tag == "img" or each.attr("href") != each.text:
+                each.replace_with(Text(each.text))
+                block.insert_after(Element("p", {}, [each]))
+        if block.tag != "pre":
+            block.replace_with(_preformatted(block))
+    for link in page.select("code a[href]:not(pre a)"):
+        if (code := link.closest("code")) is not None:
+            code.tag = "span"
+            for text in [e for e in code.descendants if isinstance(e, Text)]:
+                text.replace_with(Element("code", {}, [Text(text.data)]))
+
+
+def _preformatted(block: Element) -> Element:
+    language = _LANGUAGE.search(block.attr("style") or "")
+    for each in block.select("div"):
+        if each.select_one("div, br") is None:
+            each.append(Text("\n"))
+    for each in block.select("br"):
+        each.replace_with(Text("\n"))
+    kind = {"class": f"language-{language[1]}"} if language else {}
+    return Element("pre", {}, [Element("code", kind, [Text(block.text.rstrip())])])
+
+
+def fit_formulas(page: Document) -> None:
+    """Replace MathML, and what KaTeX draws beside it, by its TeX if it has any."""
+    for math in page.select("math"):
+        source = math.select_one('annotation[encoding="application/x-tex"]')
+        tex = (math.attr("alttext") or "") if source is None else source.text
+        tex = " ".join(_TEX_COMMENT.sub(r"\1", tex).split())
+        if not tex:
+            continue
+        if math.closest("td, th") is not None:
+            tex = tex.replace(r"\|", r"\Vert{}").replace("|", r"\vert{}")
+        dollars = "$$" if math.attr("display") == "block" else "$"
+        whole = math.closest(".katex, .mwe-math-element")
+        formula = Element(FORMULA, {}, [Text(f"{dollars}{tex}{dollars}")])
+        (math if whole is None else whole).replace_with(formula)
+    for each in page.select("msup > :nth-child(2), msub > :nth-child(2)"):
+        tag = "sup" if each.matches("msup > *") else "sub"
+        each.replace_with(Element(tag, {}, [Text(each.text)]))
+
+
+def fit_notion_blocks(page: Document) -> None:
+    """Notion has a figure for a callout, and a list for each item."""
+    for each in page.select("figure.callout"):
+        each.tag = "blockquote"
+    counts: dict[Element, int] = {}
+    for each in page.select("ul + ul, ol + ol"):
+        before = previous_content(each)
+        if not isinstance(before, Element):
+            continue
+        count = counts.get(before) or len(before.select(":scope > li"))
+        if each.tag == "ul" or _start(each) == _start(before) + count:
+            counts[before] = count + len(each.select(":scope > li"))
+            before.extend([*each.extract().children])
+
+
+def _start(numbered: Element) -> int:
+    digits = (numbered.attr("start") or "")[:9]
+    return int(digits) if digits.isdecimal() else 1
+
+
+def previous_content(node: Node) -> Node | None:
+    """Return the sibling before a node, passing over white space."""
+    before = node.previous_sibling
+    while isinstance(before, Text) and not before.data.strip():
+        before = before.previous_sibling
+    return before
