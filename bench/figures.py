@@ -24,7 +24,7 @@ from typing import Final, NamedTuple
 from bench.cases import measure
 from bench.circle_sets import measure_circle_sets
 from bench.circles import measure_circle
-from bench.compare.__main__ import CASES, compare
+from bench.compare.__main__ import compare
 from bench.contributions import measure_contributions
 from bench.devices import measure_devices, measure_first_sync
 from bench.folder_sync.tables import beside_syncthing, model_table
@@ -46,18 +46,10 @@ _QUICK: Final = 1_000
 _SEED: Final = 1
 _TURNS: Final = 3
 
-_IMPORT: Final = "Import in one request"
-_WORD: Final = "Search for one word"
-_MEMORY: Final = "Memory after start-up"
-_FIRST_SYNC: Final = "First sync of a new device"
-HEADLINES: Final = (_IMPORT, _WORD, _MEMORY, _FIRST_SYNC, CASES[0].text)
-"""The rows that the README repeats."""
-_VAULT_HEADLINE: Final = re.compile(
-    r"^(?:\| \| Fractality.*|\|---.*|\| One note saved: time .*"
-    r"|\| (?:First sync|A word|A folder).*: (?:CPU|written) .*)$",
-    re.MULTILINE,
+_HEADLINE: Final = re.compile(
+    r"^(?:\| \| Fractality|\|---|\| [^|]+: (?:CPU|written|memory) ).*$", re.MULTILINE
 )
-_MEASURED: Final = re.compile(r"^Measured on \S+ with Fractality (\S+)", re.MULTILINE)
+"""The rows that the README repeats. Times would include Syncthing's own delay."""
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
 """What is measured by default, in this order."""
 LONG_PARTS: Final = ("million", "model", "saves")
@@ -65,20 +57,22 @@ LONG_PARTS: Final = ("million", "model", "saves")
 # Each row of a group: what the page calls it, and the case of a benchmark. If a case
 # has several figures, the first one is taken.
 _ONE_DEVICE: Final = {
-    _IMPORT: "import by batch",
+    "Import in one request": "import by batch",
+    "Durable change of a node, right after the import": "change after the import",
+    "Memory after the import": "RSS after import",
     "Durable change of a node": "durable change of a node by HTTP",
     "Read of a node": "read by key by HTTP",
     "Neighbours of a node": "neighbours by HTTP",
     "Cheapest path between two nodes": "path by HTTP",
     "List of the latest changes": "latest changes by HTTP",
-    _WORD: "text search, one word",
+    "Search for one word": "text search, one word",
     "Search by meaning, given the query vector": "search by meaning",
     "Start-up until the first response": "cold start to first answer",
-    _MEMORY: "RSS after start",
+    "Memory after start-up": "RSS after start",
     "Disk, without embeddings": "disk",
 }
 _NEW_DEVICE: Final = {
-    _FIRST_SYNC: "first sync to a new device, both durable",
+    "First sync of a new device": "first sync to a new device, both durable",
     "Read of a node during first sync": "read by HTTP during first sync, taking",
     "Memory after first sync": "RSS of the new device after first sync",
 }
@@ -305,15 +299,10 @@ def block_of(page: str, name: str) -> str:
 
 
 def headlines(page: str) -> dict[str, str]:
-    """Return the README's blocks, with the versions that `page` says were measured."""
-    main_parts = block_of(page, "graph") + block_of(page, "Yjs")
-    releases = " and ".join(dict.fromkeys(_MEASURED.findall(main_parts)))
-    rows = dict(re.findall(r"^\| ([^|]+) \| ([^|]+) \|", main_parts, re.MULTILINE))
-    lines = (f"| {text} | {rows[text]} |" for text in HEADLINES)
-    return {
-        "figures": "\n".join((f"| Fractality {releases} | |", "|---|---|", *lines)),
-        "vault": "\n".join(_VAULT_HEADLINE.findall(block_of(page, "vault"))),
-    }
+    """Return the README's block, without the columns of an earlier release."""
+    rows = [each.split("|") for each in _HEADLINE.findall(block_of(page, "vault"))]
+    width = rows[0].index(" ratio ") + 1
+    return {"vault": "\n".join("|".join(each[:width]) + "|" for each in rows)}
 
 
 def _graph(nodes: int) -> Group:

@@ -16,7 +16,7 @@ import sys
 import time
 import tracemalloc
 from collections import Counter, defaultdict
-from collections.abc import Hashable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 from math import comb
 from pathlib import Path
@@ -29,8 +29,9 @@ from bench.resonance import CIRCLE, FOUNDERS, embed, records_of
 from consensus.embedding.model_folder import find_model
 from consensus.opinions.facets import facets_of
 from consensus.opinions.groups import groups_of
-from consensus.opinions.report import Opinions, ToldText, agreement
+from consensus.opinions.report import Opinions, ToldText
 from consensus.opinions.stances import Stance, StanceCount, written
+from consensus.opinions.verdicts import agreement
 from consensus.records.vote import Vote, cast_vote
 from consensus.rule.parameters import Preset
 from consensus.rule.resonance import consensus
@@ -223,17 +224,6 @@ def _votes(cast: Cast) -> list[Vote]:
         for id_, stance in said.items()
         for names, choice in [written(stance)]
     ]
-
-
-def adjusted_rand_index(pairs: Sequence[tuple[Hashable, Hashable]]) -> float:
-    """Return the adjusted Rand index of two groupings."""
-
-    def together(names: Iterable[Hashable]) -> int:
-        return sum(comb(count, 2) for count in Counter(names).values())
-
-    one, other = together(a for a, _ in pairs), together(b for _, b in pairs)
-    expected = one * other / comb(len(pairs), 2)
-    return (together(pairs) - expected) / ((one + other) / 2 - expected or 1)
 
 
 def _cost(count: int) -> None:

@@ -3,7 +3,7 @@
 DIR is one conversation of the repository compdemocracy/openData. Each participant is a
 guest who sends their votes by HTTP to one of two relay processes. After a third of the
 votes one process is killed, and after two thirds the database. Statements that Polis's
-moderators rejected are left out. It compares the report with Polis's groups.
+moderators rejected are left out. It compares the report with Polis's top ten.
 """
 
 import argparse
@@ -24,7 +24,6 @@ from bench.guest_crowd import Crowd, SigningGuest
 from bench.guest_round import RunningRound, running_round, verified
 from bench.opinions import (
     POLIS_STANCES,
-    adjusted_rand_index,
     name_of,
     read_polis,
     read_table,
@@ -33,12 +32,9 @@ from bench.opinions import (
 from bench.polis_replay import checked_conversation
 from bench.process import PROGRAM
 from bench.resonance import published
-from consensus.guests.report import GUEST, GuestStances, JointOpinions
 from consensus.guests.signed import read_guest_vote
-from consensus.opinions.report import Opinions
 from consensus.opinions.stances import Stance
-from consensus.records.moderation import Moderation, guest_text_id
-from consensus.rule.invitations import InviteTree
+from consensus.records.moderation import guest_text_id
 from relay.server.relay_home import CODE_FILE, KEYS_FILE
 
 _TOP: Final = 10
@@ -78,7 +74,6 @@ async def _replay(folder: Path) -> dict[str, Any]:
         report, records = round_.ask("GET", "/report"), round_.save_records()
         stored = _stored_votes(round_.id, records)
         is_verified = verified(records)[0] == report
-    by_key = {GUEST + guests[each].public_key: group for each, group in groups.items()}
     theirs = top_of_polis({each: cast[each] for each in groups}, groups)[:_TOP]
     ours = [bytes.fromhex(each["id"]) for each in report["common"]]
     return {
@@ -88,7 +83,6 @@ async def _replay(folder: Path) -> dict[str, Any]:
         "repeated_requests": crowd.repeated,
         "lost_votes": len(crowd.acknowledged.items() - stored.items()),
         "is_verified": is_verified,
-        "ari": round(_agreement_of_sides(report, texts, stored, by_key), 3),
         "top_ten_in_report": len({*theirs} & {*ours}) / _TOP,
         "top_ten_in_its_top_ten": len({*theirs} & {*ours[:_TOP]}) / _TOP,
     }
@@ -137,25 +131,6 @@ def _stored_votes(round_id: bytes, records: Path) -> dict[tuple[bytes, bytes], S
         items = (json.loads(line).get("guest_vote") for line in lines)
         votes = (read_guest_vote(round_id, bytes.fromhex(x)) for x in items if x)
         return {(x.guest, x.text_id): x.stance for x in votes if x.stance is not None}
-
-
-def _agreement_of_sides(
-    report: Any,
-    texts: Mapping[str, str],
-    votes: Mapping[tuple[bytes, bytes], Stance],
-    groups: Mapping[bytes, str],
-) -> float:
-    """Return the ARI of the report's sides. It names nobody, so they are found anew."""
-    stances: dict[bytes, dict[bytes, Stance]] = {}
-    for (guest, text_id), stance in votes.items():
-        stances.setdefault(text_id, {})[guest] = stance
-    moderation = Moderation(accepted={guest_text_id(x): x for x in texts.values()})
-    members = Opinions((), (), InviteTree({}), moderation)
-    sides = JointOpinions(members, GuestStances(stances, set())).sides or ()
-    assert [*map(len, sides)] == [each["guests"] for each in report["turnout"]["sides"]]
-    return adjusted_rand_index(
-        [(at, groups[x]) for at, side in enumerate(sides) for x in side if x in groups]
-    )
 
 
 if __name__ == "__main__":

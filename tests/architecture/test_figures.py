@@ -27,13 +27,13 @@ MARKED: Final = "a\n<!-- make figures: x -->\nold\n\n<!-- end -->\nb\n"
 
 
 def test_the_readme_has_the_figures_of_the_page() -> None:
-    """Its five figures equal those of docs/performance.md, digit for digit."""
+    """They equal those of docs/performance.md, and include the worst ratio."""
     readme = (REPOSITORY / README).read_text()
     blocks = headlines(MANUAL)
-    table = blocks["figures"]
+    ratios = re.findall(r"\| (\d+\.\d\d) \|", block_of(MANUAL, "vault"))
 
     assert filled(readme, blocks) == readme
-    assert len(re.findall(r"\| \d[^|]*\|$", table, re.MULTILINE)) == 5
+    assert f"| {max(ratios, key=float)} |" in blocks["vault"]
 
 
 def test_the_page_has_the_rows_of_the_benchmark() -> None:
@@ -51,7 +51,7 @@ def test_the_page_has_the_rows_of_the_benchmark() -> None:
 def test_the_readme_repeats_some_rows_of_the_vault():
     """Writing one part leaves the others as they are."""
     head = "| | Fractality | Syncthing 1 | ratio |\n|---|---|---|---|\n"
-    kept, other = "| First sync: CPU | 1 s | 2 s | 0.50 |\n", "| At rest: CPU | 1 |"
+    kept, other = "| First sync: CPU | 1 s | 2 s | 0.50 |\n", "| A save: time | 1 |"
 
     pages = with_part("vault", head + kept + other)
 
