@@ -200,6 +200,10 @@ thorough: $(DEVELOPING) ## Run property tests and simulations with at least 100 
 		--timeout=18000 tests/unit tests/system/test_durability.py \
 		tests/system/test_notes_folders.py
 
+.PHONY: seeds
+seeds: .test-setup ## Run each simulation with three fresh seeds, or with those from SEED on.
+	first=$(or $(SEED),$$(date +%y%m%d0)); $(RUN_TESTS) --seeds $$first:$$((first + 3)) tests/unit $(PYTEST)
+
 .PHONY: kills
 kills: $(DEVELOPING) ## Kill devices that sync notes folders, and check for lost text; ROUNDS=100.
 	KILLS=$(or $(ROUNDS),100) SEED=$(or $(SEED),1) $(PYTHON_HERE) -m pytest -n0 \

@@ -36,6 +36,8 @@ settings.register_profile(
     "thorough", deadline=None, max_examples=10_000, derandomize=False
 )
 settings.load_profile("project")
+# Debug mode keeps its checks, but a stack for each callback would cost much more.
+asyncio.constants.DEBUG_STACK_DEPTH = 1
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.13"]
+        python: ["3.11", "3.14"]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The tests need Debian's packages, network namespaces, a loop device and /dev/shm.

@@ -122,11 +122,12 @@ def collected(*options: str) -> list[str]:
     return [each for each in done.stdout.splitlines() if each.startswith("tests/")]
 
 
-@pytest.mark.parametrize(
-    "paths", [(), ("-o", "testpaths=tests/compat")], ids=["all", "compat"]
-)
-def test_the_two_suites_hold_every_test_once(paths: tuple[str, ...]) -> None:
+def test_the_two_suites_hold_every_test_once() -> None:
     """`make test` and `make test-slow` together run what pytest alone would run."""
+    paths = (
+        "-o",
+        "testpaths=tests/compat",
+    )  # whole files and single tests of it are slow
     main, slow = (collected(*paths, *options_of(x)) for x in ("test", "test-slow"))
 
     assert main

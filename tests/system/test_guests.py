@@ -290,6 +290,7 @@ def test_a_list_is_published_in_one_step(town, tmp_path):
 
 
 def test_a_report_may_be_larger_than_a_message(town):
+    """It comes in pages."""
     park = founded(town)
     texts = {f"{number} {'x' * 270}" for number in range(600)}
     for text in texts:

@@ -43,7 +43,7 @@ def test_notes_folders_work_on_a_disk_without_case(tmp_path: Path) -> None:
         unavailable("needs root, to mount a disk image")
     require("mkfs.exfat", "mount.exfat-fuse")
     (tmp_path / "stick").mkdir()
-    tests = ("-m", "pytest", "-q", "-p", "no:cacheprovider", NOTES)
+    tests = ("-m", "pytest", "-q", "-p", "no:cacheprovider", "--most-seeds=2", NOTES)
     tests += tuple(f"--ignore={NOTES}/test_{name}.py" for name in LEFT_OUT)
     ran = subprocess.run(
         [

@@ -8,6 +8,9 @@ import pytest
 
 def pytest_addoption(parser):
     parser.addoption("--seeds", type=_seeds, help="COUNT, or FIRST:END")
+    parser.addoption(
+        "--most-seeds", type=int, help="only the last so many of each test"
+    )
 
 
 def _seeds(text):
@@ -24,6 +27,13 @@ def pytest_generate_tests(metafunc):
         wanted = pytest.mark.parametrize("seed", seeds).mark
         marks = metafunc.definition.own_markers
         marks[:] = [wanted if _gives_seeds(each) else each for each in marks]
+    elif most := metafunc.config.getoption("most_seeds"):
+        marks = metafunc.definition.own_markers
+        marks[:] = [_last(each, most) if _gives_seeds(each) else each for each in marks]
+
+
+def _last(mark, count):
+    return pytest.mark.parametrize("seed", [*mark.args[1]][-count:]).mark
 
 
 def pytest_collection_modifyitems(items, config):
