@@ -24,7 +24,7 @@ _OFFLINE_EDITS: Final = 1_000
 _MESH: Final = 8
 _IDLE_LINKS: Final = 3
 _IDLE_SECONDS: Final = 30
-_TIMEOUT_SECONDS: Final = 600.0
+_TIMEOUT_SECONDS: Final = 1800.0
 _MEGABYTE: Final = 1_000_000
 _FILE_MEGABYTES: Final = 200
 _READS_MEANWHILE: Final = (
@@ -55,7 +55,9 @@ def measure_devices(
 def measure_first_sync(nodes: int, seed: int) -> Iterator[Figure]:
     """Yield the figures of a new device that gets a graph of `nodes` nodes."""
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
-        yield from _first_sync(Path(folder), nodes, seed)
+        with _initialised(Path(folder) / "laptop") as laptop:
+            laptop.stream("/v1/batch", batch_lines(nodes, seed))
+        yield from first_sync_from(Path(folder) / "laptop", nodes)
 
 
 def pair(inviter: DaemonProcess, home: Path) -> None:
@@ -233,10 +235,10 @@ def _back_after_kill(laptop: DaemonProcess, phone: DaemonProcess) -> float:
         return time.perf_counter() - started
 
 
-def _first_sync(folder: Path, nodes: int, seed: int) -> Iterator[Figure]:
-    with _initialised(folder / "laptop") as laptop:
-        laptop.stream("/v1/batch", batch_lines(nodes, seed))
-        time.sleep(2)  # maintenance after the import must not be measured
+def first_sync_from(home: Path, nodes: int) -> Iterator[Figure]:
+    """Yield the same for a home that has the graph; the new one is made beside it."""
+    folder = home.parent
+    with DaemonProcess(home) as laptop:
         pair(laptop, folder / "phone")
         started = time.perf_counter()
         with DaemonProcess(folder / "phone") as phone, ExitStack() as stack:

@@ -26,7 +26,7 @@ from bench.circle_sets import measure_circle_sets
 from bench.circles import measure_circle
 from bench.compare.__main__ import compare
 from bench.contributions import measure_contributions
-from bench.devices import measure_devices, measure_first_sync
+from bench.devices import first_sync_from, measure_devices
 from bench.folder_sync.tables import beside_syncthing, model_table
 from bench.notes import NOTES, measure_notes
 from bench.page import measure_page
@@ -309,14 +309,15 @@ def _graph(nodes: int) -> Group:
     return Group(
         f"A graph of {nodes:,} nodes",
         _ONE_DEVICE | _NEW_DEVICE,
-        [lambda: _one_device(nodes), lambda: measure_first_sync(nodes, _SEED)],
+        [lambda: _of_graph(nodes)],
     )
 
 
-def _one_device(nodes: int) -> Iterator[Figure]:
+def _of_graph(nodes: int) -> Iterator[Figure]:
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
         home = Path(folder) / "home"
         yield from measure(home, nodes, _SEED)
+        yield from first_sync_from(home, nodes)
         yield from measure_vectors(home, nodes, _SEED)
 
 

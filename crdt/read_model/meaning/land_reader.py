@@ -45,7 +45,7 @@ _LEAST_UNSAVED: Final = 50
 _UNSAVED_FRACTION: Final = 20
 """Places are saved when so many, and such a part of all, are new."""
 _SAVED: Final = "land places"
-_PREPARED: Final = 2_000_000
+_PREPARED: Final = 250_000
 _MANY: Final = 50_000
 _MANY_CHANGED: Final = 1_000
 """To read the types of all nodes costs less than to remember more keys or commits."""
@@ -154,7 +154,7 @@ class LandReader(StoreReader):
     def prepare(self) -> None:
         """Place what is new before somebody looks.
 
-        Of the largest graphs this takes much memory, so there it is done on demand.
+        In large graphs this would slow down writes and syncs, so it is done on demand.
         """
         if len(self._index.keys) <= _PREPARED:
             self._refresh()
