@@ -18,7 +18,7 @@ import msgspec
 from consensus.guests.sparse_sides import SparseVoteTable
 from consensus.opinions.analysis import METHOD, OpinionGroup, VoteAnalysis
 from consensus.opinions.first_method import FirstAnalysis
-from consensus.opinions.groups import Groups
+from consensus.opinions.groups import VoterGroups
 from consensus.opinions.report import (
     Opinions,
     ReportBasis,
@@ -144,7 +144,7 @@ class JointOpinions:
         )
 
     @property
-    def sides(self) -> Groups | None:
+    def sides(self) -> VoterGroups | None:
         """The opinion groups, if the votes show any."""
         return self._analysis.groups or None
 

@@ -7,7 +7,7 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from consensus.opinions.groups import Groups, groups_of
+from consensus.opinions.groups import VoterGroups, groups_of
 from consensus.opinions.sides import active_voters, votes_by_author
 from consensus.opinions.stances import StanceCount, Stances
 from consensus.opinions.verdicts import TextVerdict, distinction, verdict_of
@@ -45,7 +45,7 @@ class VoteAnalysis:
         return self._counted(active_voters(votes_by_author(self._stances)))
 
     @cached_property
-    def groups(self) -> Groups:
+    def groups(self) -> VoterGroups:
         """The opinion groups, if there are any."""
         return groups_of(self._stances, self.voters)
 

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Final
 
 from consensus.opinions.analysis import Counted, OpinionGroup, VoteAnalysis
-from consensus.opinions.groups import Groups
+from consensus.opinions.groups import VoterGroups
 from consensus.opinions.sides import AnyVoteTable, sides_of
 from consensus.opinions.stances import StanceCount, Stances
 from consensus.opinions.verdicts import TextVerdict, agreement
@@ -33,7 +33,7 @@ class FirstAnalysis(VoteAnalysis):
         self._table = table
 
     @cached_property
-    def groups(self) -> Groups:
+    def groups(self) -> VoterGroups:
         """The two sides, if there are any."""
         return sides_of(self._table(self.voters)) or ()
 

@@ -31,11 +31,11 @@ _FIRST_GAIN: Final = 1
 _FURTHER_GAIN: Final = 3
 """By how many percent the second group, and each later one, must lower the log loss."""
 
-Groups: TypeAlias = tuple[frozenset[Author], ...]
+VoterGroups: TypeAlias = tuple[frozenset[Author], ...]
 """The largest comes first."""
 
 
-def groups_of(stances: Stances, candidates: Collection[Author]) -> Groups:
+def groups_of(stances: Stances, candidates: Collection[Author]) -> VoterGroups:
     """Return the groups among some voters; none if the votes do not show any."""
     decided = {
         who

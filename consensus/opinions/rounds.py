@@ -4,9 +4,8 @@ Rule: all members get nearly the same order. Votes that are spread thinly over m
 texts would say nothing of any. Guests come in crowds, so each draws an order.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from fractions import Fraction
-from random import Random
 from typing import Final
 
 from consensus.opinions.report import ToldText
@@ -71,6 +70,8 @@ def draw_weight(count: StanceCount) -> float:
     return clarity / (_ENOUGH + count.seen) ** 2
 
 
-def drawn_order(weights: Sequence[float], dice: Random) -> list[int]:
+def drawn_order(
+    weights: Sequence[float], expovariate: Callable[[float], float]
+) -> list[int]:
     """Return the indices of some weights, drawn by weight without replacement."""
-    return sorted(range(len(weights)), key=lambda at: dice.expovariate(weights[at]))
+    return sorted(range(len(weights)), key=lambda at: expovariate(weights[at]))

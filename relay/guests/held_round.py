@@ -134,7 +134,7 @@ class HeldRound:
                 made = _Made(self._deps.steady_ms(), view.records.text_sums)
                 self._order = made, *weighted
         _, texts, weights = self._order
-        return [texts[at] for at in drawn_order(weights, self._dice)]
+        return [texts[at] for at in drawn_order(weights, self._dice.expovariate)]
 
     async def report(
         self, view: RoundView, max_age_ms: int = 0, method: int = METHOD

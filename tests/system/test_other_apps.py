@@ -56,7 +56,7 @@ def test_a_takeout_is_the_same_source_in_either_packing(daemon):
 
 def test_an_archive_without_notes_needs_an_option(daemon):
     """Before that, it is an error with a code, and adds no node."""
-    content, query = zipped({"a.docx": "PK"}), {"format": "markdown", "file": "office"}
+    content, query = zipped({"a.one": "PK"}), {"format": "markdown", "file": "office"}
 
     refused = imported(daemon, content, "application/zip", **query)
     kept = imported(daemon, content, "application/zip", as_attachments="true", **query)

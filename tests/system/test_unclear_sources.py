@@ -31,10 +31,14 @@ def test_nothing_changes_until_the_person_has_answered(command, tmp_path: Path) 
             [*program, *command.split(), tmp_path / "work"],
         )
 
-        script = subprocess.run(asked, stdin=subprocess.DEVNULL, check=False, **how)
+        # An import by a script would go on, as a source of its own.
+        trial, status = (["--dry-run"], 0) if command == "import" else ([], 4)
+        script = subprocess.run(
+            [*asked, *trial], stdin=subprocess.DEVNULL, check=False, **how
+        )
 
-        assert (script.returncode, daemon.api.export()) == (4, before)
-        assert b"--source 'work'" in script.stdout
+        assert (script.returncode, daemon.api.export()) == (status, before)
+        assert (b"resembles 'diary'" if trial else b"--source 'work'") in script.stdout
         typing, terminal = os.openpty()
         with subprocess.Popen(asked, stdin=terminal, **how) as process:
             printed = b""

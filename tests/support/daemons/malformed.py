@@ -184,6 +184,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "subtopics": ("", "maybe", "2"),
     "written": ("", "maybe", "2"),
     "partial": ("", "maybe", "2"),
+    "ask": ("", "maybe", "2"),
     "as_attachments": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
     "method": ("", "0", "3", "two"),

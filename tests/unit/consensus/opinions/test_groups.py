@@ -95,5 +95,5 @@ def test_guests_draw_all_texts_and_a_late_one_most():
     """A text with few votes weighs more."""
     dice = Random(1)
     weights = [*map(draw_weight, [StanceCount(), *[StanceCount(30, 10)] * 19])]
-    firsts = [drawn_order(weights, dice)[0] for _ in range(400)]
+    firsts = [drawn_order(weights, dice.expovariate)[0] for _ in range(400)]
     assert ({*firsts}, firsts.count(0) > 100) == ({*range(20)}, True)

@@ -39,8 +39,13 @@ def test_each_text_has_its_own_votes() -> None:
     """The page says that circles are missing, and has the ids for the operator."""
     said = words_on(pages.node_page(OVERVIEW, mill(circles=25), (), 0))
 
-    assert said.startswith("Sell the mill Votes on this post: 4 for, 1 against.")
-    assert "Never sell the mill Votes on this post: 7 for, 2 against. west" in said
+    assert said.startswith(
+        "Sell the mill Votes of members on this post: 4 for, 1 against."
+    )
+    assert (
+        "Never sell the mill Votes of members on this post: 7 for, 2 against. west"
+        in said
+    )
     assert "Similar posts by 9 people in 25 circles" in said
     assert "The 2 circles with most people, of 25" in said
     assert (mill().node.id.hex() in said, named("west").hex() in said) == (True, True)
@@ -53,7 +58,8 @@ def test_a_search_shows_the_text_that_has_the_words() -> None:
 
     assert "<mark>Never</mark> sell the mill" in page
     assert re.search(
-        r"Sell the mill Votes on this post: 4 for.*Never sell .* 7 for", words_on(page)
+        r"Sell the mill Votes of members on this post: 4 for.*Never sell .* 7 for",
+        words_on(page),
     )
 
 

@@ -43,7 +43,7 @@ async def test_a_hidden_text_is_nowhere_until_it_is_shown_again(dsn):
             lines.extend({LINES[kind]: x[:-SIGNATURE_BYTES].hex()} for x in items)
             await there.circles.compute(there.id)
             found = (await ask(there, ALL, **question)).data["circle"]
-            encoded = (json.dumps(each).encode() for each in lines)
+            encoded = (json.dumps(each).encode() for each in [{"method": 2}, *lines])
             verified = verify(encoded, Preset.BROAD, with_report=True)
             assert found["resultHash"] == verified["result_hash"]
             assert found["report"]["hash"] == verified["report"]["hash"]

@@ -62,7 +62,7 @@ async def test_the_relay_makes_the_report_of_the_members(dsn):
     assert [each["people"] for each in after["topics"][0]["facets"]] == [12, 12]
     lines = [{"record": each.encoded.hex()} for each in told]
     lines += [{"vote": each[:-SIGNATURE_BYTES].hex()} for each in votes]
-    encoded = (json.dumps(each).encode() for each in lines)
+    encoded = (json.dumps(each).encode() for each in [{"method": 2}, *lines])
     assert (
         after["hash"]
         == verify(encoded, Preset.BROAD, with_report=True)["report"]["hash"]

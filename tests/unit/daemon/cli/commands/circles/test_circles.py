@@ -280,7 +280,7 @@ def test_consensus(circle: FakeDaemon, command_line: CommandLine) -> None:
     shown = command_line.run("consensus", "c0ffee").stdout
     for told in (
         "4 posts from 3 contributors",
-        "2 for, 1 against (you: affirm)",
+        "2 for, 1 against (members) (you: affirm)",
     ):
         assert told in shown
     assert "So it is  bob" in shown
