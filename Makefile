@@ -18,9 +18,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-# The main test suite runs 0.5.0 and 0.6.0.
-RECENT_RELEASES := a8584339 de7ff7c9
-RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 $(RECENT_RELEASES)
+RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
@@ -89,19 +87,16 @@ unit: .test-setup ## Run tests of both suites, without other checks; PYTEST="-k 
 
 # Missing system packages are named before anything is downloaded. The other steps use
 # .venv, so they must not overlap with the one in which pip changes it.
-.PHONY: .test-setup .test-postgresql .recent-releases .page-tests
+.PHONY: .test-setup .test-postgresql .page-tests
 .test-setup:
 	@scripts/system-packages test
 	@$(MAKE) --no-print-directory --silent .nodejs
 	@$(MAKE) $(IN_PARALLEL) --silent $(DEVELOPING) $(SITE) $(YJS)
-	@$(MAKE) $(IN_PARALLEL) --silent .test-postgresql .recent-releases $(ENGLISH) $(MULTILINGUAL)
+	@$(MAKE) $(IN_PARALLEL) --silent .test-postgresql $(ENGLISH) $(MULTILINGUAL)
 
 # Status 3: it cannot be installed, which scripts/system-packages has said.
 .test-postgresql:
 	@scripts/postgresql $(PYTHON_HERE) || [ $$? = 3 ]
-
-.recent-releases:
-	@for release in $(RECENT_RELEASES); do scripts/release $(PYTHON_HERE) $$release || exit; done
 
 .page-tests:
 	cd page && npm test --silent

@@ -31,7 +31,7 @@ def test_it_is_asked_on_the_command_line(town) -> None:
         True,
         True,
     )
-    assert all(f"no votes in {name}: " in said.stdout for name in CIRCLES)
+    assert all(f"no votes of members in {name}: " in said.stdout for name in CIRCLES)
     assert "nothing similar" in TODAY.run(ada.home, "wisdom", "soup").stdout
     TODAY.run(ada.home, "wisdom", "bikes", "--keep", node["id"][:8])
     (edge,) = ada.api.get("/v1/edges", **{"from": "bikes"})["items"]
@@ -51,7 +51,7 @@ def test_it_is_asked_in_the_page(browser: Browser, town) -> None:
             "Similar posts by 9 people in 3 circles."
         )
         holders = page.get_by_role("list", name="What each circle says")
-        expect(holders).to_contain_text("west: No votes yet.")
+        expect(holders).to_contain_text("west: No votes of members yet.")
         assert barriers(page) == []
         keep_picture(page, "asking-a-map")
         page.get_by_role("button", name="Save as a note: ").click()
@@ -68,7 +68,7 @@ def test_a_kept_node_says_what_its_votes_count(browser: Browser, town) -> None:
         page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/{kept['key']}")
         page.get_by_role("button", name="Properties").click()
         properties = page.get_by_role("group", name="Properties")
-        expect(properties).to_contain_text("north: No votes yet.")
+        expect(properties).to_contain_text("north: No votes of members yet.")
         expect(properties).not_to_contain_text("not votes on this post")
         keep_picture(page, "kept-from-a-map")
         page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/old")

@@ -45,7 +45,7 @@ def test_a_guest_votes_changes_withdraws_and_proposes(name, tmp_path):
         click(engine, showing("button", "I agree"))
         says(engine, "1 vote saved.")
         keep_picture(engine, f"{name}-round")
-        click(engine, showing("button", "Pass"))
+        click(engine, showing("[aria-disabled=false] button", "Pass"))
         says(engine, "2 votes saved.")
         assert round_.stances() == ["affirm", "pass"]
 

@@ -119,9 +119,14 @@ def check_story(said: str) -> None:
     assert re.search(rf"{DEVICES} devices, one result: [0-9a-f]{{64}}\n", said)
     last = said.rpartition("\n[")[2]
     assert re.search(r"The old mill should be torn down .* 2 +2\n", last)
-    agreed, _, contested = last.partition("## Most agreed")[2].partition("## Contested")
-    assert "The bus should stop here at least every hour”  \n   4 for, 0" in agreed
-    assert "The town must never sell the mill”  \n   2 for, 2 against" in contested
+    agreed, _, contested = last.partition("## Common ground")[2].partition(
+        "## Divisive"
+    )
+    assert (
+        "The bus should stop here at least every hour”  \n   Members: 4 for, 0"
+        in agreed
+    )
+    assert "The town must never sell the mill”  \n   Members: 2 for, 2" in contested
     for concerts in re.findall(r"concerts at the mill +(\d(?: \(emerging\))?)  ", said):
         assert concerts in ("3 (emerging)", "4")
 

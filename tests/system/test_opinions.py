@@ -54,9 +54,9 @@ def test_nothing_is_claimed_before_a_vote(circle):
     """Though three thoughts resonate."""
     said = run(circle, 0, "circle", "report")
 
-    assert "3 people published 5 posts. 0 people cast 0 votes." in said
-    assert said.count("Nothing yet.") == 2
-    assert "3 people posted about it. On this post: no votes yet." in said
+    assert "3 people published 5 posts. 0 members cast 0 votes." in said
+    assert said.count("Nothing yet.") == 3
+    assert "3 people posted about it. Members on this post: no votes yet." in said
 
 
 def test_a_text_in_no_node_is_found_and_voted_on(circle):
@@ -70,7 +70,7 @@ def test_a_text_in_no_node_is_found_and_voted_on(circle):
     assert "0 for, 1 against, 0 passed." in run(circle, 2, "vote", short, "dissent")
     wait_until(lambda: told(circle, 0, ALONE)["votes"]["dissent"] == 1)
     assert [told(circle, each, ALONE)["vote"] for each in (0, 2)] == [None, "dissent"]
-    assert "No votes yet." in run(circle, 2, "vote", short, "withdraw")
+    assert "Members: no votes yet." in run(circle, 2, "vote", short, "withdraw")
     assert "no such post" in run(circle, 2, "vote", "0" * 12, "affirm", status=5)
 
 
@@ -98,14 +98,18 @@ def test_all_make_one_report_which_anybody_can_verify(circle):
 
     assert verified["report"] == circle.get(0, "report")
     assert verified["result_hash"] == circle.get(0, "consensus")["result_hash"]
-    assert [len(verified["report"][each]) for each in ("common", "divided")] == [4, 1]
+    verdicts = [each["verdict"] for each in verified["report"]["texts"]]
+    assert verdicts == ["common"] * 4 + ["too_few"]  # two against one shows nothing
 
 
 def test_a_text_stays_text_in_markdown(circle):
     """As a parser of Markdown reads the report."""
-    tokens = MarkdownIt().parse(run(circle, 0, "circle", "report"))
+    tokens = MarkdownIt().enable("table").parse(run(circle, 0, "circle", "report"))
 
-    (line,) = (each for each in tokens if "Ducks" in each.content)
+    line, cell = (each for each in tokens if "Ducks" in each.content)
+    assert [(e.type, e.content.strip("“”")) for e in cell.children] == [
+        ("text", HOSTILE)
+    ]
     assert {each.type for each in line.children} == {"text", "hardbreak"}
     assert line.children[0].content == f"“{HOSTILE}”"
 
