@@ -54,6 +54,7 @@ async def test_an_assistant_reads_and_writes(daemon: Daemon, api: Api) -> None:
     async with assistant(daemon, "writer", "--write") as client:
         tools = {tool.name: tool for tool in (await client.list_tools()).tools}
         (found,) = await call(client, "search", text="old mill", by="words")
+        assert await call(client, "search", text="old mill", by="words", offset=1) == []
         added = await call(
             client, "add_thought", label="Who repairs it?", text="One", link_to="mill"
         )

@@ -58,9 +58,9 @@ _ONLY_INDENT: Final = re.compile(r"(?<!\xa0)\xa0++(?= *+$)", re.MULTILINE)
 _MARKS: Final = str.maketrans({_OPEN: "☐ ", _DONE: "☑ ", _LINE_END: ""})
 _NOT_SHOWN: Final = (
     "head, script, style, template, svg[aria-hidden=true], .icon > svg,"
-    ' body :is([hidden], [style*="display:none"], [style*="display: none"])'
-    ":not(en-note, input)"
+    ' div[style*="--en-chs"]'
 )
+"""Other hidden elements stay: they may be folded sections."""
 _OBJECTS: Final = "svg, canvas, math, select, input:not([type=checkbox], [type=hidden])"
 _LOCAL: Final = re.compile(r"(?![A-Za-z][A-Za-z0-9+.-]*:|#|$)")
 _INLINE: Final = ("b", "em", "font", "i", "s", "span", "strike", "strong", "u")

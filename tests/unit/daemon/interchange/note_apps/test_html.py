@@ -29,6 +29,7 @@ from tests.support.replicas.app_exports import enex, enex_note, packed
             "| a | b |  |\n| --- | --- | --- |\n|  | c | d |",
         ),
         ("<table><tr><td><pre>a</pre></td></tr></table>", "```\na\n```"),
+        ('<div style="display:none">folded</div>', "folded"),
         ("10<sup>6</sup> H<sub>2</sub>O", "10<sup>6</sup> H<sub>2</sub>O"),
         ('<span style="text-decoration: line-through">a </span>b', "~~a~~ b"),
         (
