@@ -55,6 +55,13 @@ def follow_the_recipe(root: Shell, ada: Shell) -> None:
     assert "<title>Fractality" in root(f"curl --location --silent https://{NAME}/app")
     assert root.attempt(f"curl --fail --silent https://{NAME}/metrics")[0] == 22
 
+    ada(f"fractality circle found Park --guests --open-at {printed.split()[-1]}")
+    link = re.search(
+        rf"https://{NAME}/round/\S+", ada("fractality guests open --access link")
+    )[0]
+    root.until(f"curl --fail --silent {link}", "<title>")
+    root.until(f"curl --fail --silent {link.replace('/round/', '/v1/rounds/')}", "Park")
+
 
 def test_a_relay_behind_caddy_follows_the_manual(root: Shell, ada: Shell) -> None:
     """A device adds the relay with the printed command, and finds the app there."""
