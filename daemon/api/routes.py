@@ -74,6 +74,10 @@ def _declared(*modules: ModuleType) -> list[Route]:
     return [each for each in values if isinstance(each, Route)]
 
 
+_OF_CIRCLES: Final = (
+    *_declared(circles, contributions, consensus, opinions, moderation),
+    *_declared(guests, collective, post_lists),
+)
 _DECLARED: Final = (
     *_declared(state, openapi, tickets, sessions, programs, first_run, models),
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
@@ -83,16 +87,7 @@ _DECLARED: Final = (
     *_declared(arranging, note_export, space_moves),
     *_declared(phones, spaces, sharing),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
-    *_declared(
-        circles,
-        contributions,
-        consensus,
-        opinions,
-        moderation,
-        guests,
-        collective,
-        post_lists,
-    ),
+    *_OF_CIRCLES,
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
@@ -101,20 +96,7 @@ _OF_THE_DAEMON: Final = (
     state.put_model,
 )
 _PERSONAL: Final = (
-    *(
-        each
-        for each in _declared(
-            circles,
-            contributions,
-            consensus,
-            opinions,
-            moderation,
-            guests,
-            collective,
-            post_lists,
-        )
-        if each.method != "GET"
-    ),
+    *(each for each in _OF_CIRCLES if each.method != "GET"),
     pairing.post_pairing,
     pairing.post_join,
 )
