@@ -56,6 +56,8 @@ def escaped(
         is_followed |= is_in_link and not ends_word
         parts[at] = _address(parts[at], is_followed=is_followed, is_in_link=is_in_link)
     line = "".join(parts)
+    if is_in_link and line.startswith("^"):  # it would begin a footnote
+        return f"\\{line}"
     if starts_line and (before := _BEFORE_BLOCK_SIGN.match(line)):
         return f"{before[0]}\\{line[before.end() :]}"
     return line

@@ -78,3 +78,22 @@ def test_a_page_keeps_its_text_addresses_boxes_and_styles(browser):
     ]
 
     assert wrong(browser, pages, texts) == []
+
+
+def test_addresses_and_the_words_of_web_pictures_keep_their_signs(browser):
+    """The escapes that Markdown needs in an address are not a part of it."""
+    dice, conversion = random.Random(SEED), Conversion(KnownNotes(), lambda *_: {})
+    places = ("<p>{}</p>", "<table><tr><td>{}</td><td>b</td></tr></table>")
+    converted, shown = [], []
+    for place in places * 100:
+        address = escape(f"https://example.org/?{words(dice)}a")
+        said = escape(f"{words(dice)}a")
+        shown += [place.format(f'<a href="{address}">{said}</a>')] * 2
+        converted += [shown[-1], place.format(f'<img src="{address}" alt="{said}">')]
+
+    texts = [
+        markdown_of(parse_html(each), ConvertedNote(""), conversion, lambda _: None)
+        for each in converted
+    ]
+
+    assert wrong(browser, shown, texts) == []

@@ -17,6 +17,7 @@ import turbohtml
 from turbohtml import Document, Element, Markdown, Node, Text
 
 from crdt.errors import InvalidError
+from daemon.interchange.escaping import link_text
 from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote
 from daemon.interchange.note_apps.html_blocks import (
@@ -43,7 +44,9 @@ _OPTIONS: Final = Markdown(
     escaping=Markdown.Escaping("none", asterisks=False, underscores=False),
 )
 # Noncharacters mark places in the tree whose Markdown depends on the whole line.
-_OPEN, _DONE, _LINE_END = map(chr, range(0xFDD0, 0xFDD3))
+_OPEN, _DONE, _LINE_END, _SIGN = map(chr, range(0xFDD0, 0xFDD4))
+_ESCAPE: Final = re.compile(r"\\[!-/:-@\[-`{-~]?")
+_HIDDEN_SIGN: Final = re.compile(rf"{_SIGN}([2-7][0-9a-f])")
 _TASK: Final = re.compile(
     rf"^([ >]*+)((?:(?:[-*+]|\d+[.)]) +)*+)[\xa0 ]*+([{_OPEN}{_DONE}])[\xa0 ]*",
     re.MULTILINE,
@@ -143,6 +146,7 @@ def markdown_of(
     _mark_lines(page)
     text = _ONLY_INDENT.sub("", _NEXT_LINE.sub("  \n", page.to_markdown(_OPTIONS)))
     text = _LAST_TASK.sub(r"\1\2\n\1\n", text)
+    text = _HIDDEN_SIGN.sub(lambda found: chr(int(found[1], 16)), text)
     return _TASK.sub(_task, text).translate(_MARKS)
 
 
@@ -169,14 +173,31 @@ def _resolve_addresses(
         elif _LOCAL.match(address):
             each.attrs[name] = _web_address(address, note)
             conversion.omitted["addresses"] += not each.attr(name)
-        if name == "href" and not each.attr(name):
+        elif address.startswith("http"):
+            each.attrs[name] = address.replace(" ", "%20")
+        if name == "href" and each.attr(name) in ("", "#"):  # a button of a script
             each.unwrap()
     for each in page.select("img"):
         address, words = each.attr("src") or "", each.attr("alt") or ""
         if not address:
             each.replace_with(Text(words))
-        elif address.startswith("http") and not words:  # it is shown as a link
-            each.attrs["alt"] = address.partition("?")[0].rpartition("/")[2]
+        elif address.startswith("http"):  # it is shown as a link
+            each.attrs["alt"] = _hidden_signs(words or _name_in(address))
+
+
+def _name_in(address: str) -> str:
+    """Return the name of the file at a web address, or else its host."""
+    path = address.partition("?")[0].partition("://")[2]
+    name = path.rpartition("/")[2]
+    return name if any(map(str.isalnum, name)) else path.partition("/")[0]
+
+
+def _hidden_signs(words: str) -> str:
+    """The library escapes some signs of an attribute, but not all of our dialect."""
+    return _ESCAPE.sub(
+        lambda found: "".join(f"{_SIGN}{ord(each):x}" for each in found[0]),
+        link_text(words),
+    )
 
 
 def _web_address(address: str, note: ConvertedNote) -> str:

@@ -3,6 +3,7 @@
 import type { Text } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 import { decoded } from "../../shell/address.ts";
+import { characterOf } from "../entities.ts";
 import { linkOfTag } from "../html/references.ts";
 import { tagAt } from "../html/syntax.ts";
 import type { Span } from "../places.ts";
@@ -12,6 +13,7 @@ import { ADDRESS, type Target, targetOf } from "./addresses.ts";
 export interface TextLink extends Span, Target {}
 
 const DEFINITION = /^ {0,3}\[([^[\]\n]+)\]:[ \t]*(<[^>\n]*>|\S+)/gm;
+const ESCAPE = /\\([!-/:-@[-`{-~])|&#?\w{1,32};/g;
 
 const definitions = new WeakMap<Text, Map<string, string>>();
 
@@ -58,7 +60,14 @@ export function writtenLink(node: SyntaxNode, doc: Text): { address: string; rea
   const named = label && label.to - label.from > 2 ? { from: label.from + 1, to: label.to - 1 } : read;
   const address = url ? doc.sliceString(url.from, url.to) : bracket ? "" : defined(doc, doc.sliceString(named.from, named.to));
   const shown = read.from < read.to ? read : (url ?? node);
-  return address === undefined ? null : { address: address.replace(/^<|>$/g, "").replace(/\\([()])/g, "$1"), read: { from: shown.from, to: shown.to } };
+  return address === undefined ? null : { address: unescaped(address), read: { from: shown.from, to: shown.to } };
+}
+
+/** Returns the address that is meant. The daemon reads no character references in the name of a file. */
+function unescaped(written: string): string {
+  const address = written.replace(/^<(.*)>$/s, "$1");
+  const isPath = !ADDRESS.test(address);
+  return address.replace(ESCAPE, (found, sign?: string) => sign ?? (isPath ? null : characterOf(found)) ?? found);
 }
 
 function linkTo(address: string, read: Span): TextLink | null {

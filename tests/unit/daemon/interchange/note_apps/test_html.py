@@ -20,6 +20,9 @@ from tests.support.replicas.app_exports import enex, enex_note, packed
             '<div style="--en-codeblock:true"><div>a #b</div><div>  c_</div></div>',
             "```\na #b\n  c_\n```",
         ),
+        ('<img src="https://a.example/s/*">', "![a.example](https://a.example/s/*)"),
+        ('<a href="https://a.example/">^1</a>', r"[\^1](https://a.example/)"),
+        ('<p>Save <a href="#"></a><a href="#">now</a></p>', "Save now"),
         ("<p>snake_case&nbsp;#5a [[b]]</p>", r"snake_case \#5a \[\[b\]\]"),
         (
             (
