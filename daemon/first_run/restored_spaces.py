@@ -36,7 +36,7 @@ from daemon.home.space_folders import SPACES_NAME
 from fractality_client import platform
 from fractality_client.messages import Message
 
-_LACKING: Final = "it is missing or damaged in this backup"
+LACKING: Final = "it is missing or damaged in this backup"
 
 
 class RestoredSpace(msgspec.Struct, frozen=True):
@@ -71,7 +71,7 @@ class SpaceRestorer(msgspec.Struct, frozen=True):
             try:
                 found.append(self.restore(space, entropy, None))
             except (DamagedError, WrongKeyError):
-                found.append(RestoredSpace(space, space, fault=_LACKING))
+                found.append(RestoredSpace(space, space, fault=LACKING))
         return found
 
     def restore(self, space: str, entropy: bytes, name: str | None) -> RestoredSpace:

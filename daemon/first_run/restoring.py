@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from crdt.errors import ConflictError, NotFoundError
+from crdt.errors import ConflictError, DamagedError, NotFoundError
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.phrase import parse_phrase
 from crdt.replica.backup import open_backup, verify_seal
@@ -27,7 +27,12 @@ from daemon.first_run.restored_files import (
     folders_beside,
     take_attachments,
 )
-from daemon.first_run.restored_spaces import RestoredSpace, SpaceRestorer, unpacked
+from daemon.first_run.restored_spaces import (
+    LACKING,
+    RestoredSpace,
+    SpaceRestorer,
+    unpacked,
+)
 from daemon.home import setup
 from daemon.home.backup_archive import ArchiveContents, BackupArchive, open_archive
 from daemon.home.home import (
@@ -48,6 +53,18 @@ _NOT_SHARED: Final = Message(
     "backup.of_personal_space",
     "This is the backup of a personal space, which cannot become a shared one. Nothing"
     " was changed.",
+)
+_NOTES_DAMAGED: Final = Message(
+    "backup.notes_damaged",
+    "The notes in this backup are damaged, so neither they nor their attachments can be"
+    " restored from it. Nothing was changed. Try another backup.",
+)
+_PERSONAL_DAMAGED: Final = Message(
+    "backup.personal_damaged",
+    "Your personal notes in this backup are damaged, so neither they nor their"
+    " attachments can be restored from it. Nothing was changed. Try another backup. Its"
+    " shared spaces are stored separately: 'fractality restore --check' checks them,"
+    " and 'fractality space restore' adds them to a device.",
 )
 
 
@@ -136,7 +153,8 @@ def check_backup(file: Path, words: str) -> list[RestoredSpace]:
     """Return how the main store of a backup is, and then each further space.
 
     They are restored into a temporary folder, under a key that is never written.
-    Raises what `setup.restore` raises.
+    Raises what `setup.restore` raises, but a damaged main store only gets a `fault` if
+    a shared space can still be restored.
     """
     entropy, key = parse_phrase(words), secrets.token_bytes(KEY_BYTES)
     with (
@@ -148,11 +166,17 @@ def check_backup(file: Path, words: str) -> list[RestoredSpace]:
         contents = archive.contents() if archive else ArchiveContents()
         if contents.spaces and not contents.personal:
             return [checker.restore(each, entropy, None) for each in contents.spaces]
-        with (
-            _store(file, archive, words, Path(scratch)) as store,
-            open_backup(store, _backup_key(words)) as backup,
-        ):
-            main = checker.from_store(backup, setup.new_device(entropy, None))
+        try:
+            with (
+                _store(file, archive, words, Path(scratch)) as store,
+                open_backup(store, _backup_key(words)) as backup,
+            ):
+                main = checker.from_store(backup, setup.new_device(entropy, None))
+        except DamagedError:
+            spaces = checker.restore_all(entropy)
+            if all(each.fault for each in spaces):
+                raise
+            return [RestoredSpace("", "", fault=LACKING), *spaces]
         return [main, *checker.restore_all(entropy)]
 
 
@@ -169,10 +193,18 @@ def _store(
     if archive is None:
         yield file
         return
-    if not archive.contents().personal:
+    contents = archive.contents()
+    if not contents.personal:
         raise ConflictError(setup.OF_SHARED_SPACE)
-    store = archive.open_store()
-    verify_seal(store, key)
+    store = None
+    try:
+        verify_seal(store := archive.open_store(), key)
+    except DamagedError:
+        if contents.spaces:
+            raise DamagedError(_PERSONAL_DAMAGED) from None
+        if store is None:  # it may be any tar file
+            raise
+        raise DamagedError(_NOTES_DAMAGED) from None
     make_private(home)
     with locked(home):
         setup.refuse_existing(home)

@@ -1,6 +1,7 @@
 """One recovery phrase and one backup bring back all spaces."""
 
 import os
+import tarfile
 from contextlib import closing
 
 import pytest
@@ -167,6 +168,59 @@ def test_no_secret_of_a_device_opens_a_space_in_a_backup(house):
         "restore", "--check", str(whole), input=house.words["ada"]
     )
     assert (cut.exit_code, f"{space}: it is missing" in cut.output) == (1, True)
+
+
+def damage_personal_notes(backup):
+    with tarfile.open(backup) as archive:
+        member = archive.getmember("store.backup")
+    content = bytearray(backup.read_bytes())
+    content[member.offset_data + member.size // 2] ^= 1
+    backup.write_bytes(content)
+
+
+def test_damaged_personal_notes_cost_no_shared_space(house):
+    """The messages say what is lost, and how to get the rest, even on a new device."""
+    ada, backup = house.first("ada"), house.folder / "all"
+    new_space(ada)
+    graph = open_graph(home=ada.home, space="family")
+    file = graph.attach(graph.add("Roof").key, "roof.txt", b"tiles")
+    run(ada, "backup", backup, "--with-attachments")
+    ada.kill()
+    damage_personal_notes(backup)
+    line, words = CommandLine(house.folder / "empty"), house.words["ada"]
+
+    refused = line.run("restore", str(backup), "--key-file", input=words)
+    assert (refused.exit_code, "space restore" in refused.stderr) == (1, True)
+    checked = line.run("restore", "--check", str(backup), input=words)
+    assert (checked.exit_code, "notes are damaged" in checked.output) == (1, True)
+    assert "family: intact, 2 nodes.\nIntact: 1 attachment" in checked.output
+
+    new = house.first("new")
+    new.stop()
+    run(new, "space", "restore", backup, typed=words)
+    graph = open_graph(home=start(new).home, space="family")
+    assert graph.read_file(file.hash) == b"tiles"
+
+
+def test_another_backup_opens_the_attachments_of_a_damaged_one(house):
+    """If they are unpacked beside it."""
+    ada = house.first("ada")
+    early, late = house.folder / "early", house.folder / "late"
+    graph = open_graph(home=ada.home)
+    file = graph.attach(graph.add("Roof").key, "roof.txt", b"tiles")
+    run(ada, "backup", early)
+    run(ada, "backup", late, "--with-attachments")
+    ada.kill()
+    damage_personal_notes(late)
+
+    refused = CommandLine(ada.home).run(
+        "restore", "--check", str(late), input=house.words["ada"]
+    )
+    assert (refused.exit_code, "nor their attachments" in refused.stderr) == (1, True)
+    with tarfile.open(late) as archive:
+        archive.extractall(house.folder, filter="data")
+    new = house.regained("new", "ada", "restore", early)
+    assert open_graph(home=new.home).read_file(file.hash) == b"tiles"
 
 
 @pytest.mark.parametrize("role", ["admin", "writer"])

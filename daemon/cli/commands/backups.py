@@ -26,6 +26,11 @@ if TYPE_CHECKING:
 
 _SCHEDULE: Final = "/v1/backup/schedule"
 _SHOWN: Final = 10
+_PERSONAL_LOST: Final = (
+    "Your personal notes are damaged: this backup cannot restore them or their"
+    " attachments.\nTo add its intact shared spaces to a device: fractality space"
+    " restore FILE"
+)
 
 
 @click.command(short_help="Write an encrypted backup.")
@@ -161,9 +166,11 @@ def _check(session: Session, file: Path) -> None:
     main, *spaces = check_backup(file, read_words())
     nodes, found = main.nodes, main.attachments
     if session.as_json:
-        print_json({"nodes": nodes} | _restored(found, spaces))
+        fault = {"fault": main.fault} if main.fault else {}
+        print_json({"nodes": nodes} | fault | _restored(found, spaces))
     else:
-        click.echo(f"The graph is intact: {many(nodes, 'node')}.")
+        intact = f"The graph is intact: {many(nodes, 'node')}."
+        click.echo(_PERSONAL_LOST if main.fault else intact)
         print_attachments(found)
         for space in spaces:
             _print_space(space)
