@@ -284,7 +284,8 @@ class ImportQuery(Request, frozen=True):
     """Whether only `.md` files are notes. Then an archive needs none."""
     ask: bool = False
     """Whether to refuse what resembles a source with another name, so that a person can
-    decide. Otherwise it becomes a source of its own."""
+    decide. Otherwise it becomes a source of its own. Likewise for data files without a
+    note, which otherwise become attachments."""
 
 
 class PathDocument(msgspec.Struct, frozen=True):

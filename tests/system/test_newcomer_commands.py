@@ -1,5 +1,7 @@
 """The command line takes the names that people know, and hides no part of a list."""
 
+from types import SimpleNamespace
+
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.households import household, run, save, vault, wait_calm
 
@@ -37,6 +39,23 @@ def test_a_note_is_named_by_its_title_or_path():
         ada.api.put_node("Callouts", "Another one")
         run(ada, "erase", "Callouts", "--yes")
         assert line.run("rm", "Callouts").exit_code == 5
+
+
+def test_a_script_keeps_the_start_of_a_key_that_is_also_a_title(monkeypatch):
+    """As in 0.6.0. A person, and a command that cannot be undone, must give a key."""
+    with household() as house:
+        daemon = house.first("ada")
+        daemon.api.put_node("quince-1", "A tree")
+        daemon.api.put_node("other", "Quince")
+        line = CommandLine(daemon.home)
+
+        shown = line.run("show", "quince")
+        assert (shown.exit_code, "A tree" in shown.stdout) == (0, True)
+        assert "also a title" in shown.stderr
+        assert line.run("erase", "quince", "--yes").exit_code == 4
+        terminal = SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True))
+        monkeypatch.setattr("daemon.cli.commands.completion.sys", terminal)
+        assert line.run("show", "quince").exit_code == 4
 
 
 def test_no_list_stops_silently(daemon, tmp_path, monkeypatch):

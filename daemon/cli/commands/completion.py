@@ -1,6 +1,7 @@
 """Shell completion: prints the script for a shell, and completes node keys."""
 
 import os
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Final, Literal, TypeAlias, TypeVar
@@ -12,6 +13,7 @@ from crdt.errors import ConflictError, FractalityError
 from daemon.cli.numbering import key_of_number
 from daemon.cli.session import SUGGESTIONS, Session, default_home
 from daemon.cli.shapes import items, label_of, node_of
+from daemon.cli.text import safe_line
 from daemon.client import Client, Document, ProblemError, Query, connect
 from fractality_client.spaces import shared_space_id
 
@@ -57,6 +59,10 @@ class NodeKeyType(click.ParamType[str]):
 
     name = "key"
 
+    def __init__(self, *, is_permanent: bool = False) -> None:
+        """With `is_permanent`, what is done to the node cannot be undone."""
+        self._is_permanent = is_permanent
+
     def convert(
         self, value: str, param: click.Parameter | None, ctx: click.Context | None
     ) -> str:
@@ -80,6 +86,12 @@ class NodeKeyType(click.ParamType[str]):
             first, *others = dict.fromkeys(
                 found["keys"] + (keys if len(keys) == 1 else [])
             )
+            is_script = session.as_json or not sys.stdin.isatty()
+            if others and len(keys) == 1 and is_script and not self._is_permanent:
+                # Scripts from before titles were accepted mean the key.
+                remark = f"{value} is also a title. It was taken for the key {keys[0]}."
+                click.echo(safe_line(remark), err=True)
+                return keys[0]
             if others:
                 message = (
                     f"{value} may mean several nodes, such as {first} and {others[0]}."
@@ -161,6 +173,7 @@ def keys_beginning(client: Client, text: str, *, in_trash: bool = False) -> list
 
 
 NODE_KEY: Final = NodeKeyType()
+UNAMBIGUOUS_KEY: Final = NodeKeyType(is_permanent=True)
 WHOLE_KEY: Final = WholeKeyType()
 
 

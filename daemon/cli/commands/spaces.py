@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError, FractalityError, InvalidError, NotFoundError
 from daemon.cli.asking import ask_present_passphrase, confirm, read_words, with_source
 from daemon.cli.commands.backups import print_attachments
-from daemon.cli.commands.completion import NODE_KEY
+from daemon.cli.commands.completion import UNAMBIGUOUS_KEY
 from daemon.cli.commands.devices.pairing import JOIN_SECONDS, await_joiner
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.crossing_report import embedded_option, print_paths, review_crossing
@@ -439,7 +439,7 @@ def leave(session: Session, *, which: str, force: bool, yes: bool) -> None:
 
 
 @space.command(short_help="Move a note to another space.")
-@click.argument("key", type=NODE_KEY)
+@click.argument("key", type=UNAMBIGUOUS_KEY)
 @click.option("--to", metavar="SPACE", required=True, help="The space that gets it.")
 @click.option("--yes", is_flag=True, help="Do not ask about its attachments.")
 @pass_session

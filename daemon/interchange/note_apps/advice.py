@@ -13,10 +13,11 @@ _READ_ALONE: Final = {
     *(".canvas", ".csv", ".enex", ".htm", ".html", ".jex", ".markdown", ".mdown"),
     *(".mkd", ".mm", ".opml", ".txt", ".xmind", ".zip"),
 }
+_OF_NOTE_APPS: Final = {".bear2bk", ".jex", ".one", ".onepkg", ".znote"}
 _MAY_HOLD_NOTES: Final = {
     *_READ_ALONE,
-    *(".bear2bk", ".gexf", ".json", ".one", ".onepkg", ".org"),
-    *(".tgz", ".xml", ".znote"),
+    *_OF_NOTE_APPS,
+    *(".gexf", ".json", ".org", ".tgz", ".xml"),
 }
 _HIDDEN_JSON: Final = re.compile(r"(?:[^./][^/]*/)*+\.(?!_)[^/]*\.json")
 _OF_KEEP: Final = re.compile(r"(?:^|/)(?:Google )?(?:Keep|Notizen)/[^/]+\.json$")
@@ -71,9 +72,13 @@ def advice_for(paths: Collection[str]) -> str | None:
     return None
 
 
-def may_hold_notes(paths: Collection[str]) -> bool:
-    """Whether most files are of kinds in which programs export notes."""
-    return sum(suffix_of(each) in _MAY_HOLD_NOTES for each in paths) * 2 > len(paths)
+def may_hold_notes(paths: Collection[str], *, is_certain: bool) -> bool:
+    """Whether most files are of kinds in which programs export notes.
+
+    With `is_certain`, kinds that also hold other data, such as JSON, do not count.
+    """
+    kinds = _OF_NOTE_APPS if is_certain else _MAY_HOLD_NOTES
+    return sum(suffix_of(each) in kinds for each in paths) * 2 > len(paths)
 
 
 def no_notes(paths: Collection[str], advice: str | None) -> RefusedError:

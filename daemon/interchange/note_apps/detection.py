@@ -63,6 +63,8 @@ class ConversionOptions(msgspec.Struct, frozen=True):
     """Whether only `.md` files are notes, and none is needed."""
     synced: Collection[str] = ()
     """Paths that must stay attachments, because a notes folder syncs them."""
+    can_ask: bool = True
+    """Whether a person reads the answer. A script's data files are attachments."""
 
 
 class NoteFinder:
@@ -271,7 +273,8 @@ class NoteFinder:
         if not paths and (self._has_failures or not self._options.is_archive):
             return
         known = advice.advice_for(paths)
-        if not paths or known or advice.may_hold_notes(paths):
+        is_script = not self._options.can_ask
+        if not paths or known or advice.may_hold_notes(paths, is_certain=is_script):
             raise advice.no_notes(paths, known)
         self._reading.remarks.append(
             Message("import.only_attachments", "It has no notes, only attachments.")

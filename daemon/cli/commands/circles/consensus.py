@@ -22,7 +22,7 @@ from daemon.cli.circles import (
     print_question,
 )
 from daemon.cli.commands.circles.opinions import ask_about_label, vote_on_text
-from daemon.cli.commands.completion import NODE_KEY, WHOLE_KEY
+from daemon.cli.commands.completion import NODE_KEY, UNAMBIGUOUS_KEY, WHOLE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, print_fields, print_json, print_table
 from daemon.cli.paging import whole_list
@@ -47,7 +47,7 @@ _WHAT_IT_IS: Final = (
 
 
 @click.command(short_help="Post a note to a circle.")
-@click.argument("key", type=NODE_KEY)
+@click.argument("key", type=UNAMBIGUOUS_KEY)
 @CIRCLE_OPTION
 @click.option(
     "--bytes",

@@ -6,7 +6,7 @@ import click
 
 from daemon.cli.asking import confirm
 from daemon.cli.attention_report import print_of_other_spaces
-from daemon.cli.commands.completion import NODE_KEY
+from daemon.cli.commands.completion import UNAMBIGUOUS_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
@@ -20,7 +20,7 @@ _WAITS = {
 
 
 @click.command(short_help="Permanently erase a note, its history or the trash.")
-@click.argument("keys", metavar="[KEY]...", nargs=-1, type=NODE_KEY)
+@click.argument("keys", metavar="[KEY]...", nargs=-1, type=UNAMBIGUOUS_KEY)
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
 @click.option("--trash", is_flag=True, help="Erase everything in the trash.")
 @click.option("--only", is_flag=True, help="Keep attachments and other versions.")

@@ -85,6 +85,18 @@ def test_without_a_note_nothing_is_imported(graph, names, options, said):
     assert graph.labels() == {}
 
 
+def test_a_script_imports_data_files_as_attachments(graph):
+    """As in 0.5.0. The export of a note app is still refused."""
+    script = ConversionOptions(is_archive=True, can_ask=False)
+
+    graph.file("markdown", packed({"a.json": "1", "b.xml": "<b/>"}), "/data", script)
+    with pytest.raises(RefusedError):
+        graph.file("markdown", packed({"c.one": "x"}), "/export", script)
+
+    assert graph.labels().keys() == {"a.json", "b.xml"}
+    assert graph.remarks == ["It has no notes, only attachments."]
+
+
 def test_only_so_many_files_wait_in_memory(graph, monkeypatch):
     """A small compressed archive can hold very many."""
     monkeypatch.setattr(conversion, "MAX_WAITING", 2)
