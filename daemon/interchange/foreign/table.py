@@ -293,7 +293,8 @@ def _decimal_marks(
     reading.remarks += (
         Message(
             "import.invalid_weight",
-            "A weight that is not a number counts as 1, and kept as metadata: {value}.",
+            "A weight that is not a number counts as 1, and is kept as metadata:"
+            " {value}.",
             value=e,
         )
         for e in odd
