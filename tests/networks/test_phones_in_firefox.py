@@ -32,6 +32,7 @@ class Firefox:
             acceptInsecureCerts=True,
             timeouts={"implicit": 60_000},
         )
+        self.ask("WebDriver:SetWindowRect", width=500, height=900)  # it has the tabs
         self.ask("WebDriver:Navigate", url=f"{APP}#/say")
 
     def run(self, script: str) -> Any:
