@@ -20,6 +20,7 @@ from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
 from daemon.event_loop import MeasuredLoop
+from tests.support.runs.rewriting import rewrite_own_share
 from tests.support.runs.selection import NEEDS_SETUP, NOT_QUICK, SLOW, Listed
 
 pytest_plugins = ["tests.support.runs.second_try", "tests.support.runs.seeds"]
@@ -124,10 +125,11 @@ def _places(files: Iterable[Path]) -> dict[Path, float]:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_collection() -> Generator[None, object, object]:
+def pytest_collection(session: pytest.Session) -> Generator[None, object, object]:
     """Keep the garbage collector from passing over all tests again and again."""
     gc.disable()
     try:
+        rewrite_own_share(session.config, TESTS)
         return (yield)
     finally:
         gc.enable()

@@ -8,6 +8,7 @@ that begins with `!` excepts all names that begin with the rest of it.
 """
 
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
 TESTS = Path(__file__).parents[2]
@@ -21,9 +22,13 @@ class Listed:
     exceptions: tuple[str, ...]
 
     def __contains__(self, test: str) -> bool:
-        return not test.startswith(self.exceptions) and any(
-            test == each or test.startswith(_prefixes(each)) for each in self.entries
+        return not test.startswith(self.exceptions) and (
+            test in self.entries or test.startswith(self._beginnings)
         )
+
+    @cached_property
+    def _beginnings(self) -> tuple[str, ...]:
+        return tuple(prefix for each in self.entries for prefix in _prefixes(each))
 
     def has_all_of(self, file: str) -> bool:
         """Whether every test of a file is listed, so that it need not be imported."""
