@@ -1,7 +1,6 @@
 """Rules for the source and the tests that no linter checks."""
 
 import ast
-import gc
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
@@ -52,12 +51,10 @@ def tree(path: Path) -> ast.Module:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _trees_uncollected() -> Iterator[None]:
-    """Keep the collector off the trees: it would take longer than to parse them."""
-    gc.disable()
+def _trees_forgotten() -> Iterator[None]:
+    """Free the trees after the last test."""
     yield
     tree.cache_clear()
-    gc.enable()
 
 
 def statements(node: ast.AST) -> Iterator[ast.AST]:
@@ -92,14 +89,15 @@ def test_no_text_is_read_or_written_in_the_encoding_of_the_machine() -> None:
     """On Windows that is a code page, which lacks most letters."""
 
     def lacks_encoding(call: ast.Call) -> bool:
-        name = ast.unparse(call.func).rpartition(".")[2]
+        called = ast.unparse(call.func)
+        name = called.rpartition(".")[2]
         named = {each.arg for each in call.keywords}
         mode = {each.value for each in call.args if isinstance(each, ast.Constant)}
         is_text = (
             (name, len(call.args)) in {("read_text", 0), ("write_text", 1)}
             or (name in {"open", "fdopen"} and mode & {"r", "w", "a", "x", "r+", "w+"})
-            or (ast.unparse(call.func) == "open" and len(call.args) == 1)
-            or (ast.unparse(call.func).startswith("subprocess.") and "text" in named)
+            or (called == "open" and len(call.args) == 1)
+            or (called.startswith("subprocess.") and "text" in named)
         )
         return bool(is_text) and "encoding" not in named
 
