@@ -49,10 +49,13 @@ def missing(giver: Device, taker: Device) -> list[bytes]:
     """Return what one device holds and the other lacks, author by author."""
     giver.replica.seal()
     vector = taker.replica.vector
+    held = giver.replica.vector
+    if all(last <= vector.get(author, 0) for author, last in held.items()):
+        return []  # the usual case, and a new connection has to parse the schema
     with EnvelopeReader(giver.database, giver.identity.device) as reader:
         return [
             encoded
-            for author in giver.replica.vector
+            for author in held
             for encoded in reader.after(author, vector.get(author, 0), 2**30)
         ]
 
