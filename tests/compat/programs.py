@@ -10,6 +10,7 @@ from pathlib import Path
 
 from tests.support.daemons.daemons import PROGRAM, Daemon, environment
 from tests.support.daemons.device_groups import peer_port, start
+from tests.support.daemons.forked_program import run_forked
 from tests.support.relay.postgres import prepare_database
 from tests.support.relay.running import Relay
 
@@ -39,15 +40,19 @@ class Program:
     command: tuple[str, ...]
 
     def run(self, home, *arguments, typed="", check=True):
-        done = subprocess.run(
-            [*self.command, "--home", str(home), *map(str, arguments)],
-            input=typed,
-            env=environment(),
-            capture_output=True,
-            text=True,
-            check=False,
-            timeout=120,
-        )
+        command = [*self.command, "--home", str(home), *map(str, arguments)]
+        if self == TODAY:
+            done = run_forked(command, environment(), typed)
+        else:
+            done = subprocess.run(
+                command,
+                input=typed,
+                env=environment(),
+                capture_output=True,
+                text=True,
+                check=False,
+                timeout=120,
+            )
         assert not check or done.returncode == 0, done.stdout + done.stderr
         return done
 
@@ -89,6 +94,8 @@ class ProgramRelay(Relay):
     command: tuple[str, ...] = ()
 
     def start(self, *flags):
+        if self.command == TODAY.command:
+            return super().start(*flags)
         place = "--folder", str(self.folder), "--host", "127.0.0.1"
         with self._log_path.open("a") as log:
             self.process = subprocess.Popen(

@@ -7,11 +7,10 @@ from collections.abc import Mapping
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass
 from pathlib import Path
-from tempfile import NamedTemporaryFile, TemporaryFile
 from typing import Any, Final, Self
 
 from tests.support.daemons.daemons import PROGRAM, Api, Daemon
-from tests.support.daemons.forked_program import fork_program
+from tests.support.daemons.forked_program import run_forked
 from tests.support.daemons.namespaces import inside, new_namespace
 
 PEER_PORT: Final = 7374
@@ -134,17 +133,9 @@ class Device(Daemon):
         """Run a command of `fractality` with this home, whatever comes of it."""
         command = (str(PROGRAM), "--home", str(self.home), *words)
         given = {**self.variables, "COLUMNS": "500", **(variables or {})}
-        with TemporaryFile("w+") as errors, NamedTemporaryFile("w") as keys:
-            keys.write(typed)
-            keys.flush()
-            with self.machine.inside():
-                process = fork_program(command, given, errors, Path(keys.name))
-            try:
-                printed, _ = process.communicate()
-            finally:
-                process.kill()
-            errors.seek(0)
-            return Said(process.wait(), " ".join(f"{printed} {errors.read()}".split()))
+        with self.machine.inside():
+            done = run_forked(command, given, typed)
+        return Said(done.returncode, " ".join(f"{done.stdout} {done.stderr}".split()))
 
     def command(self, *words: str, typed: str = "") -> str:
         """Run a command that has to succeed; return what it said."""

@@ -10,6 +10,7 @@ from markdown_it import MarkdownIt
 
 from tests.support.daemons.circle import PROGRAM, circle_of
 from tests.support.daemons.daemons import environment, wait_until
+from tests.support.daemons.forked_program import run_forked
 from tests.support.replicas.replicas import scratch_folder
 
 HOSTILE = "<b>Ducks</b> *first* [x](http://example.org) `now` &amp; | #1"
@@ -32,14 +33,7 @@ def circle():
 def run(circle, number, *arguments, typed="", status=0):
     """Run a command as one of the persons; return what it printed."""
     home = str(circle.members[number].home)
-    ran = subprocess.run(
-        [*PROGRAM, "--home", home, *arguments],
-        input=typed,
-        env=environment(),
-        capture_output=True,
-        text=True,
-        check=False,
-    )
+    ran = run_forked([*PROGRAM, "--home", home, *arguments], environment(), typed)
     assert ran.returncode == status, ran.stderr
     return ran.stdout if status == 0 else ran.stderr
 

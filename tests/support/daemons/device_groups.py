@@ -3,12 +3,10 @@
 import json
 import os
 import socket
-import subprocess
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from itertools import count
 from pathlib import Path
-from tempfile import TemporaryFile
 from typing import Any
 
 from tests.support.daemons.daemons import (
@@ -18,7 +16,7 @@ from tests.support.daemons.daemons import (
     make_home,
     wait_until,
 )
-from tests.support.daemons.forked_program import fork_program
+from tests.support.daemons.forked_program import run_forked
 
 QUIET = ("--no-discovery",)
 """Devices of tests find each other by address alone: others may run beside them."""
@@ -36,11 +34,8 @@ def pair(inviter: Daemon, home: Path) -> None:
     assert answer.status in (200, 201), answer
     address = f"127.0.0.1:{peer_port(inviter)}"
     command = joining(home, answer.document["code"], address)
-    with TemporaryFile("w+") as errors:
-        joined = fork_program(command, environment(), errors)
-        joined.communicate()
-        errors.seek(0)
-        assert joined.returncode == 0, errors.read()
+    joined = run_forked(command, environment())
+    assert joined.returncode == 0, joined.stderr
 
 
 def joining(home: Path, code: str, address: str) -> tuple[str, ...]:
@@ -53,18 +48,8 @@ def joining(home: Path, code: str, address: str) -> tuple[str, ...]:
 
 def restore(home: Path, backup: Path, words: str) -> None:
     """Make `home` a new device of the person whose backup and words these are."""
-    restored = subprocess.run(
-        (
-            str(PROGRAM), "--home", str(home), "restore", str(backup),
-            "--name", home.name, "--key-file",
-        ),
-        env=environment(),
-        input=f"{words}\n",
-        capture_output=True,
-        text=True,
-        check=False,
-        timeout=60,
-    )  # fmt: skip
+    command = PROGRAM, "--home", home, "restore", backup, "--name", home.name
+    restored = run_forked((*command, "--key-file"), environment(), f"{words}\n")
     assert restored.returncode == 0, restored.stderr
 
 

@@ -24,6 +24,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
+from tempfile import NamedTemporaryFile, TemporaryFile
 from typing import IO, Final
 
 from tests.support.daemons.namespaces import enter, present_namespace
@@ -104,6 +105,28 @@ def fork_program(
     return ForkedProcess(told, open(ours, encoding="utf-8"))  # until the end
 
 
+def run_forked(
+    command: Sequence[object], variables: Mapping[str, str], typed: str = ""
+) -> subprocess.CompletedProcess[str]:
+    """Run `command` to its end, as `subprocess.run` does with captured text."""
+    words = [*map(str, command)]
+    with (
+        TemporaryFile("w+", encoding="utf-8") as errors,
+        NamedTemporaryFile("w", encoding="utf-8") as keys,
+    ):
+        keys.write(typed)
+        keys.flush()
+        process = fork_program(words, variables, errors, Path(keys.name))
+        try:
+            printed, _ = process.communicate()
+        finally:
+            process.kill()  # if the test has run out of time
+        errors.seek(0)
+        return subprocess.CompletedProcess(
+            words, process.wait(), printed, errors.read()
+        )
+
+
 @cache
 def _forking_process() -> socket.socket:
     """Start the process that forks; return the socket that it listens to."""
@@ -135,7 +158,23 @@ def _import_everything() -> None:
                 with suppress(ModuleNotFoundError):  # it may need a library of an extra
                     importlib.import_module(each.name)
     load_spake2()
+    # The programs of the tests import this, and with it pytest.
+    importlib.import_module("tests.support.daemons.device_groups")
+    _prepare_routes()
     gc.freeze()  # no process has to look at all this when it ends
+
+
+def _prepare_routes() -> None:
+    """Fill the caches of `re` and msgspec for the API, a large part of a start."""
+    from aiohttp import web
+
+    from daemon.api.routes import ROUTES
+    from daemon.api.routing import aiohttp_handler
+
+    router = web.UrlDispatcher()
+    for route in ROUTES:
+        handler = aiohttp_handler(None, route, None)
+        router.add_route(route.method, route.path.replace("}", ":[^/]+}"), handler)
 
 
 def _next_start(requests: socket.socket) -> list[str] | None:

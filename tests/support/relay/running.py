@@ -15,7 +15,7 @@ from urllib.parse import quote
 
 from relay.server.relay_home import CODE_FILE, KEYS_FILE
 from tests.support.daemons.daemons import PROGRAM, environment
-from tests.support.daemons.forked_program import ForkedProcess, fork_program
+from tests.support.daemons.forked_program import ForkedProcess, fork_program, run_forked
 from tests.support.relay.postgres import prepare_database, run_sql
 from tests.support.replicas.replicas import scratch_folder
 
@@ -100,13 +100,8 @@ class Relay:
 
     def run(self, *words: str) -> subprocess.CompletedProcess[str]:
         """Run `fractality relay …` for its folder."""
-        return subprocess.run(
-            [PROGRAM, "relay", *words, "--folder", self.folder],
-            env=environment(),
-            capture_output=True,
-            text=True,
-            check=False,
-        )
+        command = PROGRAM, "relay", *words, "--folder", self.folder
+        return run_forked(command, environment())
 
     def sql(self, *statements: str) -> Any:
         """Run statements in its database; return the last one's value."""
