@@ -47,7 +47,7 @@ from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.editors import claim_editors, editors_of
+from crdt.store.editors import claim_editors
 from crdt.store.property_changes import note_invalid_front, note_replaced
 from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
@@ -165,9 +165,9 @@ def merge_body(
     if author is None:
         document.apply(change.update, None, parsed)
     else:
-        editors = editors_of(batch.connection, document.clocks(), author)
+        editors = document.editors.of(author, before.keys())
         document.apply(change.update, editors, parsed)
-        claim_editors(batch.connection, document.writers, author)
+        document.editors.claim(document.writers, author)
     merged = document.text()
     is_by_letters = author is not None and batch.versions.add(
         number, _version(batch, number, change.update, kind_of(parsed, text, merged))
@@ -193,7 +193,8 @@ def merge_body(
         for client in document.writers
         if client in before and is_derived(client)
     ]
-    return again + _grown(place, before, document.clocks())
+    after = document.clocks()
+    return again + _grown(place, before, {e: after.get(e, 0) for e in parsed.clients})
 
 
 def _note_joined(batch: WriteBatch, joined: JoinedText) -> None:

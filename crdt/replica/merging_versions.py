@@ -24,7 +24,6 @@ from crdt.replica.commands.conflict_recording import record_conflicts, write_fro
 from crdt.replica.merging_properties import merge_properties
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.editors import claim_editors
 from crdt.store.property_changes import take_replaced
 from crdt.yjs.merges import merge_update
 from crdt.yjs.versions import Version, VersionKind
@@ -78,7 +77,7 @@ def _write_merge(batch: WriteBatch, number: int, node: Node, outcome: Meeting) -
         return
     update = merge_update(document, text, node.key, outcome.rivals)
     document.add_own(update)
-    claim_editors(batch.connection, document.writers, OWN_DEVICE)
+    document.editors.claim(document.writers, OWN_DEVICE)
     batch.past.note_text(number, before, is_typed=False)
     batch.versions.add_own(number, VersionKind.MERGE, update)
     edit = BodyChange(node.key, update)

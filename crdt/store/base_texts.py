@@ -72,6 +72,11 @@ def base_for(connection: apsw.Connection, node: int, text: bytes) -> BaseText | 
     return BaseText(connection.last_insert_rowid(), text)
 
 
+def is_based_on(value: bytes, base: BaseText) -> bool:
+    """Whether a value was compressed against a base text."""
+    return value.startswith(_header(base.id))
+
+
 def compress(connection: apsw.Connection, node: int, plain: bytes) -> bytes:
     """Return a value for one of the columns that hold copies of a node's text."""
     return deflate(

@@ -1,114 +1,243 @@
-"""Stores the bodies of nodes: one compressed Yjs document per row.
+"""Stores the bodies of nodes: a compressed snapshot, and a short tail of later updates.
 
-Rule: a document in memory serves one change and is then dropped. When one document took
-thousands of hostile updates that had each passed every check, the Yjs library wrote
-outside of its memory. With a new document from the stored bytes it never did.
+Rules of this file:
+1. A document in memory takes one irregular update at most, and is then dropped. When
+   one document took thousands of hostile updates that had each passed every check, the
+   Yjs library wrote outside of its memory. With a new document from a snapshot it never
+   did. So a tail has only regular updates, see `BodyDocument.regular_updates`.
+2. A tail still has the text that its updates deleted. It does not leave the store, and
+   an erasure compacts it.
 """
 
 import hashlib
-from typing import Final
+from typing import Final, NamedTuple
 
 import apsw
 import msgspec
 
-from crdt.store.base_texts import base_for, compress, decompress, deflate, inflate
-from crdt.yjs.document import BodyDocument, BodySummary
+from crdt.store.base_texts import (
+    BaseText,
+    base_for,
+    compress,
+    decompress,
+    deflate,
+    inflate,
+    is_based_on,
+)
+from crdt.store.editors import BodyEditors
+from crdt.yjs.document import BodyDocument, BodySummary, merge
 from crdt.yjs.update import decode_state_vector
 
 _decode_updates: Final = msgspec.msgpack.Decoder(list[bytes]).decode
 _READINGS: Final = 8
 _READING_BYTES: Final = 8_000_000
 """A reading that takes more memory than this is not cached."""
+_DOCUMENT_BYTES: Final = 512 * 1024
+"""Of the snapshots of all cached documents, which take some 30 times as much memory."""
+_SHORT_BYTES: Final = 1024
+"""A snapshot up to this size is rewritten as cheaply as a tail."""
+_TAIL_UPDATES: Final = 64
+_TAIL_BYTES: Final = 4096
+_TAIL: Final = "ifnull((SELECT updates FROM body_tail WHERE node = ?1), x'')"
+
+
+class _Stored(NamedTuple):
+    """A body as it is in the store; what is absent is empty."""
+
+    snapshot: bytes = b""
+    tail: bytes = b""
+
+
+class OpenBody(BodyDocument):
+    """A body that the owner's thread has loaded in order to change it."""
+
+    def __init__(
+        self,
+        connection: apsw.Connection,
+        client_id: int,
+        stored: _Stored,
+        summary: BodySummary | None,
+    ) -> None:
+        """Build the document."""
+        packed, tail = stored
+        updates = unpack_updates(connection, packed) if packed else []
+        super().__init__(client_id, updates + _merged_tail(tail), summary)
+        self.stored = stored
+        self.editors: Final = BodyEditors(connection)
+
+
+class _Reading(msgspec.Struct):
+    """What is known of a body, as long as it is stored like this."""
+
+    stored: _Stored = _Stored()
+    summary: BodySummary | None = None
+    text: str = ""
+    document: OpenBody | None = None
 
 
 class Bodies:
     """The bodies of a store, with a small cache, for the thread that owns the store.
 
-    It caches the text and `BodySummary` of the bodies that changed last, because
-    parsing a text that was edited a thousand times takes twenty times as long as
-    loading it. A reading is used only if its row still holds the bytes that were saved
-    with it: after a rollback, or a write by another way, the body is parsed again.
+    Parsing or loading a text that was saved a thousand times takes much longer than one
+    more save. So it caches the bodies that changed last. A reading is used only if the
+    store still holds the bytes that were saved with it: after a rollback, or a write by
+    another way, the body is loaded again.
     """
 
     def __init__(self, connection: apsw.Connection, client_id: int) -> None:
         self._connection = connection
         self._client_id = client_id
-        self._readings: dict[int, tuple[bytes, BodySummary, str]] = {}
+        self._readings: dict[int, _Reading] = {}
 
-    def load(self, number: int) -> BodyDocument:
+    def load(self, number: int) -> OpenBody:
         """Return the body of a node row, to change it and then save or drop it."""
-        packed = _packed(self._connection, number)
+        stored = _read(self._connection, number)
         # Removed from the cache: a change that fails half way leaves it wrong.
-        stored_as, reading, _ = self._readings.pop(number, (b"", None, ""))
-        return BodyDocument(
-            self._client_id,
-            unpack_updates(self._connection, packed) if packed else (),
-            reading if stored_as == packed else None,
-        )
+        reading = self._readings.pop(number, None)
+        if reading is None or reading.stored != stored:
+            reading = _Reading()
+        if reading.document is None:
+            return OpenBody(self._connection, self._client_id, stored, reading.summary)
+        reading.document.begin_change()
+        return reading.document
 
     def text(self, number: int) -> str:
         """Return the text of a node row. Unlike `load`, it leaves it in the cache."""
-        stored_as, _, text = self._readings.get(number, (b"", None, ""))
-        if stored_as and stored_as == _packed(self._connection, number):
-            return text
+        reading = self._readings.get(number)
+        if reading is not None and reading.stored == _read(self._connection, number):
+            return reading.text
         return load_body(self._connection, number, self._client_id).text()
 
     def has(self, number: int) -> bool:
         """Whether anybody ever wrote into the body of a node row."""
-        return bool(_packed(self._connection, number))
+        query = "SELECT 1 FROM body WHERE node = ?"
+        return bool(self._connection.execute(query, (number,)).get)
 
     def begin(self, number: int, text: str, update: bytes) -> tuple[bytes, bytes]:
         """Store a body that has only this update, which writes `text`.
 
         Returns the same as `save_body`. No document is needed, so an import is fast.
         """
-        text_hash = hashlib.sha256(text.encode()).digest()
-        _write(self._connection, number, update, text, text_hash)
+        encoded = text.encode()
+        text_hash = hashlib.sha256(encoded).digest()
+        base = base_for(self._connection, number, encoded)
+        _write(self._connection, number, update, base, text_hash)
         return b"", text_hash
 
-    def save(self, number: int, document: BodyDocument) -> tuple[bytes, bytes]:
-        """Store a body as `save_body` does, and cache its reading."""
-        hashes = save_body(self._connection, number, document)
-        summary, text = document.summary, document.text()
+    def save(self, number: int, document: OpenBody) -> tuple[bytes, bytes]:
+        """Store a body with the result of `save_body`, and cache its reading."""
+        connection, text = self._connection, document.text()
+        encoded = text.encode()
+        hashes = body_hash(connection, number), _text_hash(encoded)
+        base = base_for(connection, number, encoded)
+        if tail := _longer_tail(document, base):
+            _write_tail(connection, number, tail, hashes[1])
+            stored = document.stored = _Stored(document.stored.snapshot, tail)
+        else:
+            stored = _rewrite(connection, number, document, base, hashes[1])
+        summary = document.summary
         while (size := summary.size) > _READING_BYTES and summary.authors:
             del summary.authors[0]
         if size + len(text) <= _READING_BYTES:
-            packed = _packed(self._connection, number)
-            self._readings[number] = packed, summary, text
-            if len(self._readings) > _READINGS:
-                del self._readings[next(iter(self._readings))]
+            reading = _Reading(stored, summary, text, document if tail else None)
+            self._readings[number] = reading
+            self._evict()
         return hashes
+
+    def drop_documents(self) -> None:
+        """Let each body be loaded again."""
+        for reading in self._readings.values():
+            reading.document = None
+
+    def _evict(self) -> None:
+        if len(self._readings) > _READINGS:
+            del self._readings[next(iter(self._readings))]
+        room = _DOCUMENT_BYTES
+        for reading in reversed(self._readings.values()):
+            room -= len(reading.stored.snapshot) if reading.document else 0
+            if room < 0:
+                reading.document = None
 
 
 def load_body(connection: apsw.Connection, number: int, client_id: int) -> BodyDocument:
     """Return the body of a node row, an empty one if it has none yet."""
-    return BodyDocument(client_id, stored_updates(connection, number))
+    snapshot, tail = _layers(connection, number)
+    return BodyDocument(client_id, snapshot + tail)
 
 
 def save_body(
     connection: apsw.Connection, number: int, document: BodyDocument
 ) -> tuple[bytes, bytes]:
-    """Store a body that was just changed, in the caller's transaction.
+    """Store a snapshot of a body that was just changed, in the caller's transaction.
 
     Returns the SHA-256 of the text before and after; the hash of an empty text is
     empty.
     """
-    before = body_hash(connection, number)
-    text = document.text()
-    after = hashlib.sha256(text.encode()).digest() if text else b""
-    _write(connection, number, document.snapshot(), text, after)
-    return before, after
+    encoded = document.text().encode()
+    hashes = body_hash(connection, number), _text_hash(encoded)
+    base = base_for(connection, number, encoded)
+    _rewrite(connection, number, document, base, hashes[1])
+    return hashes
+
+
+def compact_body(connection: apsw.Connection, number: int) -> None:
+    """Merge the tail of a body into its snapshot, in the caller's transaction."""
+    if _read(connection, number).tail:
+        save_body(connection, number, load_body(connection, number, 1))
+
+
+def _longer_tail(document: OpenBody, base: BaseText | None) -> bytes | None:
+    """Return the tail after a change, None if the body needs a new snapshot."""
+    snapshot, tail = document.stored
+    if document.regular_updates is None or len(snapshot) <= _SHORT_BYTES:
+        return None
+    if base is not None and not is_based_on(snapshot, base):
+        return None
+    updates = (_decode_updates(tail) if tail else []) + document.regular_updates
+    tail = msgspec.msgpack.encode(updates)
+    is_short = 0 < len(updates) <= _TAIL_UPDATES and len(tail) <= _TAIL_BYTES
+    return tail if is_short else None
+
+
+def _write_tail(
+    connection: apsw.Connection, number: int, tail: bytes, text_hash: bytes
+) -> None:
+    connection.execute("INSERT OR REPLACE INTO body_tail VALUES (?, ?)", (number, tail))
+    # The row keeps its length, so SQLite writes only the page that has the hash.
+    connection.execute(
+        "UPDATE body SET text_hash = ? WHERE node = ?", (text_hash, number)
+    )
+
+
+def _rewrite(
+    connection: apsw.Connection,
+    number: int,
+    document: BodyDocument,
+    base: BaseText | None,
+    text_hash: bytes,
+) -> _Stored:
+    connection.execute("DELETE FROM body_tail WHERE node = ?", (number,))
+    return _write(connection, number, document.snapshot(), base, text_hash)
 
 
 def _write(
-    connection: apsw.Connection, number: int, update: bytes, text: str, text_hash: bytes
-) -> None:
-    base = base_for(connection, number, text.encode())
+    connection: apsw.Connection,
+    number: int,
+    update: bytes,
+    base: BaseText | None,
+    text_hash: bytes,
+) -> _Stored:
+    snapshot = deflate(msgspec.msgpack.encode([update]), base)
     connection.execute(
         "INSERT INTO body (node, snapshot, text_hash) VALUES (?1, ?2, ?3)"
         " ON CONFLICT (node) DO UPDATE SET snapshot = ?2, text_hash = ?3",
-        (number, deflate(msgspec.msgpack.encode([update]), base), text_hash),
+        (number, snapshot, text_hash),
     )
+    return _Stored(snapshot)
+
+
+def _text_hash(text: bytes) -> bytes:
+    return hashlib.sha256(text).digest() if text else b""
 
 
 def body_updates_since(
@@ -141,13 +270,9 @@ def holds_body(connection: apsw.Connection, number: int, update: bytes) -> bool:
 
 
 def stored_updates(connection: apsw.Connection, number: int) -> list[bytes]:
-    """Return the updates of which the body of a node row consists."""
-    row = connection.execute(
-        "SELECT snapshot, (SELECT text FROM base_text WHERE node = ?1"
-        " ORDER BY id DESC LIMIT 1) FROM body WHERE node = ?1",
-        (number,),
-    ).fetchone()
-    return [] if row is None else _decode_updates(inflate(*row))
+    """Return the updates of which the body of a node row consists, without a tail."""
+    snapshot, tail = _layers(connection, number)
+    return [BodyDocument(1, snapshot + tail).snapshot()] if tail else snapshot
 
 
 def pack_update(connection: apsw.Connection, number: int, update: bytes) -> bytes:
@@ -160,8 +285,25 @@ def unpack_updates(connection: apsw.Connection, packed: bytes) -> list[bytes]:
     return _decode_updates(decompress(connection, packed))
 
 
-def _packed(connection: apsw.Connection, number: int) -> bytes:
+def _layers(
+    connection: apsw.Connection, number: int
+) -> tuple[list[bytes], list[bytes]]:
+    """Return the updates of snapshot and tail. One query sees one commit."""
     row = connection.execute(
-        "SELECT snapshot FROM body WHERE node = ?", (number,)
+        "SELECT snapshot, (SELECT text FROM base_text WHERE node = ?1"
+        f" ORDER BY id DESC LIMIT 1), {_TAIL} FROM body WHERE node = ?1",
+        (number,),
     ).fetchone()
-    return b"" if row is None else bytes(row[0])
+    if row is None:
+        return [], []
+    return _decode_updates(inflate(row[0], row[1])), _merged_tail(row[2])
+
+
+def _merged_tail(tail: bytes) -> list[bytes]:
+    """Return a tail as one update: the library visits all clients for each one."""
+    return [merge(_decode_updates(tail))] if tail else []
+
+
+def _read(connection: apsw.Connection, number: int) -> _Stored:
+    query = f"SELECT snapshot, {_TAIL} FROM body WHERE node = ?1"
+    return _Stored(*connection.execute(query, (number,)).fetchone() or ())

@@ -8,6 +8,7 @@ belongs to nobody; a table of its own says who made the change.
 
 import json
 from collections.abc import Iterable, Iterator
+from collections.abc import Set as AbstractSet
 from itertools import groupby
 from typing import Final
 
@@ -75,6 +76,31 @@ def editors_of(
     """Return those of these client ids under which a device wrote, without its own."""
     rows = connection.execute(_EDITORS_OF, (json.dumps([*clients]), device))
     return [int(client) for (client,) in rows]
+
+
+class BodyEditors:
+    """Answers `editors_of` for one body, and asks the store once for each client id."""
+
+    def __init__(self, connection: apsw.Connection) -> None:
+        """Know nothing yet."""
+        self._connection = connection
+        self._known: dict[int, tuple[set[int], set[int]]] = {}
+        """By device: the client ids that were looked up, and those that are its own."""
+
+    def of(self, device: int, clients: AbstractSet[int]) -> AbstractSet[int]:
+        """Return those of the body's client ids under which a device wrote."""
+        asked, own = self._known.setdefault(device, (set(), set()))
+        new = clients - asked
+        own.update(editors_of(self._connection, new, device))
+        asked |= new
+        return own
+
+    def claim(self, clients: AbstractSet[int], device: int) -> None:
+        """Do what `claim_editors` does."""
+        claim_editors(self._connection, clients, device)
+        for asked, own in self._known.values():
+            asked.difference_update(clients)
+            own.difference_update(clients)
 
 
 def editors_by_device(connection: apsw.Connection) -> Iterator[tuple[int, list[int]]]:

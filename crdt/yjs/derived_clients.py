@@ -72,10 +72,7 @@ def derive(update: bytes, key: NodeKey) -> bytes:
     structs: list[bytes] = []
     for _, found, end in _sections(update):
         structs, at = found, end
-    if len(structs) > MAX_DERIVED:
-        groups = [(len(structs), b"".join(structs))]
-    else:
-        groups = [(1, struct) for struct in structs]
+    groups = ((len(each), b"".join(each)) for each in _groups(structs))
     sections = sorted(
         ((derived_client(key, data), number, data) for number, data in groups),
         reverse=True,
@@ -84,6 +81,21 @@ def derive(update: bytes, key: NodeKey) -> bytes:
     for client, number, data in sections:
         parts += (*map(encode_number, (number, client, 0)), data)
     return b"".join((*parts, update[at:]))
+
+
+def derived_lengths(update: bytes, key: NodeKey) -> Iterator[tuple[int, int]]:
+    """Yield (client id, number of clocks) for what `derive` makes, in draft order."""
+    for place, structs, _ in _sections(update):
+        for group in _groups(structs):
+            lengths = (
+                read_struct(e, 0, place, BODY, ParsedStructs())[0] for e in group
+            )
+            yield derived_client(key, b"".join(group)), sum(lengths)
+
+
+def _groups(structs: list[bytes]) -> list[list[bytes]]:
+    """Return the structs of an edit by the client id that they get."""
+    return [structs] if len(structs) > MAX_DERIVED else [[each] for each in structs]
 
 
 def with_mark(update: bytes, mark: bytes) -> bytes:

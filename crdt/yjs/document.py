@@ -23,10 +23,10 @@ from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
 from crdt.yjs.derived_clients import (
     DRAFT_CLIENT,
     MAX_DERIVED,
-    derive,
     first_text,
     is_derived,
 )
+from crdt.yjs.draft_ids import DraftIds
 from crdt.yjs.library_state import added_deletes, read_state
 from crdt.yjs.order import AuthorText, check_whole
 from crdt.yjs.profile import BODY, BODY_TEXT, EDGES, NODES, SHARD
@@ -57,15 +57,10 @@ class _SavedDocument(Generic[_Root]):
     """What is asked of a document of either kind when it is saved or compared."""
 
     _document: "pycrdt.Doc[_Root]"
-    _state: tuple[bytes, Mapping[int, int]] = b"", {}
-    """The state vector that was read last; one change asks for it many times."""
 
     def clocks(self) -> dict[int, int]:
         """Return how far each client's changes are merged without a gap."""
-        encoded = self._document.get_state()
-        if encoded != self._state[0]:
-            self._state = encoded, read_state(encoded)
-        return dict(self._state[1])
+        return read_state(self._document.get_state())
 
     def snapshot(self) -> bytes:
         """Return one update that makes this document."""
@@ -169,14 +164,33 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         self._client_id = client_id
         self._updates = list(updates)
         self._summary = summary
+        self._items: Sequence[TextItem] | None = None
+        self._clocks: dict[int, int] | None = None
+        """Kept up to date: there is a client for each save, so reading them is slow."""
+        self._draft: tuple[BodyDocument, DraftIds] | None = None
+        """What the last change was drafted in, if that was a `put`."""
+        self.begin_change()
+        self._load(self._updates)
+
+    def begin_change(self) -> None:
+        """Forget what was noted about the updates so far."""
         self.writers: set[int] = set()
-        """Client ids of all who wrote something new since it was built, and those that
+        """Client ids of all who wrote something new in this change, and those that
         follow from changes which were made again."""
+        self.regular_updates: list[bytes] | None = []
+        """The updates of this change; None unless all are regular.
+
+        A regular update is wholly new, and inserts only between neighbours that were
+        adjacent for its author: any Yjs client could have written it."""
         self._inserted: Sequence[TextItem] = ()
         """What the last update of another device inserted with a whole text; of very
         many places the first ones."""
-        self._items: Sequence[TextItem] | None = None
-        self._load(self._updates)
+
+    def clocks(self) -> dict[int, int]:
+        """Return how far each client's changes are merged without a gap."""
+        if self._clocks is None:
+            self._clocks = super().clocks()
+        return self._clocks.copy()
 
     def _load(self, updates: Iterable[bytes]) -> None:
         self._document: pycrdt.Doc[pycrdt.Text] = pycrdt.Doc(client_id=self._client_id)
@@ -222,10 +236,10 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         # not depend on whose came first.
         again = {client for client in parsed.clients if is_derived(client)}
         known = self.clocks()
-        self._check_work(update, _new_items(parsed, known, again), own)
-        self._merge(update, parsed)
+        is_adjacent = self._check_work(update, _new_items(parsed, known, again), own)
+        self._merge(update, parsed, is_adjacent=is_adjacent)
         self.writers |= again
-        new = again - known.keys() - self.summary.deletes.keys()
+        new = {e for e in again if e not in known and e not in self.summary.deletes}
         inserted = (item for item in parsed.items if item[0] in new)
         self._inserted = [*islice(inserted, MAX_DERIVED)]
 
@@ -245,12 +259,15 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
                 parsed, {each for each in written if each >= FIRST_DERIVED_CLIENT}
             )
             deletes = new_deletes(parsed.deletes, self.summary.deletes)
-            if deletes or parsed.has_structs_beyond(self.clocks()):
-                self._check_work(update, _new_items(parsed, self.clocks()), own)
-                is_next, before = parsed.is_next(self.clocks()), self.state_vector()
-                self._merge(update, parsed)
+            known = self.clocks()
+            if deletes or parsed.has_structs_beyond(known):
+                is_adjacent = self._check_work(update, _new_items(parsed, known), own)
+                before = None if parsed.is_next(known) else self.state_vector()
+                self._merge(update, parsed, is_adjacent=is_adjacent)
                 structs = (
-                    update[: parsed.deletes_at] if is_next else self._structs(before)
+                    update[: parsed.deletes_at]
+                    if before is None
+                    else self._structs(before)
                 )
                 news.append(structs + encode_deletes(deletes))
         return news
@@ -269,21 +286,25 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
 
     def _check_work(
         self, update: bytes, new: Sequence[TextItem], own: Collection[int] | None
-    ) -> None:
-        """Raise `MalformedError` if the library would need too long for the items."""
+    ) -> bool:
+        """Raise `MalformedError` if the library would need too long for the items.
+
+        Returns whether they are known to stand between adjacent neighbours.
+        """
         if not new:
-            return
+            return True
         summary = self.summary
         authors = frozenset(() if own is None else (*own, *(item[0] for item in new)))
-        if authors:
-            author = self._author_text(authors)
-            author.write(new, authors)
-            for other in summary.authors:
-                if other is not author:
-                    other.offer(new)
-        else:
+        if not authors:
             summary.authors.clear()
             check_whole(parse(merge([*self._updates, update]), BODY).items)
+            return False
+        author = self._author_text(authors)
+        is_adjacent = author.write(new, authors)
+        for other in summary.authors:
+            if other is not author:
+                other.offer(new)
+        return is_adjacent
 
     def _author_text(self, own: frozenset[int]) -> AuthorText:
         """Return what an author knew of the text before its next update."""
@@ -297,17 +318,19 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         del authors[:-_AUTHORS]
         return authors[-1]
 
-    def _merge(self, update: bytes, parsed: ParsedUpdate) -> None:
+    def _merge(self, update: bytes, parsed: ParsedUpdate, *, is_adjacent: bool) -> None:
         state = self.clocks()
-        # Without what is known: it may have another content here.
-        update = pycrdt.get_update(update, self.state_vector())
-        self._updates.append(update)
-        self._items = None
-        if len(parsed.items) > _APPLIED_ALONE:
-            self._load([merge(self._updates)])
+        is_large = len(parsed.items) > _APPLIED_ALONE
+        is_whole = parsed.is_next(state) and not parsed.has_skips
+        is_regular = is_adjacent and is_whole and not is_large
+        if not is_regular:
+            # Without what is known: it may have another content here.
+            update = pycrdt.get_update(update, self.state_vector())
+        if is_large:
+            self._load([merge([*self._updates, update])])
         else:
             _apply(self._document, update)
-        self.summary.add(parsed)
+        self._note(update, parsed, is_regular=is_regular)
         self.writers |= {
             client
             for client, (_, end) in parsed.clients.items()
@@ -365,28 +388,31 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         It is the same as that of any other device that makes the same change of the
         same text. `crdt.yjs.derived_clients` explains how.
         """
+        draft = self._draft
         if self._updates:
-            draft = BodyDocument(DRAFT_CLIENT, self._updates)
-            drafted = draft._write(text)  # of the same class
-            update = derive(drafted, key)
+            draft = draft or (BodyDocument(DRAFT_CLIENT, self._updates), DraftIds())
+            document, ids = draft
+            update = ids.derive(document._write(text), key)  # noqa: SLF001  # of the same class
         else:
             update = first_text(text, key)
         parsed = parse(update, BODY)
         if parsed.has_structs_beyond({}, self.clocks()):
             return self.replace(text)
         self.add_own(update, parsed)
+        self._draft = draft
         return update
 
     def add_own(self, update: bytes, parsed: ParsedUpdate | None = None) -> None:
         """Apply an update that this device has made for this document."""
         parsed = parsed or parse(update, BODY)
+        is_next = parsed.is_next(self.clocks())
         _apply(self._document, update)
         self.writers |= parsed.clients.keys()
-        self._add(update, parsed)
+        self._add(update, parsed, is_regular=is_next)
 
     def prepend(self, text: str) -> bytes:
         """Insert a text at the beginning of a draft, and return the update."""
-        edit = _Edit(self._document)
+        edit, self._clocks = _Edit(self._document), None
         if text:
             self._text.insert(0, text)
         return edit.update()
@@ -398,13 +424,14 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         keeps its place.
         """
         update = self._write(text)
-        self._add(update, parse(update, BODY))
+        self._add(update, parse(update, BODY), is_regular=True)
         return update
 
     def _write(self, text: str) -> bytes:
-        edit = _Edit(self._document)
         old = self.text()
         changes = difference(old, text)
+        may_delete = any(each.start < each.end for each in changes)
+        edit = _Edit(self._document, may_delete=may_delete)
         # The library counts bytes of UTF-8.
         places = _byte_places(old, changes)
         with self._document.transaction():
@@ -423,13 +450,25 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
                         del self._text[slice(*part)]
         return edit.update()
 
-    def _add(self, update: bytes, parsed: ParsedUpdate) -> None:
+    def _add(self, update: bytes, parsed: ParsedUpdate, *, is_regular: bool) -> None:
         """Note an update of this device that the document has."""
         for author in self.summary.authors:
             author.offer(parsed.items)
+        is_small = len(parsed.items) <= _APPLIED_ALONE
+        self._note(update, parsed, is_regular=is_regular and is_small)
+
+    def _note(self, update: bytes, parsed: ParsedUpdate, *, is_regular: bool) -> None:
+        """Note any update that the document has."""
         self.summary.add(parsed)
         self._updates.append(update)
-        self._items = None
+        self._items = self._draft = None
+        if not is_regular:
+            self._clocks = self.regular_updates = None
+            return
+        if self._clocks is not None:
+            self._clocks |= {each: end for each, (_, end) in parsed.clients.items()}
+        if self.regular_updates is not None:
+            self.regular_updates.append(update)
 
     def difference(self, state_vector: bytes) -> bytes:
         """Return an update with all that this state vector lacks.
@@ -469,15 +508,19 @@ class BodySummary(msgspec.Struct):
 class _Edit:
     """Computes the update of a local edit from the states before and after it."""
 
-    def __init__(self, document: _AnyDocument) -> None:
+    def __init__(self, document: _AnyDocument, *, may_delete: bool = True) -> None:
+        """Only an edit of a body can promise not to delete."""
         self._document = document
         self._state = document.get_state()
-        self._deletes = _delete_set(document)
+        self._deletes = _delete_set(document) if may_delete else None
 
     def update(self) -> bytes:
         """Return the update with all changes since this object was made."""
-        deletes = _delete_set(self._document)
         update = self._document.get_update(self._state)
+        if self._deletes is None:
+            end = read_clients(update, BODY, MAX_STRUCTS, ParsedStructs())
+            return update[:end] + encode_deletes({})
+        deletes = _delete_set(self._document)
         structs = update[: len(update) - len(deletes)]
         return structs + encode_deletes(added_deletes(deletes, self._deletes))
 

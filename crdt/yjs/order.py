@@ -80,6 +80,7 @@ class AuthorText:
         """Client ids of the author: of its device, and of the editors there."""
         self.steps = 0
         """How many steps the last items of the author took."""
+        self._is_adjacent = True
         self._waiting: dict[int, deque[TextItem]] = {}
         """By client, items that the author did not need to know yet."""
         self._first = array("q", [_NONE])
@@ -117,16 +118,19 @@ class AuthorText:
         for item in items:
             self._waiting.setdefault(item[0], deque()).append(item)
 
-    def write(self, items: Sequence[TextItem], own: Collection[int]) -> None:
+    def write(self, items: Sequence[TextItem], own: Collection[int]) -> bool:
         """Add the items of one update of the author, who has these client ids now.
 
-        Raises `MalformedError` if they take too many steps; the caller then drops this
-        object.
+        Returns whether each one is new and stands between adjacent neighbours, as if a
+        single Yjs client had written all. Raises `MalformedError` if they take too many
+        steps; the caller then drops this object.
         """
         self.own = frozenset(own)
         self._place_all(None)
         self.offer(items)
+        self._is_adjacent = True
         self._place_all(MAX_STEPS + MAX_STEPS_PER_ITEM * len(items))
+        return self._is_adjacent
 
     def _place_all(self, max_steps: int | None) -> None:
         """Place what waits of the author's clients, and all that it needs.
@@ -144,6 +148,7 @@ class AuthorText:
                 if needed is None:
                     del path[last]
                 elif needed[0] == last or not self._waiting.get(needed[0]):
+                    self._is_adjacent = False
                     for each in path:
                         self._waiting[each].clear()
                 elif needed[0] in path:
@@ -181,6 +186,7 @@ class AuthorText:
                 end = until + 1
                 rest = clock + length - end
                 queue.appendleft((identity, end, rest, (identity, until), right_id))
+            self._is_adjacent &= clock == client.end
             if end <= client.end:
                 continue
             if clock < client.end:
@@ -212,6 +218,7 @@ class AuthorText:
             before = _START if left == _NONE else self._ending(left)
         place = before
         if self._next[before] != after:
+            self._is_adjacent &= client.id not in self.own
             place = self._resolve(number, neighbours, (before, after), max_steps)
         continues = continues and place == before and right == self._right[before]
         if client.is_closed or not continues:

@@ -47,8 +47,8 @@ def rename(update: bytes, profile: Profile, names: Names) -> list[bytes]:
     """Return updates that together equal `update`, with renamed elements.
 
     The strict parser must have accepted `update`, and it must begin at clock 0 of each
-    renamed client. The first of the returned updates has the elements that keep their
-    ids, and all deletions.
+    new client id. The first of the returned updates has the elements that keep their
+    client ids, and all deletions.
     """
     kept, renamed, deletes = _renamed_parts(update, profile, names)
     return [_encoded(kept) + deletes, _encoded(renamed) + encode_deletes({})]

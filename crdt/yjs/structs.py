@@ -55,6 +55,7 @@ class ParsedStructs(msgspec.Struct):
     pair_halves: set[ItemId] = set()
     items: list[TextItem] = []
     deletes: dict[int, list[ClockRange]] = {}
+    has_skips: bool = False
 
     def require(self, client: int, clock: int) -> None:
         """Note that all structs of a client before `clock` must be there."""
@@ -96,7 +97,9 @@ def _read_structs(
             run = clock
         length, at = read_struct(data, at, (client, clock), profile, found)
         clock += length
-        if not is_skip:
+        if is_skip:
+            found.has_skips = True
+        else:
             end = clock
         if clock > MAX_CLOCK:
             raise MalformedError("update: a clock is too large")

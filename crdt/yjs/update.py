@@ -69,6 +69,8 @@ class ParsedUpdate(msgspec.Struct, frozen=True):
     """In a text, its items by client, each client's in the order of their clocks."""
     deletes_at: int
     """Where in its bytes the structs end and the deletions begin."""
+    has_skips: bool
+    """Whether it leaves out clocks, as one does that was merged from several."""
 
     def fits(self, state: Mapping[int, int]) -> bool:
         """Whether a document with this state vector has all to which it refers."""
@@ -147,6 +149,7 @@ def parse(
         pair_halves=found.pair_halves,
         items=found.items,
         deletes_at=deletes_at,
+        has_skips=found.has_skips,
     )
 
 

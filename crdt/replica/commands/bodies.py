@@ -21,7 +21,6 @@ from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import checked_merge, merged_text
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.editors import claim_editors, editors_of
 from crdt.yjs.document import merge
 from crdt.yjs.versions import VersionKind
 
@@ -58,7 +57,7 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
     before = document.text()
     size = len(before.encode())
     try:
-        own = editors_of(batch.connection, document.clocks(), OWN_DEVICE)
+        own = document.editors.of(OWN_DEVICE, document.clocks().keys())
         updates = document.edit(command.updates, (batch.client_id, *own))
         if not updates:
             return Outcome(node.key, is_changed=False)
@@ -66,7 +65,7 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
         if len(text.encode()) > size:
             # Two devices can together exceed the limit: then edits may still shorten.
             limits.check_body(text)
-        claim_editors(batch.connection, document.writers, OWN_DEVICE)
+        document.editors.claim(document.writers, OWN_DEVICE)
         if batch.has_others:
             batch.versions.add_own(number, VersionKind.TYPED, merge(updates))
         hashes = batch.bodies.save(number, document)

@@ -21,7 +21,7 @@ from crdt.read_model.past.node_past import (
 from crdt.read_model.words.text_index import index_again
 from crdt.replica.commands.text_merging import common_lines
 from crdt.store.base_texts import erase_bases
-from crdt.store.bodies import load_body
+from crdt.store.bodies import compact_body, load_body
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
 from crdt.store.sources.merge_bases import forget_bases
@@ -56,6 +56,7 @@ def scrub_node(
         forget_replaced(connection, folder, [node.key])
     for table in ("property_change", "replaced_property"):
         connection.execute(f"DELETE FROM {table} WHERE node = ?", (number,))
+    compact_body(connection, number)
     erase_bases(connection, number)
     index_again(connection, [number])  # it may be queued, with its former words
     drop_vectors(connection, number)

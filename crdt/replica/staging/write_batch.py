@@ -498,7 +498,7 @@ class WriteBatch:
         self.past.note_text(number, before, is_typed=False)
         if self.has_others:
             update = document.put(text, key)
-            claim_editors(self.connection, document.writers, OWN_DEVICE)
+            document.editors.claim(document.writers, OWN_DEVICE)
             self.versions.add_own(number, VersionKind.WHOLE, update)
         else:
             update = document.replace(text)

@@ -33,10 +33,11 @@ def keep_replaced(
         f" WHERE note = {NOTE_ID} AND digest = ?",
         (note.digest + _time(now_ms), folder, note.node, note.digest),
     )
-    query = f"SELECT rowid, length(content) {_OF_NOTE} ORDER BY rowid"
-    sizes = dict[int, int](connection.execute(query, (folder, note.node)))
-    if sum(sizes.values()) > _MOST_BYTES:
-        delete_replaced(connection, [*sizes][1:-2:2])
+    place = folder, note.node
+    size = connection.execute(f"SELECT total(length(content)) {_OF_NOTE}", place).get
+    if size > _MOST_BYTES:
+        rows = connection.execute(f"SELECT rowid {_OF_NOTE} ORDER BY rowid", place)
+        delete_replaced(connection, [row for (row,) in rows][1:-2:2])
 
 
 def read_replaced(

@@ -47,7 +47,7 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             *("notes_folder", "agreed_note", "agreed_content", "agreed_file"),
             *("past_block", "shard_block", "text_version", "unmerged_node"),
             *("property_change", "replaced_property", "merge_base", "agreed_folder"),
-            *("file_text", "file_chunk", "base_text", "text_queue"),
+            *("file_text", "file_chunk", "base_text", "text_queue", "body_tail"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(
