@@ -9,14 +9,14 @@ permutations and dicts are replaced together, and a reader takes both in one ste
 """
 
 from array import array
-from collections.abc import Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from typing import Final
 
 import msgspec
 import numpy as np
 
-_FOLD_AT_LEAST: Final = 16_384
-_FOLD_FRACTION: Final = 12
+from crdt.index.folding import STEP, Folding, inserted
+
 HIDDEN: Final = 0
 PRESENT: Final = 1
 REMOVED: Final = 2
@@ -59,6 +59,7 @@ class Adjacency:
         self._folded = 0
         self._sides: tuple[_Side, _Side] = (_empty_side(), _empty_side())
         """Edges by source and by target."""
+        self._folding = Folding()
 
     def __len__(self) -> int:
         """Return the greatest edge number in use."""
@@ -153,18 +154,28 @@ class Adjacency:
                 return edge
         return 0
 
-    def fold(self, *, everything: bool = False) -> None:
-        """Sort recent edges into the permutations when there are enough of them."""
-        waiting = len(self) - self._folded
-        limit = max(_FOLD_AT_LEAST, self._folded // _FOLD_FRACTION)
-        if waiting < (1 if everything else limit):
-            return
-        self._sides = _sorted_side(self.sources), _sorted_side(self.targets)
-        self._folded = len(self)
+    def fold_some(self, *, everything: bool = False) -> bool:
+        """Do a step of sorting recent edges into the permutations, if one is due."""
+        folded, recent = self._folded, len(self) - self._folded
+        return self._folding.step(
+            self._fold, folded=folded, recent=recent, everything=everything
+        )
+
+    def _fold(self, count: int) -> Iterator[None]:
+        start, end = self._folded + 1, self._folded + 1 + count
+        columns, sides = (self.sources, self.targets), list[_Side]()
+        for side, ends in zip(self._sides, columns, strict=True):
+            sides.append((yield from _with_edges(side, ends[start:end], start)))
+        for side, ends in zip(sides, columns, strict=True):
+            for number, node in enumerate(ends[end:], end):  # added meanwhile
+                side.recent.setdefault(node, []).append(number)
+        self._sides = sides[0], sides[1]
+        self._folded = end - 1
 
     def columns(self) -> dict[str, memoryview]:
         """Fold everything, then return the columns that `restore` needs."""
-        self.fold(everything=True)
+        while self.fold_some(everything=True):
+            pass
         outgoing, incoming = self._sides
         return {
             "edge_sources": memoryview(self.sources).cast("B"),
@@ -197,17 +208,24 @@ class Adjacency:
         self._folded = len(self)
 
 
-def _sorted_side(ends: "array[int]") -> _Side:
-    """Group edge numbers by one of their ends, in order of number within a node."""
-    nodes = np.frombuffer(ends, np.uint32)[1:]
-    counts = np.bincount(nodes) if len(nodes) else np.zeros(1, np.int64)
-    first = np.zeros(len(counts) + 1, np.uint32)
-    np.cumsum(counts, out=first[1:])
+def _with_edges(
+    side: _Side, ends: "array[int]", first_number: int
+) -> Generator[None, None, _Side]:
+    """Return the columns of a side with further edges; yield after each step."""
     # Node and edge number are one integer: sorting it is ten times as fast as argsort.
-    pairs = nodes.astype(np.uint64) << np.uint64(32)
-    pairs |= np.arange(1, len(nodes) + 1, dtype=np.uint64)
+    pairs = np.array(ends, np.uint64) << np.uint64(32)
+    pairs |= np.arange(first_number, first_number + len(ends), dtype=np.uint64)
     pairs.sort()
-    numbers = pairs.astype(np.uint32)
+    nodes = (pairs >> np.uint64(32)).astype(np.intp)
+    old = np.asarray(side.first)
+    first = np.empty(max(len(old), nodes[-1] + 2), np.uint32)
+    for start in range(0, len(first), STEP):
+        some = np.arange(start, min(start + STEP, len(first)))
+        first[some] = old.take(some, mode="clip") + np.searchsorted(nodes, some)
+        yield
+    places = old.take(nodes + 1, mode="clip").astype(np.intp)
+    new = pairs.astype(np.uint32)
+    numbers = yield from inserted(np.asarray(side.numbers), places, new)
     return _Side(first.data, numbers.data)
 
 

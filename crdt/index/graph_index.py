@@ -11,6 +11,7 @@ still be rolled back.
 
 from array import array
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import count
 from typing import Final
 
 from crdt.graph import energy
@@ -189,10 +190,19 @@ class GraphIndex:
         else:
             self._half_lives[network] = hours
 
-    def fold(self) -> None:
-        """Sort recently added keys and edges into the columns, if there are many."""
-        self.keys.fold()
-        self.edges.fold()
+    def fold(self, steps: int | None = None) -> None:
+        """Sort recently added keys and edges into the columns, if there are many.
+
+        It stops after so many `steps`, and goes on at the next call.
+        """
+        for table in (self.keys, self.edges):
+            for _ in count() if steps is None else range(steps):
+                if not table.fold_some():
+                    break
+
+    def fold_some(self) -> bool:
+        """Do a step towards `columns`; return False if that has nothing to fold."""
+        return any(each.fold_some(everything=True) for each in (self.keys, self.edges))
 
     def columns(self) -> dict[str, memoryview]:
         """Return what `restore` needs, as bytes by name."""

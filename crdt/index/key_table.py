@@ -12,16 +12,16 @@ Rules of this file:
 
 from array import array
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
 from typing import Final
 
 import numpy as np
 import numpy.typing as npt
 
 from crdt.ids import NodeKey, key_hash
+from crdt.index.folding import Folding, inserted
 
-_FOLD_AT_LEAST: Final = 16_384
-_FOLD_FRACTION: Final = 16
 _SPREAD: Final = 96
 """Distance from the guessed position within which a hash nearly always lies."""
 
@@ -38,6 +38,7 @@ class KeyTable:
         """(number of the first recent key, hashes of the recent keys)."""
         self._sorted = memoryview(array("Q")), memoryview(array("I"))
         """Hashes in order, and the number of each."""
+        self._folding = Folding()
 
     def __len__(self) -> int:
         """Return the greatest number in use."""
@@ -133,29 +134,30 @@ class KeyTable:
             self._ends.pop()
         del self._arena[self._ends[-1] :]
 
-    def fold(self, *, everything: bool = False) -> None:
-        """Move recent keys into the sorted columns when there are enough of them."""
-        hashes, numbers = self._sorted
-        limit = max(_FOLD_AT_LEAST, len(hashes) // _FOLD_FRACTION)
-        if len(self._recent) < (1 if everything else limit):
-            return
-        first_recent, recent = self._recent_hashes
-        fresh = np.array(recent, np.uint64)
-        order = np.argsort(fresh, kind="stable")
-        fresh = fresh[order]
-        fresh_numbers = (order + first_recent).astype(np.uint32)
-        old = np.asarray(hashes)
-        places = np.searchsorted(old, fresh)
-        self._sorted = (
-            np.insert(old, places, fresh).data,
-            np.insert(np.asarray(numbers), places, fresh_numbers).data,
+    def fold_some(self, *, everything: bool = False) -> bool:
+        """Do a step of moving recent keys into the sorted columns, if one is due."""
+        folded, recent = len(self._sorted[0]), len(self._recent)
+        return self._folding.step(
+            self._fold, folded=folded, recent=recent, everything=everything
         )
-        self._recent_hashes = (len(self) + 1, array("Q"))
-        self._recent = {}
+
+    def _fold(self, count: int) -> Iterator[None]:
+        first_recent, recent = self._recent_hashes
+        fresh = np.array(recent[:count], np.uint64)
+        order = np.argsort(fresh, kind="stable")
+        hashes, numbers = map(np.asarray, self._sorted)
+        places = np.searchsorted(hashes, fresh[order])
+        hashes = yield from inserted(hashes, places, fresh[order])
+        fresh_numbers = (order + first_recent).astype(np.uint32)
+        numbers = yield from inserted(numbers, places, fresh_numbers)
+        self._sorted = hashes.data, numbers.data
+        self._recent_hashes = first_recent + count, recent[count:]
+        self._recent = dict(islice(self._recent.items(), count, None))
 
     def columns(self) -> dict[str, memoryview]:
         """Fold everything, then return the columns that `restore` needs."""
-        self.fold(everything=True)
+        while self.fold_some(everything=True):
+            pass
         hashes, numbers = self._sorted
         return {
             "keys": memoryview(self._arena),

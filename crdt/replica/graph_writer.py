@@ -10,7 +10,7 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from copy import copy
 from functools import cache
 from typing import Final
@@ -37,6 +37,7 @@ from crdt.store.database import Database, commit_number, store_errors
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.early_changes import EarlyEdges
 from crdt.store.journal import Totals, read_totals, write_totals
+from crdt.store.preemption import preemptible
 from crdt.store.settings import read_folders
 from crdt.store.shards import Entry, EntryKey, Shards
 from crdt.store.text_versions import TextVersions
@@ -44,6 +45,8 @@ from crdt.store.text_versions import TextVersions
 _KEY_CHARACTERS: Final = 600
 """No key of an entry has more: it names a node, and a field or a name of metadata."""
 _FREEZE_AT_ONCE: Final = 256
+_ROWS_FOR_A_STEP: Final = 250
+"""A batch folds the index in proportion to its new rows, so folding keeps up."""
 
 
 class _Freezing(msgspec.Struct):
@@ -96,6 +99,8 @@ class GraphWriter:
         self._freezing: _Freezing | None = None
         self.defers_indexing = False
         """Whether edited bodies are queued for the full-text index."""
+        self.is_awaited: Callable[[], bool] = lambda: False
+        """Whether other work waits for this thread."""
         self.refusal: str | None = None
         """Why this device is read-only, None if it is not."""
         if self._unsealed:
@@ -120,6 +125,10 @@ class GraphWriter:
         """Raise `ReadOnlyError` if this device is read-only."""
         if self.refusal is not None:
             raise ReadOnlyError(self.refusal)
+
+    def preemptible(self) -> AbstractContextManager[None]:
+        """Let long queries of the block raise `PreemptedError` if other work waits."""
+        return preemptible(self.connection, self.is_awaited)
 
     def expect_checkpoint(self) -> None:
         """Prepare for many new nodes and edges, until `end_checkpoint`."""
@@ -296,9 +305,10 @@ class GraphWriter:
         self._unsealed, self._schedule = unsealed, schedule
         self.report(batch.events, sealed, batch.edits)
         batch.rows.show(self.index)
+        added = len(batch.rows.new_nodes) + len(batch.rows.new_edges)
         for observer in self.observers:
             observer(batch.events)
-        self.index.fold()
+        self.index.fold(1 + added // _ROWS_FOR_A_STEP)
         self.awaited.limit(len(self.index.edges) + 1)
 
     def _new_batch(self, device: int, now_ms: int) -> WriteBatch:

@@ -1,6 +1,10 @@
-"""Keeps a store small and fast to open, in short steps while nobody uses it."""
+"""Keeps a store small and fast to open, in short steps while nobody uses it.
 
-from collections.abc import Callable
+A step either handles a bounded number of rows, or is preempted when other work waits.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from itertools import accumulate
 from typing import Any, Final
 
@@ -116,6 +120,15 @@ class Maintenance:
         """Queue edited bodies from now on. Call `index_queued` before each search."""
         self._writer.defers_indexing = True
 
+    @contextmanager
+    def yielding(self, is_awaited: Callable[[], bool]) -> Iterator[None]:
+        """Let the scans of the block raise `PreemptedError` once other work waits."""
+        before, self._writer.is_awaited = self._writer.is_awaited, is_awaited
+        try:
+            yield
+        finally:
+            self._writer.is_awaited = before
+
     def index_queued(self) -> bool:
         """Index some edited bodies; return whether more are left."""
         with store_errors():
@@ -172,6 +185,8 @@ class Maintenance:
             with store_errors():
                 if unsaved_rows(self._connection, index) < at_least:
                     return False
+            if index.fold_some():
+                return True
         with self._writer.transaction():
             saver = saver or IndexSaver(self._connection, index)
             has_more = saver.write_some()
@@ -180,7 +195,7 @@ class Maintenance:
 
     def forget_receipts(self, before_ms: int) -> None:
         """Delete receipts of idempotent requests from before a time."""
-        with self._writer.transaction():
+        with self._writer.transaction(), self._writer.preemptible():
             self._connection.execute(
                 "DELETE FROM receipt WHERE time_ms < ?", (before_ms,)
             )
@@ -196,7 +211,7 @@ class Maintenance:
 
     def thin_past(self, now_ms: int) -> bool:
         """Join some old changes of nodes; return whether more are left."""
-        with self._writer.transaction():
+        with self._writer.transaction(), self._writer.preemptible():
             return thin(self._connection, now_ms, keeps_authors=self._keeps_authors)
 
     def archive(self, now_ms: int) -> bool:

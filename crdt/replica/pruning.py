@@ -90,7 +90,8 @@ class Pruning:
         )
         held = held_by_all(vector, readers, vectors) if is_here else {}
         everywhere = {self._chains.number(each): held[each] for each in held}
-        nodes = settled_nodes(self._connection, everywhere, now_ms)
+        with self._writer.preemptible():  # there are many while a device is away
+            nodes = settled_nodes(self._connection, everywhere, now_ms)
         own = everywhere.get(OWN_DEVICE, 0)
         if not nodes and not has_known_changes(self._connection, own):
             return False

@@ -279,7 +279,7 @@ class Owner:
 
     def _maintain(self, replica: Replica, upkeep: Upkeep) -> None:
         try:
-            upkeep.step()
+            upkeep.step(is_awaited=lambda: not self._queue.empty())
         finally:
             self._report(replica.take_committed(), [])
 

@@ -1,7 +1,7 @@
 """Maintains the store while the owner's thread has nothing else to do.
 
-Each step is short, so that new work waits little. What matters most if the machine is
-switched off comes first: envelopes, then compaction, then the saved index.
+Each step is short or preemptible, so that new work waits little. What matters most if
+the machine is switched off comes first: envelopes, compaction, then the saved index.
 """
 
 import logging
@@ -10,6 +10,7 @@ from typing import Final
 
 from crdt.errors import StoreError
 from crdt.replica.replica import Replica
+from crdt.store.preemption import PreemptedError
 from daemon.memory import MemoryWatch
 
 _QUIET_SECONDS: Final = 0.5
@@ -60,7 +61,7 @@ class Upkeep:
         self._memory = MemoryWatch()
         self._release_due_ms = monotonic_ms()
         self._tidied_ms: int | None = None
-        """When the store was last found to need nothing, None before."""
+        """When tidying up last ended, None before."""
         self._tidied_events = 0
         """Number of the last event at that time."""
         self._seen_events = replica.totals.events
@@ -94,13 +95,22 @@ class Upkeep:
         self._faults_ms[kind] = now_ms
         return last_ms is None or now_ms - last_ms > _SAME_FAULT_MS
 
-    def step(self) -> None:
-        """Do the most urgent maintenance; raises what the store raises."""
+    def step(self, is_awaited: Callable[[], bool] = lambda: False) -> None:
+        """Do the most urgent maintenance; raises what the store raises.
+
+        A scan gives up as soon as the thread `is_awaited`.
+        """
         replica = self._replica
         if self._wait == _AFTER_FAULT_SECONDS:
             replica.maintenance.make_room()
         if replica.seal_due_ms is None:
-            self._tidy(replica)
+            try:
+                with replica.maintenance.yielding(is_awaited):
+                    self._tidy(replica)
+            except PreemptedError:
+                self._tidied_ms = self._monotonic_ms()  # not again at once
+                self._tidied_events = replica.totals.events
+                self._wait = _QUIET_SECONDS
             return
         replica.seal()
         self._wait = _QUIET_SECONDS

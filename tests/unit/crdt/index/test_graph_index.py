@@ -149,8 +149,8 @@ def test_an_index_is_lists_and_dicts(
                 add_edge(index, row, state)
                 model.edges.append((row, state))
         elif action == "fold":
-            index.keys.fold(everything=True)
-            index.edges.fold(everything=True)
+            for _ in range(1 + 3 * state):  # often it stops half way
+                index.fold_some()
         elif action == "save":
             index = saved(index)
         elif action == "undo" and isinstance(what, int):
@@ -186,8 +186,8 @@ def test_many_are_folded_by_themselves() -> None:
         assert table.add(NodeKey(f"{number}")) == number
         edges.add(number, 1 + number % 7, 0)
         if number % 1000 == 0:
-            table.fold()
-            edges.fold()
+            table.fold_some()
+            edges.fold_some()
 
     for number in range(1, 40_001):
         assert table.number(f"{number}") == number

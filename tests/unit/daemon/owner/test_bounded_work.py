@@ -9,6 +9,7 @@ import pytest
 
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.read_model import origins
+from crdt.read_model.past.node_past import DAY_MS
 from crdt.read_model.words import names
 from crdt.read_model.words.file_texts import unread_files
 from daemon.owner.upkeep import Upkeep
@@ -25,13 +26,13 @@ AFTER_COMMITS = (
 )
 
 
-def instructions(connection, work):
+def instructions(connection, work, unit=1):
     """Return how many instructions SQLite's virtual machine runs for some work."""
     counted = []
-    connection.set_progress_handler(lambda: counted.append(1) or False, 1)
+    connection.set_progress_handler(lambda: counted.append(1) or False, unit)
     work()
     connection.set_progress_handler(None)
-    return len(counted)
+    return len(counted) * unit
 
 
 def work_in(home, size):
@@ -70,6 +71,42 @@ def test_ten_times_the_nodes_cost_no_more_work(tmp_path):
     """For a write, the queries after it, and the longest step of maintenance."""
     small, large = (work_in(tmp_path / str(size), size) for size in (1_000, 10_000))
     assert {k: (small[k], n) for k, n in large.items() if n > 1.3 * small[k]} == {}
+
+
+def longest_wait(home, size):
+    """Return the most instructions of a step while a write waits, with old history."""
+    device = Device(home)
+    with device.running() as replica:
+        replica.maintenance.defer_indexing()
+        store, keys = device.database.writer, [f"n{n}" for n in range(size)]
+        upkeep = Upkeep(replica, lambda: device.now_ms, lambda: device.now_ms)
+        replica.apply([PutNode(key, "tea") for key in keys], device.now_ms)
+        for word in ("pot", "cup", "mug"):
+            replica.apply(
+                [PutBody(key, f"{word} " * 70) for key in keys], device.now_ms
+            )
+
+        def tidy(*, is_awaited=False, steps=-1):
+            upkeep.note_work()
+            while upkeep.wait_seconds() is not None and (steps := steps - 1):
+                device.now_ms += 3_600_000
+                step = partial(upkeep.step, lambda: is_awaited)
+                yield instructions(store, step, unit=100)
+
+        assert max(tidy()) > 0
+        changes = store.execute("SELECT count(*) FROM node_past").get
+        device.now_ms += 10 * DAY_MS
+        longest = max(tidy(is_awaited=True, steps=10))
+        assert store.execute("SELECT count(*) FROM node_past").get == changes
+        assert max(tidy()) > 2 * longest
+        assert store.execute("SELECT count(*) FROM node_past").get == size
+        return longest
+
+
+def test_a_scan_of_the_history_gives_way_to_a_write(tmp_path):
+    """It is rolled back, and done when nobody waits."""
+    small, large = (longest_wait(tmp_path / str(size), size) for size in (150, 600))
+    assert large < 1.3 * small
 
 
 @pytest.mark.skipif(sys.version_info >= (3, 15), reason="its only wheel has the leak")

@@ -1,0 +1,66 @@
+"""Merges recent entries into sorted columns, in steps of bounded size.
+
+A fold builds new columns while the old ones are in use, and replaces them at the end.
+"""
+
+from collections.abc import Callable, Generator, Iterator
+from typing import Final, TypeVar
+
+import numpy as np
+import numpy.typing as npt
+
+STEP: Final = 1 << 17
+"""Entries that one step copies, in a millisecond or two."""
+_LEAST_RECENT: Final = 16_384
+_MOST_RECENT: Final = 65_536
+"""A fold sorts so many in one step."""
+_RECENT_FRACTION: Final = 16
+
+_Value = TypeVar("_Value", bound=np.generic)
+
+
+class Folding:
+    """Runs the folds of one table, one after the other."""
+
+    def __init__(self) -> None:
+        """No fold is under way."""
+        self._steps: Iterator[None] | None = None
+
+    def step(
+        self,
+        fold: Callable[[int], Iterator[None]],
+        *,
+        folded: int,
+        recent: int,
+        everything: bool,
+    ) -> bool:
+        """Do a step if one is due; return whether it was.
+
+        `fold` yields after each step for so many of the recent entries. Unless
+        `everything` is asked for, few of them are left where they are.
+        """
+        if self._steps is None:
+            enough = min(max(_LEAST_RECENT, folded // _RECENT_FRACTION), _MOST_RECENT)
+            if recent < (1 if everything else enough):
+                return False
+            self._steps = fold(min(recent, _MOST_RECENT))
+        steps, self._steps = self._steps, None  # after a failure it begins anew
+        for _ in steps:
+            self._steps = steps
+            break
+        return True
+
+
+def inserted(
+    old: npt.NDArray[_Value], places: npt.NDArray[np.intp], new: npt.NDArray[_Value]
+) -> Generator[None, None, npt.NDArray[_Value]]:
+    """Return what `numpy.insert` does for ascending places; yield after each step."""
+    merged = np.empty(len(old) + len(new), old.dtype)
+    for start in range(0, len(old) + 1, STEP):
+        first, end = np.searchsorted(places, (start, start + STEP))
+        part = np.insert(
+            old[start : start + STEP], places[first:end] - start, new[first:end]
+        )
+        merged[start + first : start + first + len(part)] = part
+        yield
+    return merged
