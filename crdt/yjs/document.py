@@ -169,6 +169,8 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         """Kept up to date: there is a client for each save, so reading them is slow."""
         self._draft: tuple[BodyDocument, DraftIds] | None = None
         """What the last change was drafted in, if that was a `put`."""
+        self._string: str | None = None
+        """The text, if it was read since the last update."""
         self.begin_change()
         self._load(self._updates)
 
@@ -344,7 +346,9 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
 
     def text(self) -> str:
         """Return the text."""
-        return str(self._text)
+        if self._string is None:
+            self._string = str(self._text)
+        return self._string
 
     def text_apart(self) -> str:
         """Return the text, with what the last update brought apart from other text.
@@ -412,7 +416,8 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
 
     def prepend(self, text: str) -> bytes:
         """Insert a text at the beginning of a draft, and return the update."""
-        edit, self._clocks = _Edit(self._document), None
+        edit = _Edit(self._document)
+        self._clocks = self._string = None
         if text:
             self._text.insert(0, text)
         return edit.update()
@@ -448,6 +453,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
                 for part in ((inside + size, end + size), (start, inside)):
                     if part[0] < part[1]:
                         del self._text[slice(*part)]
+        self._string = text
         return edit.update()
 
     def _add(self, update: bytes, parsed: ParsedUpdate, *, is_regular: bool) -> None:
@@ -461,7 +467,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         """Note any update that the document has."""
         self.summary.add(parsed)
         self._updates.append(update)
-        self._items = self._draft = None
+        self._items = self._draft = self._string = None
         if not is_regular:
             self._clocks = self.regular_updates = None
             return

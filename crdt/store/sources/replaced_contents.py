@@ -18,6 +18,8 @@ from crdt.store.sources.notes_folders import DIGEST_BYTES, NOTE_ID, BaselineEntr
 
 _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
+_CHECKS: Final = 32
+"""So often they are added up, on average, until they reach that limit."""
 _IS_REPLACED: Final = f"length(digest) > {DIGEST_BYTES}"
 _TIME: Final = f"substr(digest, {DIGEST_BYTES + 1})"
 _OF_NOTE: Final = f"FROM agreed_content WHERE note = {NOTE_ID} AND {_IS_REPLACED}"
@@ -27,13 +29,16 @@ def keep_replaced(
     connection: apsw.Connection, folder: int, note: BaselineEntry, now_ms: int
 ) -> None:
     """Keep the agreed content of a note, in the caller's transaction."""
-    connection.execute(
+    place = folder, note.node
+    added = connection.execute(
         "INSERT OR IGNORE INTO agreed_content (note, digest, content)"
         " SELECT note, ?, content FROM agreed_content"
-        f" WHERE note = {NOTE_ID} AND digest = ?",
-        (note.digest + _time(now_ms), folder, note.node, note.digest),
-    )
-    place = folder, note.node
+        f" WHERE note = {NOTE_ID} AND digest = ? RETURNING length(content)",
+        (note.digest + _time(now_ms), *place, note.digest),
+    ).get
+    # Adding up reads all of them, so the digest picks a sample of the saves.
+    if int.from_bytes(note.digest) % (_MOST_BYTES // _CHECKS) >= (added or 0):
+        return
     size = connection.execute(f"SELECT total(length(content)) {_OF_NOTE}", place).get
     if size > _MOST_BYTES:
         rows = connection.execute(f"SELECT rowid {_OF_NOTE} ORDER BY rowid", place)
