@@ -29,6 +29,8 @@ _SIGNS: Final = re.compile(
     r"(?:(?<=[+$<=>])|(?<=\.)(?<![\w.].)(?=\w)|(?<=[#@])(?=\w)|(?<=\w[#%]))"
 )
 """ASCII signs that are terms. Some are so only beside a word."""
+_BEYOND_ASCII: Final = re.compile(r"[^\x00-\x7f][^A-Za-z]*")
+"""What has to be translated. It spans spaces, as each match costs a call."""
 _DIGIT_OR_SIGN: Final = re.compile(f"[0-9{_SIGN}]")
 _PIECE: Final = re.compile(r"\S+")
 _ASCII_TERM: Final = re.compile(rf"[A-Za-z0-9]+|{_SIGNS.pattern}")
@@ -94,7 +96,7 @@ def index_text(text: str) -> str:
     if text.isascii():
         return _SIGNS.sub(_spell, text) if _SIGNS.search(text) else text
     composed = normalized("NFC", text)
-    return _SIGNS.sub(_spell, composed).translate(_FORMS)
+    return _BEYOND_ASCII.sub(_translate, _SIGNS.sub(_spell, composed))
 
 
 def term_forms(text: str) -> list[str]:
@@ -159,6 +161,10 @@ def _terms_of_piece(piece: str, offset: int) -> Iterator[Term]:
             yield Term(own, offset + at, offset + at + 1)
     if word:
         yield Term(word, offset + start, offset + end)
+
+
+def _translate(found: re.Match[str]) -> str:
+    return found.group().translate(_FORMS)
 
 
 def _spell(found: re.Match[str]) -> str:

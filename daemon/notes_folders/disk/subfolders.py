@@ -58,11 +58,13 @@ class Subfolders:
         """Remove a folder and those around it, while they are empty and not kept."""
         with suppress(OSError):
             while path and item_at(path) not in self.kept and self._is_direct(path):
-                with os.scandir(self._root / path) as entries:
-                    if any(each.name != FINDER_FILE for each in entries):
-                        return
-                (self._root / path / FINDER_FILE).unlink(missing_ok=True)
-                (self._root / path).rmdir()
+                whole = self._root / path
+                if (whole / FINDER_FILE).exists():
+                    with os.scandir(whole) as entries:
+                        if any(each.name != FINDER_FILE for each in entries):
+                            return
+                    (whole / FINDER_FILE).unlink()
+                whole.rmdir()  # fails unless it is empty
                 path = dirname(path)
 
     def _is_direct(self, path: str) -> bool:
