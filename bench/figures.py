@@ -27,7 +27,7 @@ from bench.circles import measure_circle
 from bench.compare.__main__ import compare
 from bench.contributions import measure_contributions
 from bench.devices import first_sync_from, measure_devices
-from bench.folder_sync.tables import beside_syncthing, model_table
+from bench.folder_sync.tables import beside_syncthing, model_table, upgraded_table
 from bench.notes import NOTES, measure_notes
 from bench.page import measure_page
 from bench.relay_links import measure_relay
@@ -52,7 +52,7 @@ _HEADLINE: Final = re.compile(
 """The rows that the README repeats. Times would include Syncthing's own delay."""
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
 """What is measured by default, in this order."""
-LONG_PARTS: Final = ("million", "model", "saves")
+LONG_PARTS: Final = ("million", "model", "saves", "upgraded")
 
 # Each row of a group: what the page calls it, and the case of a benchmark. If a case
 # has several figures, the first one is taken.
@@ -130,7 +130,7 @@ def main() -> int:
     parts = [*(arguments.parts or PARTS), *(["million"] if arguments.million else [])]
     failed = []
     for part in parts:
-        if lacking := _lacking(part, arguments.vault, arguments.syncthing):
+        if lacking := _lacking(part, arguments):
             sys.stderr.write(f"{part}: its table is kept, as it needs {lacking}\n")
             continue
         method, begun = _method(), time.monotonic()
@@ -184,10 +184,12 @@ def _arguments() -> argparse.Namespace:
     return arguments
 
 
-def _lacking(part: str, vault: Path | None, syncthings: Sequence[str]) -> str | None:
-    if part in ("vault", "model") and vault is None:
+def _lacking(part: str, arguments: argparse.Namespace) -> str | None:
+    if part in ("vault", "model", "upgraded") and arguments.vault is None:
         return "--vault FOLDER"
-    if part == "vault" and not all(map(shutil.which, syncthings)):
+    if part == "upgraded" and arguments.release is None:
+        return "--release PROGRAM"
+    if part == "vault" and not all(map(shutil.which, arguments.syncthing)):
         return "syncthing on the PATH"
     return None
 
@@ -207,6 +209,8 @@ def _table(part: str, arguments: argparse.Namespace) -> str:
             return saves_table(
                 arguments.release, SAVES // (50 if arguments.quick else 1)
             )
+        case "upgraded":
+            return upgraded_table(arguments.vault, arguments.word, arguments.release)
         case "model":
             return model_table(arguments.vault)
         case "Yjs":

@@ -97,6 +97,12 @@ class DaemonProcess:
         self._process.wait()
         self.stop_seconds = time.perf_counter() - started
 
+    def restart(self, program: Sequence[str]) -> None:
+        """Stop the daemon, and start its home with another program."""
+        self.__exit__(None, None, None)
+        self.program = program
+        self.__enter__()
+
     def kill(self) -> None:
         """Kill the daemon, as a power cut would."""
         self.connection.close()

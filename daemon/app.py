@@ -80,6 +80,7 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
     Raises a `FractalityError` that says what to do if the daemon cannot start.
     """
     platform.allow_many_files()
+    platform.share_heap()
     try:
         return _run_home(home, partial(load_config, home, os.environ, flags))
     except (FractalityError, BaseExceptionGroup) as error:

@@ -99,6 +99,18 @@ class Fractality:
         self.processes.append(daemon.pid)
 
 
+class UpgradedFractality(Fractality):
+    """Devices that run another `program` until their first sync has ended."""
+
+    def join(self, folder: Path) -> None:
+        """Do the first sync, and then start both homes with the current version."""
+        super().join(folder)
+        wait_until(self.is_done, every=1)
+        for daemon in self.daemons:
+            daemon.restart(PROGRAM)
+        self.processes = [each.pid for each in self.daemons]
+
+
 class Syncthing:
     """Devices of Syncthing, with its default delay of 10 s; see `SyncProgram`."""
 

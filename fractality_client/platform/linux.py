@@ -27,6 +27,7 @@ _POWER_SUPPLIES: Final = Path("/sys/class/power_supply")
 _HERE: Final = -100
 """`AT_FDCWD`: paths begin in the working directory."""
 _PR_SET_DUMPABLE: Final = 4
+_M_ARENA_MAX: Final = -8
 _GET_FLAGS, _POINT_TO_POINT, _RUNNING = 0x8913, 0x10, 0x40
 """`SIOCGIFFLAGS`, `IFF_POINTOPOINT` and `IFF_RUNNING` of netdevice(7)."""
 _NEWS_OF_ADDRESSES: Final = 0x1 | 0x10 | 0x100
@@ -131,6 +132,19 @@ def forbid_core_files() -> None:
 
 def allow_many_files() -> None:
     """Raise the limit of open files, if the system's is too low for a daemon."""
+
+
+def share_heap() -> None:
+    """Let all threads allocate from one heap; call it before any starts.
+
+    glibc gives each thread an arena, whose free memory the others cannot use. They
+    would gain little by that, as only one runs Python at a time.
+    """
+    import ctypes
+
+    set_option = getattr(ctypes.CDLL(None), "mallopt", None)
+    if set_option is not None:
+        set_option(_M_ARENA_MAX, 1)
 
 
 def return_free_memory() -> None:

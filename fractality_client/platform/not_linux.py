@@ -19,6 +19,10 @@ def needs_polling(folder: Path) -> bool:
     return False
 
 
+def share_heap() -> None:
+    pass
+
+
 def return_free_memory() -> None:
     pass
 
