@@ -5,8 +5,8 @@ Rules of this file:
    one document took thousands of hostile updates that had each passed every check, the
    Yjs library wrote outside of its memory. With a new document from a snapshot it never
    did. So a tail has only regular updates, see `BodyDocument.regular_updates`.
-2. A tail still has the text that its updates deleted. It does not leave the store, and
-   an erasure compacts it.
+2. What a tail deletes is still in it, or in the snapshot. So a body is compacted before
+   it leaves the store, and by an erasure.
 """
 
 import hashlib
@@ -130,7 +130,9 @@ class Bodies:
         encoded = text.encode()
         hashes = body_hash(connection, number), _text_hash(encoded)
         base = base_for(connection, number, encoded)
-        if tail := _longer_tail(document, base):
+        # A body that was emptied must not keep its text in the snapshot.
+        tail = _longer_tail(document, base) if text else None
+        if tail:
             _write_tail(connection, number, tail, hashes[1])
             stored = document.stored = _Stored(document.stored.snapshot, tail)
         else:

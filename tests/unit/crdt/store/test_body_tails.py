@@ -127,3 +127,15 @@ def test_deleted_words_of_a_tail_reach_no_new_device_and_can_be_erased(kind):
             pass
         assert in_device(device, "zzqquince") == set()
         assert replica.read_body(1) == typist.text * (kind is ErasureKind.VERSIONS)
+
+
+def test_an_emptied_body_keeps_nothing_of_its_text():
+    """However short the update is that deletes it."""
+    with running(1) as (device,):
+        typist = Typist(device)
+        typist.words = [typist.word() for _ in range(6_000)] + [" zzqquince"]
+        typist.write()
+        assert "body" in in_device(device, "zzqquince")
+        typist.words = []
+        typist.write()
+        assert in_device(device, "zzqquince").isdisjoint({"body", "body_tail"})
