@@ -66,18 +66,26 @@ def measure_saves(
             cpu = sum(map(usage.cpu_seconds, devices.processes))
             return cpu, sum(map(usage.written_megabytes, devices.processes))
 
-        texts, count, marks = _texts(seed), saves // _PARTS, [used()]
-        for _ in range(_PARTS):
-            for _ in range(count):
-                here.write_bytes(text := next(texts).encode())
-                wait_until(partial(has_content, there, text), every=0.005)
-            marks.append(used())
+        def save(name: str, times: int) -> tuple[float, float]:
+            for _ in range(times):
+                here.with_name(name).write_bytes(text := next(texts).encode())
+                copy = there.with_name(name)
+                wait_until(partial(has_content, copy, text), every=0.005)
+            return used()
+
+        texts, count = _texts(seed), saves // _PARTS
+        marks = [used(), *(save(here.name, count) for _ in range(_PARTS))]
         time.sleep(_TIDYING_SECONDS)
         end = used()
+        # This tells the cost of the text's length from that of its earlier saves.
+        anew = [save("New.md", 2), save("New.md", count)]
     yield Figure("All: CPU", 1, "s", end[0] - marks[0][0])
     yield Figure("All: written", 1, "MB", end[1] - marks[0][1])
-    for name, (before, after) in (("first", marks[:2]), ("last", marks[-2:])):
-        case = f"One of the {name} {count}"
+    for case, (before, after) in (
+        (f"One of the first {count}", marks[:2]),
+        (f"One of the last {count}", marks[-2:]),
+        ("One in a new note of that length", anew),
+    ):
         yield Figure(f"{case}: CPU", 1, "ms", (after[0] - before[0]) * 1000 / count)
         yield Figure(f"{case}: written", 1, "kB", (after[1] - before[1]) * 1000 / count)
 
