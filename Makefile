@@ -71,7 +71,7 @@ meaning: $(MEANING) ## Install torch (without CUDA), for other embedding models 
 assistants: $(ASSISTING) ## Install the MCP server for AI assistants.
 
 .PHONY: test
-test: .test-setup ## Run the checks and the main test suite; about 15 minutes on two cores.
+test: .test-setup ## Run the checks and the main test suite; about 9 minutes on two cores.
 	@$(MAKE) $(IN_PARALLEL) .types-linux .types-page format lint .page-tests
 	$(RUN_TESTS) --suite main $(PYTEST)
 
