@@ -175,7 +175,10 @@ class GraphClient:
         wait: float | None = None,
         syntax: Literal["words", "operators"] = "words",
     ) -> shapes.SearchList:
-        """Search as `search` does; `cause` says why words alone were used."""
+        """Search as `search` does; `cause` says why words alone were used.
+
+        `remark` says if an operator was not applied, or if hits may be missing.
+        """
         query: Query = {
             "q": text,
             "mode": mode,

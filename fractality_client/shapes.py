@@ -208,13 +208,15 @@ class SearchHit(msgspec.Struct, frozen=True):
     """Whether it has all words in some form; always false with the mode `vector`."""
 
 
-class SearchList(msgspec.Struct, frozen=True):
+class SearchList(WithMessages, frozen=True):
     """The nodes that a search found, the best first."""
 
     items: list[SearchHit]
     next: str | None
     cause: str | None = None
     """Why a hybrid search used words alone, although embeddings are on."""
+    remark: str | None = None
+    """Says that an operator was not applied, or that a limit cut the search short."""
 
 
 class Resonance(msgspec.Struct, frozen=True):

@@ -204,8 +204,8 @@ class SearchQuery(Request, frozen=True):
     """The longest wait for the model, in seconds. By default `hybrid` waits 0.3 and
     then uses words alone; `vector` waits 60 and then fails."""
     syntax: Literal["words", "operators"] = "words"
-    """With `operators`, `q` may have `"a phrase"`, `-word`, `OR`, `tag:`, `path:`,
-    `file:` and `[property:value]`."""
+    """With `operators`, `q` may have Obsidian's search operators, such as
+    `"a phrase"`, `-word`, `OR`, `tag:`, `task-todo:` and `[property:value]`."""
 
 
 class ResonantQuery(Request, frozen=True):

@@ -95,7 +95,9 @@ class GraphTools:
             Literal["words", "operators"],
             Field(
                 description='With operators, the text may have "a phrase", -word, OR,'
-                " tag:, path:, file: and [property:value]"
+                " /regex/, [property:value], [property:>3], tag:, path:, file:,"
+                " content:, line:, block:, section:, task:, task-todo:, task-done: and"
+                " match-case:, as in Obsidian"
             ),
         ] = "words",
         offset: Annotated[int, Field(ge=0, le=50, description="Hits to skip")] = 0,
@@ -117,6 +119,8 @@ class GraphTools:
         ]
         # On the line of the notice, so that the JSON stays the second line.
         remark = f"Only words were searched. {found.cause} " if found.cause else ""
+        if found.remark:
+            remark += f"{' '.join(found.remark.split())} "
         return remark + _data(hits)
 
     def read_thought(

@@ -172,3 +172,15 @@ def test_a_hit_opens_at_its_line_or_page(browser: Browser, orchard: Api) -> None
         expect(find(page, '"medlar 7"').get_by_role("link")).to_contain_text("Page 7")
         page.keyboard.press("Enter")
         expect(page.get_by_role("spinbutton")).to_have_value("7")
+
+
+def test_an_operator_that_is_not_applied_is_named(browser: Browser, api: Api) -> None:
+    """The remark goes when the query is corrected."""
+    with signed_in(browser, api) as page:
+        find(page, "tag:/cid/")
+        remark = page.locator(".say").get_by_role("status").filter(has_text="inside")
+        expect(remark).to_contain_text("/cid/ is not supported inside tag:")
+        keep_picture(page, "find-remark")
+
+        page.locator(".say textarea").fill("tag:cider")
+        expect(remark).to_have_count(0)

@@ -1,32 +1,69 @@
-"""Finds the nodes that the operators of a query allow."""
+"""Finds the nodes that the operators of a query allow.
 
-from collections.abc import Callable, Iterable
-from functools import cached_property
-from typing import TypeAlias
+The indexes say which nodes match for sure, and which can match. Only those in between
+are read. Rule: a node that is not read in time is left out, and the result says so.
 
-from crdt.graph.origin import shown_metadata
+A set of nodes is an `int` with a bit for each number, so it takes 125 kB for a million
+nodes. A negative one is a complement.
+"""
+
+import operator
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache, cached_property, reduce
+from typing import Final
+
+import msgspec
+
 from crdt.index.vocabulary import Vocabulary
 from crdt.read_model.node_lists import ChosenNodes
 from crdt.read_model.origins import read_paths
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.operators import (
+from crdt.read_model.words.conditions import (
     And,
-    FieldFilter,
     Not,
     Or,
     Property,
+    QueryCondition,
+    RegularExpression,
     SearchCondition,
     Text,
+    Within,
 )
-from crdt.read_model.words.query_words import phrase, query_words
+from crdt.read_model.words.operators import CASE_OPERATORS
+from crdt.read_model.words.predicates import Predicates, TimeLimit, is_literal
+from crdt.read_model.words.query_words import QueryWord, Variant, phrase, query_words
 from crdt.read_model.words.terms import term_forms
-from crdt.read_model.words.text_index import update_vocabulary, value_text
+from crdt.read_model.words.text_index import update_vocabulary
 from crdt.read_model.words.text_search import TextSearch
 from crdt.read_model.words.word_forms import WordForms
+from crdt.read_model.words.written_texts import WrittenTexts
 from crdt.unicode_forms import normalized
 
-_Nodes: TypeAlias = tuple[set[int], bool]
-"""Some nodes, and whether all others are meant instead."""
+MAX_SECONDS: float = 4.0
+"""CPU time for the operators of one query."""
+MOST_WITHOUT_WORDS: int = 20_000
+"""Nodes that lack the plain words can only be found by meaning. If more of them would
+have to be read, none is."""
+_ALL: Final = -1
+_ONE: Final = re.compile("1")
+
+
+class MatchingNodes(ChosenNodes, frozen=True):
+    """The nodes that are known to match a condition."""
+
+    is_complete: bool = True
+    is_complete_by_words: bool = True
+    """Whether it is complete among the nodes that have the query's plain words."""
+
+
+class _Bounds(msgspec.Struct, frozen=True):
+    """What the indexes know about a condition."""
+
+    sure: int
+    possible: int
+    holds: Callable[[WrittenTexts], bool]
+    """Decides for any node."""
 
 
 class Filter:
@@ -42,80 +79,239 @@ class Filter:
         self._texts = texts
         self._forms = WordForms(vocabulary)
         self._tagged = tagged
+        self._limit = TimeLimit(MAX_SECONDS)
+        self._words = cache(self._query_words)
+        self._predicates = Predicates(self._limit, self._words)
 
-    def scope(self, condition: SearchCondition) -> ChosenNodes:
+    def scope(self, condition: SearchCondition) -> MatchingNodes:
         """Return the nodes that match a condition."""
-        numbers, is_inverted = self._nodes(condition, is_excluded=False)
-        return ChosenNodes(numbers=sorted(numbers), is_inverted=is_inverted)
+        try:
+            bounds = self._bounds(_exact_where_excluded(condition), None)
+        except TimeoutError:
+            return MatchingNodes(is_complete=False, is_complete_by_words=False)
+        unsure = bounds.possible & ~bounds.sure
+        worded = self._with_plain_words(condition) if unsure else _ALL
+        found: list[int] = []
+        is_complete = by_words = self._read(unsure & worded, bounds, found)
+        if by_words and (others := unsure & ~worded):
+            others = self._visible(others, MOST_WITHOUT_WORDS)
+            is_complete = others.bit_count() <= MOST_WITHOUT_WORDS and self._read(
+                others, bounds, found
+            )
+        nodes = bounds.sure | _bits(found)
+        return MatchingNodes(
+            numbers=[*_numbers(max(nodes, ~nodes))][::-1],
+            is_inverted=nodes < 0,
+            is_complete=is_complete,
+            is_complete_by_words=by_words,
+        )
 
-    def _nodes(self, condition: SearchCondition, *, is_excluded: bool) -> _Nodes:
+    def _read(self, nodes: int, bounds: _Bounds, found: list[int]) -> bool:
+        """Add those that match to `found`; return whether the time was enough."""
+        connection = self._texts.connection
+        try:
+            for number in _numbers(self._visible(nodes)):
+                self._limit.check()
+                node = read_node(connection, number)
+                if node and bounds.holds(WrittenTexts(connection, number, node)):
+                    found.append(number)
+        except TimeoutError:
+            return False
+        return True
+
+    def _visible(self, nodes: int, limit: int | None = None) -> int:
+        """Return a complement as a finite set, of which `limit` + 1 nodes may do."""
+        if nodes >= 0:
+            return nodes
+        rows = self._texts.connection.execute(
+            "SELECT id FROM node WHERE state = 1 LIMIT ?",
+            (-1 if limit is None else limit + 1 + (~nodes).bit_count(),),
+        )
+        return nodes & _bits(number for (number,) in rows)
+
+    def _with_plain_words(self, condition: SearchCondition) -> int:
+        text = condition.words if isinstance(condition, QueryCondition) else ""
+        words = query_words(text, self._forms, self._texts.count)
+        return _bits(self._texts.matching(_all_of(words))) if words else _ALL
+
+    def _bounds(self, condition: SearchCondition, within: str | None) -> _Bounds:
+        """`within` is `content`, `tag` or None."""
         match condition:
             case Not(part):
-                return _inverted(self._nodes(part, is_excluded=not is_excluded))
-            case And(parts):
-                return _common(self._nodes(e, is_excluded=is_excluded) for e in parts)
-            case Or(parts):
-                each = (self._nodes(e, is_excluded=is_excluded) for e in parts)
-                return _inverted(_common(map(_inverted, each)))
-            case Text(text, is_exact):
-                # A guess at a typo must not hide a note.
-                return self._with_text(text, is_exact=is_exact or is_excluded), False
-            case Property(name, value):
-                return self._with_property(_folded(name), _folded(value)), False
-            case FieldFilter(name, value):
-                return self._with_field(name, _folded(value)), False
+                inner = self._bounds(part, within)
+                return _Bounds(
+                    ~inner.possible, ~inner.sure, lambda node: not inner.holds(node)
+                )
+            case And(parts) | Or(parts):
+                each = [self._bounds(part, within) for part in parts]
+                return _joined(each, needs_all=isinstance(condition, And))
+            case Within():
+                return self._within(condition, within)
+            case Property(name):
+                holds = self._predicates.of_properties(condition)
+                return _known(0, self._named(name), lambda node: holds(node.properties))
+            case Text(text) if within == "tag":
+                self._limit.check()
+                tag = normalized("NFC", text).lower().lstrip("#").strip("/")
+                return _exactly(_bits(self._tagged(tag)))
+            case _:
+                return self._with_text(condition, with_names=within is None)
 
-    def _with_text(self, text: str, *, is_exact: bool) -> set[int]:
-        expression = phrase(term_forms(text))
-        if not is_exact:
-            words = query_words(text, self._forms, self._texts.count, is_typing=False)
-            expression = " AND ".join(each.expression for each in words) or expression
-        return set(self._texts.newest(expression))
+    def _within(self, condition: Within, within: str | None) -> _Bounds:
+        name, part = condition.operator, condition.part
+        if name in CASE_OPERATORS:
+            return self._bounds(part, within)
+        if name in {"content", "tag"}:
+            return self._bounds(part, name)
+        if name in {"path", "file"}:
+            return self._with_path(part, is_whole=name == "path")
+        return self._with_text(condition, with_names=False)
 
-    def _with_field(self, name: str, value: str) -> set[int]:
-        if name == "tag":
-            return set(self._tagged(value.lstrip("#").strip("/")))
-        return {
-            number
-            for number, path in self._paths
-            if value in (path if name == "path" else path.rpartition("/")[2])
-        }
+    def _with_text(self, condition: SearchCondition, *, with_names: bool) -> _Bounds:
+        sure, with_text = 0, True
+        words = self._words(condition) if isinstance(condition, Text) else ()
+        if isinstance(condition, Text) and not is_literal(condition, words):
+            columns = "{label body}" if with_names else "body"
+            sure = self._matching(f"{columns} : ({_all_of(words)})")
+            with_text = len(words) > 1
+        if with_text:
+            possible = self._possible(condition)
+        else:
+            possible = sure | self._matching(f"properties : ({_all_of(words)})")
+        holds = self._predicates.of_texts(condition)
+        return _known(
+            sure,
+            possible,
+            lambda node: holds(
+                node.searched(with_names=with_names, with_text=with_text)
+            ),
+        )
+
+    def _possible(self, condition: SearchCondition) -> int:
+        """Return the nodes that have the words which a passage needs."""
+        expression = _needed(condition, lambda text: _all_of(self._words(text)))
+        return self._matching(expression) if expression else _ALL
+
+    def _named(self, name: SearchCondition) -> int:
+        """Return the nodes that can have a property."""
+        expression = _needed(name, _as_phrase)
+        return self._matching(f"properties : ({expression})") if expression else _ALL
+
+    def _matching(self, expression: str) -> int:
+        self._limit.check()
+        return _bits(self._texts.matching(expression))
+
+    def _with_path(self, condition: SearchCondition, *, is_whole: bool) -> _Bounds:
+        holds, found = self._predicates.of_path(condition), []
+        for at, (number, path) in enumerate(self._paths):
+            if at % 1024 == 0:
+                self._limit.check()
+            if holds(path if is_whole else path.rpartition("/")[2]):
+                found.append(number)
+        return _exactly(_bits(found))
 
     @cached_property
     def _paths(self) -> list[tuple[int, str]]:
-        return [(n, _folded(path)) for n, path in read_paths(self._texts.connection)]
+        return read_paths(self._texts.connection)
 
-    def _with_property(self, name: str, value: str) -> set[int]:
-        found = set()
-        for number in self._texts.newest(f"properties : {phrase(term_forms(name))}"):
-            node = read_node(self._texts.connection, number)
-            for field, content in shown_metadata(node.metadata if node else {}).items():
-                if _folded(field) == name and _has_value(content, value):
-                    found.add(number)
-        return found
-
-
-def _has_value(content: object, value: str) -> bool:
-    text = _folded(value_text(content))
-    if value and isinstance(content, int | float):
-        return text == value  # a rating of 1 is not one of 10
-    return value in text or (value == "null" and not text)
+    def _query_words(self, text: Text) -> Sequence[QueryWord]:
+        terms = tuple(term_forms(text.text))
+        if not terms:
+            return []
+        self._limit.check()
+        exact = [QueryWord(0, (Variant(terms),), None)]
+        if text.is_exact:
+            return exact
+        count = self._texts.count
+        return query_words(text.text, self._forms, count) or exact
 
 
-def _inverted(nodes: _Nodes) -> _Nodes:
-    return nodes[0], not nodes[1]
+def _exact_where_excluded(
+    condition: SearchCondition, *, is_excluded: bool = False
+) -> SearchCondition:
+    """A guess at a typo or at a word's form must not hide a note."""
+    match condition:
+        case Text() if is_excluded:
+            return msgspec.structs.replace(condition, is_exact=True)
+        case Not(part):
+            return Not(_exact_where_excluded(part, is_excluded=not is_excluded))
+        case Within(name, part):
+            return Within(name, _exact_where_excluded(part, is_excluded=is_excluded))
+        case And(parts) | Or(parts):
+            each = (_exact_where_excluded(e, is_excluded=is_excluded) for e in parts)
+            return msgspec.structs.replace(condition, parts=tuple(each))
+        case _:
+            return condition
 
 
-def _common(parts: Iterable[_Nodes]) -> _Nodes:
-    required: set[int] | None = None
-    excluded: set[int] = set()
-    for numbers, is_inverted in parts:
-        if is_inverted:
-            excluded |= numbers
-        else:
-            required = numbers if required is None else required & numbers
-    return (excluded, True) if required is None else (required - excluded, False)
+def _needed(condition: SearchCondition, expression_of: Callable[[Text], str]) -> str:
+    """Return an FTS5 expression that all matches fulfil; empty if there is none."""
+    match condition:
+        case Text():
+            return expression_of(condition)
+        case Within(_, part):
+            return _needed(part, expression_of)
+        case And(parts):
+            each = [_needed(part, expression_of) for part in parts]
+            return " AND ".join(f"({e})" for e in each if e)
+        case Or(parts):
+            each = [_needed(part, expression_of) for part in parts]
+            return " OR ".join(f"({e})" for e in each) if all(each) else ""
+        case Not() | RegularExpression() | Property():
+            return ""
 
 
-def _folded(text: str) -> str:
-    return normalized("NFC", text).lower()
+def _as_phrase(text: Text) -> str:
+    terms = term_forms(text.text)
+    return phrase(terms) if terms else ""
+
+
+def _all_of(words: Iterable[QueryWord]) -> str:
+    return " AND ".join(each.expression for each in words)
+
+
+def _joined(parts: Sequence[_Bounds], *, needs_all: bool) -> _Bounds:
+    join, combine = (operator.and_, all) if needs_all else (operator.or_, any)
+    return _Bounds(
+        reduce(join, (each.sure for each in parts)),
+        reduce(join, (each.possible for each in parts)),
+        lambda node: combine(each.holds(node) for each in parts),
+    )
+
+
+def _exactly(nodes: int) -> _Bounds:
+    return _known(nodes, nodes, lambda _: False)
+
+
+def _known(sure: int, possible: int, holds: Callable[[WrittenTexts], bool]) -> _Bounds:
+    """Return bounds that ask `holds` only about the nodes between them."""
+    is_sure, is_possible = _membership(sure), _membership(possible)
+    return _Bounds(
+        sure,
+        possible,
+        lambda node: is_sure(node.number) or (is_possible(node.number) and holds(node)),
+    )
+
+
+def _membership(nodes: int) -> Callable[[int], bool]:
+    """A shift of the `int` would copy it for each node."""
+    bits = nodes.to_bytes(nodes.bit_length() // 8 + 1, "little", signed=True)
+    return lambda number: (
+        bool(bits[number >> 3] >> (number & 7) & 1)
+        if number >> 3 < len(bits)
+        else nodes < 0
+    )
+
+
+def _bits(numbers: Iterable[int]) -> int:
+    listed = [*numbers]
+    bits = bytearray(max(listed, default=0) // 8 + 1)
+    for number in listed:
+        bits[number >> 3] |= 1 << (number & 7)
+    return int.from_bytes(bits, "little")
+
+
+def _numbers(nodes: int) -> Iterator[int]:
+    """Yield the numbers of a finite set, the newest node first."""
+    digits = f"{nodes:b}"
+    return (len(digits) - found.end() for found in _ONE.finditer(digits))

@@ -3,7 +3,7 @@
 Rule: the order does not depend on the page that is asked for.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 
 import msgspec
@@ -106,6 +106,13 @@ class Search:
             text, self._words, index.states.count(VISIBLE), similarity.weight
         )
         self._every = " AND ".join(word.expression for word in self._words)
+        self._required = ""
+        """With operators, a hit by words has all those outside of them."""
+        if query.condition is not None and (plain := query.condition.words):
+            is_typing = text.endswith(plain.rpartition(" ")[2])
+            required = query_words(plain, forms, texts.count, is_typing=is_typing)
+            self._required = " AND ".join(word.expression for word in required)
+            self._sufficient = []
         self._bodies: dict[int, str] = {}
 
     def hits(self, page: range, now_ms: int, *, excerpts: bool) -> list[Hit]:
@@ -136,16 +143,23 @@ class Search:
             ]
             rest = numbers[max(page.start, len(ranked)) : page.stop]
             shown += [(each, _LEAST_SCORE) for each in self._scored(rest)]
+        complete = self._with_required([each.number for each, _ in shown])
         return [
             Hit(
                 each.node,
                 score,
-                each.relevance.has_all_words or self._lists_all,
+                each.relevance.has_all_words or each.number in complete,
                 each.relevance.coverage,
                 self._excerpt(each) if excerpts else None,
             )
             for each, score in shown
         ]
+
+    def _with_required(self, numbers: list[int]) -> Collection[int]:
+        """Return those of some hits that have all words which the operators leave."""
+        if not self._required:
+            return {*numbers} if self._lists_all else ()
+        return {*self._texts.newest(self._required, [ChosenNodes(numbers=numbers)])}
 
     def _by_words(self) -> list[int]:
         """Return the candidates for the ranking."""
@@ -164,6 +178,8 @@ class Search:
                 )
         elif self._sufficient:
             found += texts.best(any_of(rarest(self._sufficient)), scopes)
+        elif self._required:
+            found += texts.best(self._required, scopes)
         return found
 
     def _rest(self, limit: int) -> list[int]:
@@ -171,6 +187,8 @@ class Search:
         expressions = [self._every] if self._words else []
         if self._sufficient:
             expressions.append(any_of(self._sufficient))
+        elif self._required:
+            expressions.append(self._required)
         found: dict[int, None] = {}
         for expression in expressions:
             if len(found) < limit:

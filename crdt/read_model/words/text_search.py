@@ -53,6 +53,16 @@ class TextSearch:
         """Return the nodes that match, the newest first."""
         return self._select(expression, scopes, "0", limit, limit)
 
+    def matching(self, expression: str) -> list[int]:
+        """Return all nodes that match, in any order."""
+        rows = self.connection.execute(
+            "SELECT json_group_array(node_text.rowid)"
+            f" FROM {self._visible} WHERE node_text MATCH ?",
+            (expression,),
+        )
+        numbers: list[int] = json.loads(rows.get)
+        return numbers
+
     def best(
         self, expression: str, scopes: Sequence[NodeScope], limit: int = CANDIDATES
     ) -> list[int]:

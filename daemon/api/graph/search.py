@@ -14,6 +14,7 @@ from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
+from crdt.read_model.words.filters import MatchingNodes
 from crdt.read_model.words.hits import Hit, Similarity
 from crdt.read_model.words.operators import ParsedQuery, parse_query
 from crdt.read_model.words.plain_text import plain_text, without_pictures
@@ -27,7 +28,7 @@ from daemon.api.program_calls import check_right
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
 from daemon.meaning.meaning import EmbeddedQuestion
-from fractality_client.messages import Message
+from fractality_client.messages import Message, join_messages
 
 HYBRID_SECONDS: Final = 0.3
 """Time that a hybrid search waits for the model by default; then it uses the words."""
@@ -66,11 +67,11 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     parsed = await _parsed(call, query)
     scopes, meaning = await _scopes(call, query, parsed), call.service.meaning
     has_text = parsed.has_plain_words or bool(parsed.text)
+    question = None
     if query.mode == "vector" and has_text:
-        embedded = await meaning.question(parsed.text, query.wait or VECTOR_SECONDS)
-        hits = await _by_meaning(call, query, embedded, scopes, page)
+        question = await meaning.question(parsed.text, query.wait or VECTOR_SECONDS)
+        hits = await _by_meaning(call, query, question, scopes, page)
     else:
-        question = None
         if query.mode == "hybrid" and has_text:
             try:
                 question = await meaning.question(
@@ -81,7 +82,9 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
         hits = await _ranked(call, query, parsed, question, scopes=scopes, page=page)
     items, has_more = hits
     following = encode_cursor(str(page[-1])) if has_more else None
-    return json_response(shapes.SearchList(items, following, cause))
+    remarks = [parsed.remark, _cut_short(scopes, by_meaning=question is not None)]
+    remark = join_messages([each for each in remarks if each]) or None
+    return json_response(shapes.SearchList(items, following, cause, remark))
 
 
 @route(
@@ -209,11 +212,41 @@ async def _pattern(
 
 async def _parsed(call: Call, query: shapes.SearchQuery) -> ParsedQuery:
     """Read the operators, unless the text is the name of a note: `Plan [draft]`."""
-    plain = ParsedQuery(query.q)
-    parsed = parse_query(query.q) if query.syntax == "operators" else plain
-    if parsed != plain and await call.service.read(lambda r: r.has_title(query.q)):
-        return plain
-    return parsed
+    plain, parsed = ParsedQuery(query.q), parse_query(query.q)
+    is_asked = query.syntax == "operators"
+    if parsed.condition is None:
+        return parsed if is_asked else plain
+    is_title = await call.service.read(lambda reader: reader.has_title(query.q))
+    if is_asked and not is_title:
+        return parsed
+    if is_asked:
+        remark = Message(
+            "search.title_with_operators",
+            "The query was searched as plain words, as it is the title of a note. To"
+            " apply its operators, put it in parentheses.",
+        )
+    else:
+        remark = Message(
+            "search.operators_are_off",
+            "The query was searched as plain words. To apply its operators, set the"
+            " option 'syntax' to 'operators'.",
+        )
+    return ParsedQuery(query.q, None, remark if is_asked or not is_title else None)
+
+
+def _cut_short(scopes: Sequence[NodeScope], *, by_meaning: bool) -> str | None:
+    """Return a remark if the operators were not applied to all nodes that count."""
+    if all(
+        each.is_complete if by_meaning else each.is_complete_by_words
+        for each in scopes
+        if isinstance(each, MatchingNodes)
+    ):
+        return None
+    return Message(
+        "search.cut_short",
+        "Results may be missing: the operators could not be checked against all notes"
+        " in time. Narrow the search, for example with a phrase, tag: or path:.",
+    )
 
 
 async def _scopes(

@@ -2,6 +2,7 @@
 
 import { ask, Problem } from "../api/client.ts";
 import { changesNodes, useLast, useReading } from "../api/use_answer.ts";
+import { type Remarked, SearchRemark } from "../say/search_remark.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { hidesLinks, showsAttachments } from "./options.ts";
@@ -11,7 +12,7 @@ const MOST_MATCHES = 1000;
 const LONGEST = 500;
 const TYPING_MS = 150;
 
-export interface Matches {
+export interface Matches extends Remarked {
   numbers: number[];
   hasMore: boolean;
 }
@@ -47,7 +48,7 @@ async function find(q: string, withFiles: boolean, signal: AbortSignal): Promise
   const keys = found.items.map(({ node }) => node.key);
   const { items } = await ask("POST /v1/nodes/read", { body: { keys }, signal });
   const shown = items.filter(({ type }) => withFiles || type !== "file");
-  return { numbers: shown.map(({ number }) => number), hasMore: Boolean(found.next) };
+  return { ...found, numbers: shown.map(({ number }) => number), hasMore: Boolean(found.next) };
 }
 
 interface ControlsProps extends Filtered {
@@ -79,6 +80,7 @@ export function Controls({ typed, onInput, matches, problem }: ControlsProps) {
       <p aria-live="polite">
         {matches && texts.land.matches(matches.numbers.length, matches.hasMore)}
       </p>
+      <SearchRemark answer={matches} />
       <ErrorLine problem={problem} />
     </div>
   );

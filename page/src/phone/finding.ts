@@ -32,6 +32,13 @@ export function found(notes: readonly Note[], asked: string): SearchHit[] {
   return hits.sort((a, b) => b.score - a.score || b.node.updated_at.localeCompare(a.node.updated_at));
 }
 
+const OPERATOR = /(?:^|[\s(])(?:-[^\s-]|["“„]|\/\S.*\/|\[[^[\]]{2,}\]|OR\s|(?:tag|path|file|content|line|block|section|task(?:-todo|-done)?|(?:match|ignore)-case):)/;
+
+/** Whether the daemon would read more than words in a query. */
+export function hasOperators(asked: string): boolean {
+  return OPERATOR.test(asked);
+}
+
 /** Returns the key of the one note that a link names: by the end of its path, or else by its title. */
 export function called(notes: readonly Note[], name: string): string | undefined {
   const plain = (path: string) => `/${path.normalize("NFC").toLowerCase().replace(/^(?:\.{0,2}\/)+|\.md$/g, "")}`;

@@ -3,7 +3,7 @@
 import type { NodeDocument, ShownNode } from "../api/schema.ts";
 import { hashOf } from "../shell/address.ts";
 import { ATTACHMENT } from "../thought/file.ts";
-import { called, found } from "./finding.ts";
+import { called, found, hasOperators } from "./finding.ts";
 import { READ, after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
 import { waiting } from "./outbox.ts";
 import type { Note } from "./storage.ts";
@@ -30,10 +30,12 @@ export async function otherAnswer(address: string, key: string | null): Promise<
   const [path = "", search] = address.split("?");
   const query = Object.fromEntries(new URLSearchParams(search));
   const [start, limit] = [Number(query["cursor"] ?? 0), Number(query["limit"] ?? 100)];
-  const page = (all: unknown[]) =>
-    Response.json({ items: all.slice(start, start + limit), next: all.length > start + limit ? String(start + limit) : null });
+  const page = (all: unknown[], more = {}) =>
+    Response.json({ items: all.slice(start, start + limit), next: all.length > start + limit ? String(start + limit) : null, ...more });
   if (path === "/v1/search" && !(query["tag"] ?? query["folder"])) {
-    return page(found([...(await shownNotes()).values()].filter(({ node }) => fits(node, query)), query["q"] ?? ""));
+    const asked = query["q"] ?? "";
+    const hits = found([...(await shownNotes()).values()].filter(({ node }) => fits(node, query)), asked);
+    return page(hits, { ignoresOperators: hasOperators(asked) });
   }
   if (path === "/v1/nodes" && query["order"] && !query["trash"]) {
     const nodes = [...(await shownNotes()).values()].map(({ node }) => node).filter((node) => fits(node, query));

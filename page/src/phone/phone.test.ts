@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { NodeDocument } from "../api/schema.ts";
 import { codeIn } from "./code.ts";
-import { called, found } from "./finding.ts";
+import { called, found, hasOperators } from "./finding.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
 
 const note = (label: string, text: string, updated_at = "2026") => ({ node: { label, updated_at } as NodeDocument, text, rank: 0 });
@@ -12,6 +12,11 @@ test("a code is the same, scanned or typed", () => {
   const scanned = codeIn("https://notes.example.org:8443/#pair=k7q2-m9x0-3hfd-p41b,192.168.1.7:7374,[fd00::7]:7374");
   assert.deepEqual(scanned, { secret: "k7q2m9x03hfdp41b", addresses: ["192.168.1.7:7374", "[fd00::7]:7374"] });
   assert.deepEqual(codeIn(" 192.168.1.7:7374  K7Q2 M9XO\u20133HFD P4lB\n"), { ...scanned, addresses: ["192.168.1.7:7374"] });
+});
+
+test("operators are told from words", () => {
+  const queries = ["a -b", '"a b"', "a OR b", "(task-todo:a)", "[a:>3]", "/a+/", "well-known 9:30", "a - b", "and/or", "[x] done"];
+  assert.deepEqual(queries.filter(hasOperators), queries.slice(0, 6));
 });
 
 test("other codes are none", () => {

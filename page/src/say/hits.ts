@@ -5,6 +5,7 @@ import { Problem, ask, isReachable } from "../api/client.ts";
 import type { NamedList, NearDocument, SearchList } from "../api/schema.ts";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
+import type { Remarked } from "./search_remark.tsx";
 
 const FIRST = 8;
 const MOST_NEAR = 6;
@@ -25,7 +26,7 @@ export interface Filters {
 }
 
 /** The hits for one question. */
-export interface Worded extends Pick<SearchList, "items" | "next"> {
+export interface Worded extends Pick<SearchList, "items" | "next">, Remarked {
   /** Why words alone were used. */
   cause?: string | null;
   words: string;
@@ -81,9 +82,9 @@ export function useWorded(words: string, filters: Filters | null, round = 0): Hi
     if (!before.next) {
       return;
     }
-    const { items, next } = await findWorded(words, filters, { cursor: before.next });
+    const { items, ...rest } = await findWorded(words, filters, { cursor: before.next });
     const known = new Set(before.items.map(({ node }) => node.key));
-    const longer = { words, items: [...before.items, ...items.filter(({ node }) => !known.has(node.key))], next };
+    const longer = { ...rest, items: [...before.items, ...items.filter(({ node }) => !known.has(node.key))] };
     if (asked.current === question) {
       asked.current = Promise.resolve(longer);
       setShown(longer);

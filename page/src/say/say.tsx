@@ -29,6 +29,7 @@ import { fallbackHit, findFallbackHit } from "./fallback_hit.ts";
 import { FilterFields } from "./filters.tsx";
 import { HitList, hasAllWords, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
 import { type Filters, type Worded, useMeant, useWorded } from "./hits.ts";
+import { SearchRemark } from "./search_remark.tsx";
 import { keepSearch } from "./kept_search.ts";
 import { isSameTitle } from "./marks.ts";
 import { newThought } from "./new_thought.ts";
@@ -205,6 +206,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       <ErrorLine problem={problem} />
       {isAll && <FilterFields filters={filters} hits={shown.items} onChange={setFilters} />}
       {isAll && <p class="say-keys faint">{finding.operators}</p>}
+      <SearchRemark answer={shown} />
       <div id="say-choices">
         {recentIds.length > 0 && <RecentNotes nodes={recent} chosen={chosen} />}
         {shown.items.length > 0 && (

@@ -12,6 +12,7 @@ import { texts } from "../texts/texts.ts";
 import { HitList, idOfHit, placeOfHit } from "./hit_list.tsx";
 import { useWorded } from "./hits.ts";
 import { type KeptSearch, keptSearch, wantsField } from "./kept_search.ts";
+import { SearchRemark } from "./search_remark.tsx";
 import styles from "./sidebar_search.css" with { type: "text" };
 import { finding } from "./texts.ts";
 
@@ -95,6 +96,7 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
       {limits.some(Boolean) && <p class="faint">{limits.filter(Boolean).join(" · ")}</p>}
       <div class="kept-search-hits" data-words={shown.words}>
         <ErrorLine problem={problem} onRetry={again} />
+        <SearchRemark answer={shown} />
         <HitList
           hits={shown.items}
           words={shown.words}

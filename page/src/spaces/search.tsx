@@ -6,6 +6,7 @@ import type { SearchHit } from "../api/schema.ts";
 import { pageOf } from "../api/space.ts";
 import { HitList, idOfHit, placeOfHit } from "../say/hit_list.tsx";
 import { type Filters, findWorded, type Worded, withModel } from "../say/hits.ts";
+import { SearchRemark } from "../say/search_remark.tsx";
 import { finding } from "../say/texts.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
@@ -44,7 +45,7 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
       );
     const show = (found: HitGroup[]) => {
       if (!signal.aborted) {
-        setGroups(found.filter(({ items, problem }) => items.length > 0 || problem));
+        setGroups(found.filter((each) => each.items.length > 0 || each.problem || isCutShort(each)));
       }
     };
     const again = async (group: HitGroup) => ({
@@ -67,6 +68,11 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
   };
   const links = groups.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
   return { groups, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
+}
+
+/** Other remarks are about the query, and stand above the hits of this space. */
+function isCutShort({ messages }: Worded): boolean {
+  return JSON.stringify(messages ?? {}).includes("search.cut_short");
 }
 
 /** Two spaces can have the same key. The words stay out of the address, as always. */
@@ -94,6 +100,7 @@ export function Elsewhere({ hits: { groups, more }, chosen, onAll }: ElsewherePr
           <section key={space.id} aria-label={name}>
             <h2 class={space.personal ? "kind" : "kind kind-others"}>{name}</h2>
             <ErrorLine problem={problem} />
+            {isCutShort(group) && <SearchRemark answer={group} />}
             <HitList
               hits={items}
               words={words}

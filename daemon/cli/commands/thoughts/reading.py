@@ -245,8 +245,9 @@ def _print_pages(pages: Iterator[Document]) -> None:
 @click.option(
     "--syntax",
     type=click.Choice(["words", "operators"]),
-    help='With operators, QUERY may have "a phrase", -word, OR, tag:, path:, file: and'
-    " [property:value]. Quote it for the shell.  [default: words]",
+    help="With operators, QUERY may have Obsidian's search operators, such as"
+    ' "a phrase", -word, OR, tag:, task-todo: and [property:value]. Quote it for the'
+    " shell.  [default: words]",
 )
 @click.option(
     "--wait",
@@ -295,6 +296,8 @@ def search(
     hint_at_limit(answer, limit)
     if cause := answer.get("cause"):
         hint(f"Only full-text search was used. {safe_line(cause)}")
+    if remark := answer.get("remark"):
+        hint(safe_line(remark))
     is_narrowed = node_type or network or any(filters.values())
     if not (only_keys or is_narrowed or session.shared_id):
         _print_found_posts(client, " ".join(query))

@@ -248,8 +248,11 @@ def test_operators_are_boolean_algebra_and_pages_add_up(home):
     ],
 )
 def test_a_text_without_valid_operators_is_words(text):
-    """It is passed on unchanged."""
-    assert parse_query(text) == ParsedQuery(text)
+    """It is passed on unchanged, with a remark if an operator may have been meant."""
+    query = parse_query(text)
+
+    assert query == ParsedQuery(text, None, query.remark)
+    assert bool(query.remark) == (text in {'"open', "a OR", "tag:", "-5 degrees", '""'})
 
 
 PIECES = (
@@ -260,6 +263,11 @@ PIECES = (
     "tag:",
     "path:",
     "label:",
+    "line:",
+    "task:",
+    "match-case:",
+    "/",
+    "\\",
     "<b>",
     "one ",
 )

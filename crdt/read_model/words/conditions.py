@@ -1,0 +1,69 @@
+"""The conditions that the operators of a search are parsed into."""
+
+from typing import Final, Literal, TypeAlias, get_args
+
+import msgspec
+
+PassageKind: TypeAlias = Literal[
+    "line", "block", "section", "task", "task-todo", "task-done"
+]
+PASSAGE_KINDS: Final[tuple[PassageKind, ...]] = get_args(PassageKind)
+
+
+class Text(msgspec.Struct, frozen=True):
+    """A word in any of its forms, or an exact phrase."""
+
+    text: str
+    is_exact: bool
+    matches_case: bool = False
+
+
+class RegularExpression(msgspec.Struct, frozen=True):
+    """`/source/`, translated for the library `regex`."""
+
+    source: str
+    matches_case: bool
+
+
+class Within(msgspec.Struct, frozen=True):
+    """`operator:part`, such as `path:2026` or `line:(mix flour)`."""
+
+    operator: str
+    part: "SearchCondition"
+
+
+class Property(msgspec.Struct, frozen=True):
+    """`[name:value]`, or `[name]` without a value."""
+
+    name: "SearchCondition"
+    value: "SearchCondition | None"
+
+
+class Not(msgspec.Struct, frozen=True):
+    """What does not match a condition."""
+
+    part: "SearchCondition"
+
+
+class And(msgspec.Struct, frozen=True):
+    """What matches all of some conditions."""
+
+    parts: "tuple[SearchCondition, ...]"
+
+
+class Or(msgspec.Struct, frozen=True):
+    """What matches any of some conditions."""
+
+    parts: "tuple[SearchCondition, ...]"
+
+
+class QueryCondition(And, frozen=True):
+    """All operators of a query."""
+
+    words: str = ""
+    """Those outside of the operators. Nodes that have them are tested first."""
+
+
+SearchCondition: TypeAlias = (
+    Text | RegularExpression | Within | Property | Not | And | Or
+)

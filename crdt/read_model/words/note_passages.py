@@ -1,0 +1,85 @@
+"""Splits Markdown into the lines, blocks, sections and tasks that operators search.
+
+One pass over the lines does it: a search may read thousands of notes, for which a
+parser of CommonMark is too slow.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Final, Literal, TypeAlias, cast
+
+_LINE: Final = re.compile(
+    r"""(?P<quote>(?:[ \t]*+>)*+)[ \t]*+
+    (?P<item>(?:(?:[-*+]|[0-9]{1,9}[.)])(?:[ \t]++|$))++
+        (?:\[(?P<status>[^\]])\](?:[ \t]++|$))?)?
+    (?:(?P<fence>`{3,}+(?!.*`)|~{3,}+)|(?P<heading>\#{1,6}(?:[ \t]|$)))?""",
+    re.VERBOSE,
+)
+_RULE: Final = re.compile(r" {0,3}(?:(?P<underline>=++|--++)|\*{3,}+|_{3,}+)[ \t]*+")
+_Kind: TypeAlias = Literal["text", "item", "code", "heading", "task-todo", "task-done"]
+
+
+def passages_of(kind: str, text: str) -> Iterator[str]:
+    """Yield the passages of a `PassageKind`. A task comes without its checkbox."""
+    if kind == "line":
+        yield from text.split("\n")
+    elif kind == "section":
+        yield from _sections(text)
+    elif kind == "block":
+        yield from ("\n".join(lines) for _, lines in _blocks(text))
+    elif "[" in text:
+        for found, (first, *rest) in _blocks(text):
+            if found.startswith(kind):
+                yield "\n".join([first.partition("]")[2].lstrip(), *rest])
+
+
+def _sections(text: str) -> Iterator[str]:
+    section: list[str] = []
+    for kind, lines in _blocks(text):
+        if kind == "heading" and section:
+            yield "\n".join(section)
+            section = []
+        section += lines
+    yield "\n".join(section)
+
+
+def _blocks(text: str) -> Iterator[tuple[_Kind, list[str]]]:
+    """Yield paragraphs, headings, code, and list items without their children."""
+    kind: _Kind = "text"
+    lines: list[str] = []
+    fence, was_quoted = "", False
+    for line in text.replace("\r\n", "\n").split("\n"):
+        start = cast("re.Match[str]", _LINE.match(line))  # all of it is optional
+        if fence and (start["quote"] or not was_quoted):
+            lines.append(line)
+            rest = line[start.end("quote") :].strip()
+            if rest.startswith(fence) and not rest.strip(fence[0]):
+                yield kind, lines
+                fence, lines = "", []
+            continue
+        rule, is_quoted = _RULE.fullmatch(line), bool(start["quote"])
+        if rule and rule["underline"] and lines and kind == "text" and not was_quoted:
+            kind = "heading"
+        is_gap = rule is not None or not line[start.end("quote") :].strip()
+        begun = _kind(start)
+        ends = is_gap or begun != "text" or kind in {"heading", "code"}
+        if lines and (ends or is_quoted > was_quoted):
+            yield kind, lines
+            lines = []
+        fence = start["fence"] or ""
+        if not is_gap:
+            if not lines:
+                kind, was_quoted = begun, is_quoted
+            lines.append(line)
+    if lines:
+        yield kind, lines
+
+
+def _kind(start: re.Match[str]) -> _Kind:
+    if start["fence"]:
+        return "code"
+    if start["status"]:  # in Obsidian, any character completes a task
+        return "task-todo" if start["status"] == " " else "task-done"
+    if start["item"]:
+        return "item"
+    return "heading" if start["heading"] and not start["quote"] else "text"

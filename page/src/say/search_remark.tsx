@@ -1,0 +1,22 @@
+// Says that an operator of a search was not applied, or that results may be missing.
+
+import { useEffect } from "preact/hooks";
+import type { SearchList } from "../api/schema.ts";
+import { loadMessages, messageOf } from "../texts/messages.ts";
+import { laterTexts } from "../texts/texts.ts";
+
+/** An older daemon sends no remark. */
+export interface Remarked extends Partial<Pick<SearchList, "remark" | "messages">> {
+  /** Set by a phone that searches without a connection. */
+  ignoresOperators?: boolean;
+}
+
+export function SearchRemark({ answer }: { answer: Remarked | null }) {
+  const remark = answer?.ignoresOperators ? laterTexts().finding.offlineOperators : answer?.remark;
+  useEffect(() => void (remark && loadMessages()), [remark]);
+  return remark ? (
+    <p class="soft" role="status">
+      {messageOf({ ...answer, remark }, "remark")}
+    </p>
+  ) : null;
+}
