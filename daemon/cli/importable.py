@@ -62,7 +62,7 @@ def open_importable(path: Path, encoding: str = "") -> Importable:
         name = path.stem + NOTE if suffix in OTHER_NOTES else path.name
         notes.add_sized(Path(name), path.stat().st_size)
         return _of_notes(notes)
-    if suffix == ".zip":
+    if suffix in (".zip", ".textpack"):
         try:
             return _of_notes(zipped_notes(path, encoding and checked(encoding)))
         except zipfile.BadZipFile:

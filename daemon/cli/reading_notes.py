@@ -20,7 +20,7 @@ from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BY
 from daemon.interchange.markdown.note_index import OTHER_SUFFIXES
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.interchange.note_apps.joplin import ITEM_PATH
-from daemon.interchange.note_apps.titles import UNTITLED_PATH
+from daemon.interchange.note_apps.titles import BUNDLES, UNTITLED_PATH
 from daemon.interchange.records import KnownNotes, RecordFailure
 from daemon.interchange.tar import ArchivedFile, StreamedFile
 from daemon.packing.folder import NOTE, FilesDigest, Notes
@@ -36,6 +36,7 @@ def is_plain_vault(notes: Notes) -> bool:
     has_others = any(each.lower().endswith(OTHER_SUFFIXES) for each in paths)
     own = [each for each in paths if each.lower().endswith(NOTE)]
     is_converted = any(ITEM_PATH.fullmatch(e) or UNTITLED_PATH.search(e) for e in own)
+    is_converted |= notes.folder.resolve().suffix.lower() in BUNDLES
     return bool(own) and not has_others and not is_converted
 
 

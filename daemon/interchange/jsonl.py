@@ -477,7 +477,7 @@ def dated(node: PutNode) -> NodeCommand:
         return node
     others = (metadata[name] for name in _OTHER_TIMES if name in metadata)
     times = field_times.times(metadata, "", 0) or field_times.times(
-        {"date": next(others, "")}, "", 0
+        {"date": next(others, ""), "updated": metadata.get("edit-time", "")}, "", 0
     )
     if times is None:
         return node

@@ -170,6 +170,8 @@ def _files(
             files[file] = each
     tops = {file.parts[0] for file in files if len(file.parts) > 1}
     has_top = len(tops) == 1 and all(len(file.parts) > 1 for file in files)
+    # A TextBundle's folder has the name of its note.
+    has_top = has_top and not min(tops).endswith(".textbundle")
     return {Path(*f.parts[has_top:]): (archive, each) for f, each in files.items()}
 
 

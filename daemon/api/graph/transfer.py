@@ -120,6 +120,7 @@ async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "Format
         or query.file.lower().endswith(_ARCHIVES),
         as_attachments=synced is None,
         synced=synced or (),
+        name=query.file or query.place,
         can_ask=query.ask,
     )
     encoding = query.encoding and checked(query.encoding)

@@ -21,14 +21,18 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import PutEdge, PutNode
 from crdt.graph.sibling_order import ORDER
 from crdt.ids import MAX_LABEL_BYTES
+from crdt.properties.days import read_time
 from daemon.interchange import opml_extension as extension
 from daemon.interchange.escaping import escaped_lines
+from daemon.interchange.foreign import rich_text
 from daemon.interchange.foreign.inline_html import plain_text
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
 from daemon.interchange.foreign.xml_references import repaired_chunks
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import Imported, RecordFailure
+from daemon.interchange.timestamps import format_time
+from daemon.interchange.unconverted import Unconverted
 from daemon.interchange.xml_parser import XmlParser
 from fractality_client.messages import Message
 
@@ -38,11 +42,29 @@ _TOPICS: Final = {"opml": "outline", "map": "node"}
 _LINES: Final = frozenset(
     ("p", "br", "div", "li", "tr", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
 )
-_STYLES: Final = ("map_styles", "head")
+_STYLES: Final = ("map_styles", "head", "conditional_style")
+_MARKDOWN: Final = "markdown"
 _MAP_FIELDS: Final = {"LINK": "url", "CREATED": "created", "MODIFIED": "modified"}
 _CLONED: Final = re.compile(rb"""\sCONTENT_ID=["']([\w-]+)""")
 _BRACKETS: Final = ("SummaryNode", "FirstGroupNode")
 """Freeplane draws the bracket of a summary with these invisible topics."""
+_FORMULA: Final = "plugins/latex/LatexNodeHook.properties"
+_KNOWN_ELEMENTS: Final = (
+    *("body", "edge", "font", "attribute_layout", "attribute_registry", "properties"),
+    *("Parameters", "linktarget", "conditional_styles", "tags"),
+)
+_KNOWN_HOOKS: Final = re.compile(
+    r"MapStyle|NodeConditionalStyles|AlwaysUnfoldedNode|FreeNode|AutomaticEdgeColor"
+    r"|NodeCss|.*(?:AutomaticLayout|NodeNote|CreationModification|TimeManagement).*"
+)
+"""They style or place topics, or what they say is in an element inside them."""
+_KNOWN_ATTRIBUTES: Final = re.compile(
+    r"(?:LOCALIZED_)?TEXT|ID|LINK|CREATED|MODIFIED|TAGS|(?:TREE|CONTENT)_ID|OBJECT"
+    r"|ENCRYPTED_CONTENT|FOLDED|POSITION|HIDDEN|FORMAT(?:_AS_HYPERLINK)?|ICON_SIZE"
+    r"|.*(?:COLOR|STYLE|STYLE_REF|WIDTH|LAYOUT|ALIGNMENT)|(?:BORDER|TEXT|SHAPE)_.*"
+    r"|(?:COMMON_)?(?:[HV]GAP|VSHIFT).*|UNIFORM_SHAPE"
+)
+_ADDRESS: Final = re.compile(r"""\s(href|src)=["']([^"']*)""", re.IGNORECASE)
 _LINE: Final = re.compile(r".+")
 _SPACES: Final = re.compile(r"\s{2,}|[^\S ]")
 
@@ -86,6 +108,7 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
     except InvalidError as error:
         fault = error
     yield from parser.rest()
+    reading.remarks += parser.unconverted.remarks()
     if fault is not None:
         raise fault
 
@@ -97,6 +120,7 @@ class _Parser(XmlParser):
         """`cloned` has the ids of the topics whose content is needed again."""
         super().__init__("utf-8", MAX_DEPTH, namespace_separator=None)
         self._rows = FileGraph()
+        self.unconverted = Unconverted()
         self._cloned = cloned
         self._originals: dict[str, _Topic] = {}
         self._same_as: dict[str, str] = {}
@@ -160,14 +184,19 @@ class _Parser(XmlParser):
             self._skipped_depth = self._depth
         elif self._rich_depth:
             self._is_html |= name == "html"
+            style = attributes.get("style", "")
+            self._rich.write(rich_text.start_of(name, style, self.unconverted))
+            self._rich.write(attributes.get("alt", ""))
             self._rich.write("\n" if name in _LINES else " " * (name in ("td", "th")))
             for field, name_here in (("href", "links"), ("src", "pictures")):
                 if field in attributes:
                     self._list(name_here, attributes[field])
         elif name == self._topic_tag:
-            outline = _exact_outline if self._is_exact else _outline
-            make = outline if name == "outline" else _map_node
-            self._start_topic(make(attributes, self._place()))
+            if name == "outline" and self._is_exact:
+                self._start_topic(_exact_outline(attributes, self._place()))
+            else:
+                make = _outline if name == "outline" else _map_node
+                self._start_topic(make(attributes, self._place(), self.unconverted))
             if "ENCRYPTED_CONTENT" in attributes:
                 detail = Message(
                     "import.topic_encrypted",
@@ -176,6 +205,8 @@ class _Parser(XmlParser):
                 self._ready.append(RecordFailure(self._place(), detail))
         elif self._open:
             self._add_part(name, attributes)
+        elif name not in _KNOWN_ELEMENTS and not name.startswith("attribute_"):
+            self.unconverted.add(f"<{name}>")
 
     def _start_topic(self, topic: _Topic) -> None:
         if topic.original and self._open and self._open[-1].is_in_cloned_branch:
@@ -189,6 +220,9 @@ class _Parser(XmlParser):
         match name:
             case "richcontent" | "text":  # FreeMind 0.8 has a note in `text`
                 self._rich_kind = attributes.get("TYPE", "NOTE")
+                is_markdown = attributes.get("CONTENT-TYPE", "").endswith("/markdown")
+                if is_markdown and self._rich_kind != "NODE":
+                    self._rich_kind = _MARKDOWN
                 self._rich_depth, self._is_html = self._depth, False
             case extension.LABEL | extension.NOTE:
                 self._rich_kind = name
@@ -207,8 +241,17 @@ class _Parser(XmlParser):
                 topic.is_bracket = True
             case "arrowlink":
                 topic.arrows.append(attributes)
+            case "hook" if attributes.get("NAME") == _FORMULA:
+                topic.notes.append(f"$$\n{attributes.get('EQUATION', '').strip()}\n$$")
+            case "hook":
+                kind = attributes.get("NAME", "<hook>")
+                self.unconverted.add(kind, not _KNOWN_HOOKS.fullmatch(kind))
+            case "Parameters" if "REMINDUSERAT" in attributes:
+                topic.metadata["reminder"] = _time(attributes["REMINDUSERAT"])
+            case "font" if attributes.get("STRIKETHROUGH") == "true":
+                self.unconverted.add("STRIKETHROUGH")
             case _:
-                pass
+                self.unconverted.add(f"<{name}>", name not in _KNOWN_ELEMENTS)
 
     def _list(self, name: str, value: str) -> None:
         metadata = self._open[-1].metadata
@@ -219,6 +262,8 @@ class _Parser(XmlParser):
     def _characters(self, text: str) -> None:
         if self._rich_depth and not self._skipped_depth:
             self._rich.write(_SPACES.sub(" ", text) if self._is_html else text)
+        elif self._open and not self._skipped_depth and text.strip():
+            self.unconverted.add("#text")
 
     def _end(self, name: str) -> None:
         if self._skipped_depth:
@@ -226,12 +271,14 @@ class _Parser(XmlParser):
                 self._skipped_depth = 0
         elif self._depth < self._rich_depth:
             text = self._rich.getvalue().strip()
+            if self._rich_kind not in (extension.LABEL, extension.NOTE):
+                text = rich_text.finished(text)
             if self._is_html:
                 text = _without_layout(text)
             _take_rich_text(self._open[-1], self._rich_kind, text)
             self._rich, self._rich_depth = io.StringIO(), 0
         elif self._rich_depth:
-            self._rich.write("\n" * (name in _LINES))
+            self._rich.write("\n" if name in _LINES else rich_text.end_of(name))
         elif name == self._topic_tag:
             self._end_topic()
 
@@ -281,7 +328,12 @@ def _take_rich_text(topic: _Topic, kind: str, text: str) -> None:
     elif kind == extension.NOTE:
         topic.notes = [extension.whole_text(note, text) for note in topic.notes]
     elif text:
-        topic.notes.append(escaped_lines(text))
+        topic.notes.append(text if kind == _MARKDOWN else escaped_lines(text))
+
+
+def _time(milliseconds: str) -> str:
+    time_ms = read_time(milliseconds)
+    return format_time(time_ms) if time_ms else milliseconds
 
 
 def _without_layout(text: str) -> str:
@@ -293,9 +345,12 @@ def _without_layout(text: str) -> str:
     return result.getvalue().rstrip()
 
 
-def _outline(attributes: dict[str, str], place: str) -> _Topic:
+def _outline(
+    attributes: dict[str, str], place: str, unconverted: Unconverted
+) -> _Topic:
     written = attributes.pop("text", "") or attributes.pop("title", "")
-    text, note = plain_text(written), plain_text(attributes.pop("_note", ""))
+    text = plain_text(written, unconverted)
+    note = plain_text(attributes.pop("_note", ""), unconverted)
     with suppress(KeyError, ValueError, OverflowError):
         attributes["created"] = parsedate_to_datetime(attributes["created"]).isoformat()
     found = {
@@ -317,12 +372,34 @@ def _exact_outline(attributes: dict[str, str], place: str) -> _Topic:
     )
 
 
-def _map_node(attributes: dict[str, str], place: str) -> _Topic:
+def _old_rich_text(
+    text: str, metadata: dict[str, Any], unconverted: Unconverted
+) -> str:
+    def without_tag(tag: re.Match[str]) -> str:
+        name = tag[2].lower()
+        if tag[1] or not name:
+            return rich_text.end_of(name)
+        for field, address in _ADDRESS.findall(tag[0]):
+            kind = "links" if field.lower() == "href" else "pictures"
+            metadata.setdefault(kind, []).append(html.unescape(address))
+        edge = rich_text.start_of(name, tag[0], unconverted)
+        return "\n" if name in ("br", "p", "li", "tr") else edge
+
+    plain = re.sub(r"<(/?)(\w*+)[^<>]*>", without_tag, text)
+    return html.unescape(rich_text.finished(plain))
+
+
+def _map_node(
+    attributes: dict[str, str], place: str, unconverted: Unconverted
+) -> _Topic:
+    for name in attributes:
+        unconverted.add(name, not _KNOWN_ATTRIBUTES.fullmatch(name))
+    if (form := attributes.get("FORMAT", "")).endswith("PatternFormat"):
+        unconverted.add(form)  # TeX or Markdown, which a label does not render
     text = attributes.get("TEXT") or attributes.get("LOCALIZED_TEXT", "")
-    if text[:6].lower() == "<html>":  # before FreeMind 0.9
-        lines = re.sub(r"(?i)<(?:br|p|li|tr)\b[^<>]*>", "\n", text)
-        text = html.unescape(re.sub(r"<[^<>]*>", "", lines))
     metadata = {o: attributes[n] for n, o in _MAP_FIELDS.items() if n in attributes}
+    if text[:6].lower() == "<html>":  # before FreeMind 0.9
+        text = _old_rich_text(text, metadata, unconverted)
     topic = _Topic(place, attributes.get("ID", ""), text, metadata)
     topic.original = attributes.get("TREE_ID") or attributes.get("CONTENT_ID", "")
     topic.is_in_cloned_branch = "TREE_ID" in attributes

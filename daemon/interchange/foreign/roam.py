@@ -12,6 +12,7 @@ from crdt.graph.commands import PutEdge
 from daemon.interchange.foreign.rows import FileGraph
 from daemon.interchange.graphml_reader import LINK
 from daemon.interchange.records import RecordFailure
+from daemon.interchange.unconverted import Unconverted
 from fractality_client.messages import Message
 
 _MAX_TITLE: Final = 1_000
@@ -20,6 +21,10 @@ _CODE: Final = re.compile(r"```.*?(?:```|\Z)|`[^`]*`", re.DOTALL)
 _BRACKETS: Final = re.compile(r"\[\[|\]\]")
 _TAG: Final = re.compile(r"(?<![^\s(*^])#([\w/@:-]+(?:\.[\w/@:-]+)*|\.[\w-]+)")
 _ATTRIBUTE: Final = re.compile(rf"([^\n]{{1,{_MAX_TITLE}}}?)::")
+_MARKUP: Final = re.compile(
+    r"\{\{(?:\[\[)?([\w/-]{1,40})|(\^\^)[^^\n]++\^\^|(__)[^_\n]++__"
+)
+"""Components such as `{{table}}`, highlights and italics: Markdown has other signs."""
 _BLOCK: Final = re.compile(r"\(\(([\w-]{1,64})\)\)")
 
 
@@ -32,12 +37,15 @@ class RoamLinks:
         self._texts: list[tuple[str, str]] = []
         """(key, text) of all that may refer to something."""
         self._has_blocks = False
+        self._unconverted = Unconverted()
 
     def add(self, key: str, fields: Mapping[str, Any]) -> None:
         """Take an object of the file, which has become the node `key`."""
         title, block = fields.get("title"), fields.get("string")
         if isinstance(block, str):
             self._has_blocks = True
+            for name, *signs in _MARKUP.findall(_CODE.sub(" ", block)):
+                self._unconverted.add("{{" + name + "}}" if name else "".join(signs))
             if any(sign in block for sign in ("[[", "((", "#", "::")):
                 self._texts.append((key, block))
         elif isinstance(title, str):
@@ -49,6 +57,7 @@ class RoamLinks:
         """Add an edge for each reference to something in the file."""
         if not (self._has_blocks and self._pages):
             return
+        remarks += self._unconverted.remarks()
         missing = 0
         for key, whole in self._texts:
             text = _CODE.sub(" ", whole)

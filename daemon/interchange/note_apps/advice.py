@@ -11,7 +11,7 @@ from fractality_client.messages import Message
 
 _READ_ALONE: Final = {
     *(".canvas", ".csv", ".enex", ".htm", ".html", ".jex", ".markdown", ".mdown"),
-    *(".mkd", ".mm", ".opml", ".txt", ".xmind", ".zip"),
+    *(".mkd", ".mm", ".opml", ".textpack", ".txt", ".xmind", ".zip"),
 }
 _OF_NOTE_APPS: Final = {".bear2bk", ".jex", ".one", ".onepkg", ".znote"}
 _MAY_HOLD_NOTES: Final = {

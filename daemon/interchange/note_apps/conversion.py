@@ -15,6 +15,7 @@ from crdt.errors import RefusedError
 from daemon.interchange.markdown.attachments import KeptFile, media_type_of
 from daemon.interchange.markdown.note_paths import label_name
 from daemon.interchange.records import KeepFile, KnownNotes, RecordFailure
+from daemon.interchange.unconverted import Unconverted
 from fractality_client.messages import Message
 
 ATTACHMENTS: Final = "attachments"
@@ -57,6 +58,7 @@ class Conversion:
         self.omitted = Counter[
             Literal["trash", "encrypted", "files", "links", "addresses", "objects"]
         ]()
+        self.unconverted = Unconverted()
 
     def hold(self, content: bytes) -> HeldText:
         """Compress a text; raise `RefusedError` if too many wait already."""
@@ -137,10 +139,11 @@ class Conversion:
         if count := self.omitted["objects"]:
             yield Message(
                 "import.dropped_objects",
-                "Drawings, form fields and formulas without TeX, which were left out"
-                " or became plain text: {count:,}.",
+                "Drawings and form fields, which were left out or became plain text:"
+                " {count:,}.",
                 count=count,
             )
+        yield from self.unconverted.remarks()
         if self.files and not self._known.is_source:
             yield Message(
                 "import.unnamed_source",

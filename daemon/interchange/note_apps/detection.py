@@ -65,6 +65,8 @@ class ConversionOptions(msgspec.Struct, frozen=True):
     """Paths that must stay attachments, because a notes folder syncs them."""
     can_ask: bool = True
     """Whether a person reads the answer. A script's data files are attachments."""
+    name: str = ""
+    """The name or path of the folder or archive."""
 
 
 class NoteFinder:
@@ -149,7 +151,7 @@ class NoteFinder:
             yield damaged_note(file.path)
         else:
             self._note_paths.add(folded(file.path))
-            yield with_title(file)
+            yield with_title(file, self._options.name)
             yield from self._begin_markdown()
 
     def _take_other(self, file: StreamedFile) -> Iterator[ImportedFile]:
@@ -233,7 +235,8 @@ class NoteFinder:
     def _renamed_markdown(self) -> Iterator[ArchivedFile]:
         for file in self._markdown:
             path = self._note_path(file.path)
-            yield with_title(ArchivedFile(path, file.content.read(), file.modified_ms))
+            note = ArchivedFile(path, file.content.read(), file.modified_ms)
+            yield with_title(note, self._options.name)
 
     def _pages_and_texts(self) -> Iterator[ArchivedFile | RecordFailure]:
         held = self._conversion.held
@@ -255,7 +258,8 @@ class NoteFinder:
         for file in texts:
             try:
                 content = whole((file.content.read(),), guesses)
-                yield ArchivedFile(renamed[file.path], content, file.modified_ms)
+                note = ArchivedFile(renamed[file.path], content, file.modified_ms)
+                yield with_title(note, self._options.name)
             except InvalidError as error:
                 yield RecordFailure(file.path, error.detail)
         self._reading.remarks += dict.fromkeys(guesses.remarks)

@@ -29,6 +29,11 @@ _CONTROL: Final = bytes(set(range(32)) - {9, 10, 13})
 """Evernote writes these as they are, although XML forbids them."""
 _NOT_BASE64: Final = re.compile(r"[^A-Za-z0-9+/]+")
 _TIME: Final = re.compile(r"(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z?")
+_OF_RESOURCES: Final = (
+    *("mime", "file-name", "width", "height", "duration", "timestamp", "attachment"),
+    *("source-url", "reco-type", "application-data"),
+)
+"""The name and type are used; the others describe the file, or serve Evernote."""
 
 
 class EnexNote(msgspec.Struct):
@@ -169,10 +174,16 @@ class _Parser(XmlParser):
                 self._fields = {}
             case ["note", "resource"]:
                 self._store_resource()
+            case ["note", "task", "reminder", "reminderDate"] if name in self._fields:
+                self._fields[name] += f" {text}"
+            case ["note", "resource", "recognition" | "alternate-data"]:
+                self._conversion.unconverted.add(f"<{name}>")
             case ["note", "task" | "resource", *_]:
                 self._fields.setdefault(name, text)
             case ["note", *_] if text:
                 note.fields[name] = text
+            case [_]:
+                self._conversion.unconverted.add(f"<{name}>")
             case _:
                 pass
 
@@ -181,6 +192,7 @@ class _Parser(XmlParser):
             self._data.write(binascii.a2b_base64(self._rest + "=="))
         content, fields = self._data.getvalue(), self._fields
         self._data, self._rest, self._fields = io.BytesIO(), "", {}
+        self._conversion.unconverted.add_fields(fields, _OF_RESOURCES)
         if content:
             digest = hashlib.md5(content, usedforsecurity=False).hexdigest()
             self._note.files[digest] = self._conversion.store_embedded(

@@ -21,6 +21,7 @@ from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote, name_notes
 from daemon.interchange.note_apps.enex import EnexNote, evernote_time
+from daemon.interchange.note_apps.evernote_blocks import fit_evernote_blocks
 from daemon.interchange.note_apps.html_text import (
     markdown_of,
     parse_html,
@@ -39,6 +40,19 @@ _ATTACHED: Final = "attachment:"
 _TASK_GROUP: Final = re.compile(r"--en-id:\s*([\w-]+)")
 _TEXT_FIELDS: Final = ("author", "source-url", "place-name", "latitude", "longitude")
 _TIME_FIELDS: Final = ("subject-date", "reminder-time", "reminder-done-time")
+_TIMES: Final = ("created", "updated", *_TIME_FIELDS)
+_OF_NOTES: Final = (
+    *("title", "altitude", *_TEXT_FIELDS, *_TIMES),
+    *("guid", "source", "source-application", "application-data", "content-class"),
+    "reminder-order",
+)
+_OF_TASKS: Final = (
+    *("title", "description", "taskStatus", "taskFlag", "recurrence", "timeZone"),
+    *("dueDate", "dueDateUIOption", "reminderDate", "reminderDateUIOption"),
+    *("sortWeight", "noteLevelID", "taskGroupNoteLevelID", "inNote", "reminderStatus"),
+    *("created", "updated", "statusUpdated", "creator", "lastEditor"),
+)
+"""Like `_OF_NOTES`: the fields that are converted, and those that serve Evernote."""
 
 
 def convert_notebooks(
@@ -60,6 +74,9 @@ def convert_notebooks(
     for raw, note in pairs:
         try:
             page = _page(raw)
+            _count_fields(raw, conversion)
+            source_url = raw.fields.get("source-url", "")
+            fit_evernote_blocks(page, source_url, conversion.unconverted)
             _replace_encrypted(page, conversion)
             _replace_tasks(page, raw)
             _replace_media(page, raw, conversion)
@@ -75,10 +92,25 @@ def _described(folder: str, raw: EnexNote) -> ConvertedNote:
 
     fields: dict[str, Any] = {name: raw.fields.get(name) for name in _TEXT_FIELDS}
     fields |= {name: format_time(time(name)) for name in _TIME_FIELDS if time(name)}
+    if raw.fields.get("altitude", "").strip("0."):
+        fields["altitude"] = raw.fields["altitude"]
     title = " ".join(raw.fields.get("title", "").split())
     return ConvertedNote(
         title, time("created"), time("updated"), raw.tags, fields, folder
     )
+
+
+def _count_fields(raw: EnexNote, conversion: Conversion) -> None:
+    """Count unknown fields, and times that cannot be read."""
+    conversion.unconverted.add_fields(raw.fields, _OF_NOTES)
+    for name in raw.fields.keys() & _TIMES:
+        is_unset = raw.fields[name].startswith("19700101T000000")
+        conversion.unconverted.add(
+            name, not (is_unset or evernote_time(raw.fields[name]))
+        )
+    for task in raw.tasks:
+        given = {name: value != "false" and value for name, value in task.items()}
+        conversion.unconverted.add_fields(given, _OF_TASKS)
 
 
 def _page(raw: EnexNote) -> Document:
@@ -122,7 +154,7 @@ def _replace_tasks(page: Document, raw: EnexNote) -> None:
     groups = defaultdict[str, list[Node]](list)
     for task in sorted(raw.tasks, key=lambda each: each.get("sortWeight", "")):
         state = "true" if task.get("taskStatus") == "completed" else "false"
-        text = task.get("title", "") + _due(task)
+        text = task.get("title", "") + _details(task)
         item = Element("li", {}, [Element("en-todo", {"checked": state}), Text(text)])
         groups[task.get("taskGroupNoteLevelID", "")].append(item)
     for each in page.select('[style*="--en-task-group"]'):
@@ -132,24 +164,42 @@ def _replace_tasks(page: Document, raw: EnexNote) -> None:
         _append(page, Element("ul", {}, items))
 
 
-def _due(task: Mapping[str, str]) -> str:
-    """Return when a task is due in its own time zone, as the end of its text."""
-    due_ms = evernote_time(task.get("dueDate", ""))
-    if not due_ms:
-        return ""
+def _details(task: Mapping[str, str]) -> str:
+    """Return what a task has besides its title, as the end of its text."""
+    zone, has_time = (
+        task.get("timeZone", ""),
+        task.get("dueDateUIOption") == "date_time",
+    )
+    due = _local_time(task.get("dueDate", ""), zone, has_time=has_time)
+    reminders = task.get("reminderDate", "").split()
+    details = (
+        due and f"due {due}",
+        *(f"reminder {_local_time(each, zone, has_time=True)}" for each in reminders),
+        task.get("recurrence") and f"repeats {task['recurrence']}",
+        "flagged" if task.get("taskFlag") == "true" else "",
+        task.get("description"),
+    )
+    text = ", ".join(filter(None, details))
+    return text and f" ({text})"
+
+
+def _local_time(text: str, zone: str, *, has_time: bool) -> str:
+    """Return a time in the zone of its task; as it was written if it is unreadable."""
+    time_ms = evernote_time(text)
+    if not time_ms:
+        return text
     try:
-        due = datetime.fromtimestamp(due_ms / 1000, ZoneInfo(task["timeZone"]))
+        time = datetime.fromtimestamp(time_ms / 1000, ZoneInfo(zone))
     except (KeyError, ValueError, OSError, OverflowError):
-        return f" (due {format_time(due_ms)[:16].replace('T', ' ')} UTC)"
-    has_time = task.get("dueDateUIOption") == "date_time"
-    return f" (due {due:%Y-%m-%d %H:%M})" if has_time else f" (due {due:%Y-%m-%d})"
+        return f"{format_time(time_ms)[:16].replace('T', ' ')} UTC"
+    return f"{time:%Y-%m-%d %H:%M}" if has_time else f"{time:%Y-%m-%d}"
 
 
 def _replace_media(page: Document, raw: EnexNote, conversion: Conversion) -> None:
     """Link each attachment where the text shows it, or at the end if it does not."""
 
-    def link(path: str) -> Element:
-        name, address = posixpath.basename(path), _ATTACHED + path
+    def link(path: str, words: str = "") -> Element:
+        name, address = words or posixpath.basename(path), _ATTACHED + path
         if media_type_of(path).startswith("image/"):
             return Element("img", {"src": address, "alt": name})
         return Element("a", {"href": address}, [Text(name)])
@@ -157,11 +207,13 @@ def _replace_media(page: Document, raw: EnexNote, conversion: Conversion) -> Non
     unshown = dict.fromkeys(raw.files.values())
     for each in page.select("en-media"):
         path = raw.files.get((each.attr("hash") or "").lower())
+        words = (each.attr("alt") or each.attr("title") or "").strip()
         if path is None:
             conversion.omitted["files"] += 1
+            each.insert_before(Text(words))
         else:
             unshown.pop(path, None)
-            each.insert_before(link(path))
+            each.insert_before(link(path, words))
         each.unwrap()
     for path in unshown:
         _append(page, Element("p", {}, [link(path)]))

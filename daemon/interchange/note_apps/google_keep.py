@@ -1,14 +1,18 @@
 """Converts Google Keep's Takeout, which has a JSON file and an HTML file per note."""
 
 import posixpath
+import re
 from collections.abc import Iterator
-from typing import Final
+from contextlib import suppress
+from typing import Any, Final
 
 import msgspec
 
+from crdt.errors import InvalidError
 from crdt.graph.schema import MAX_TIME_MS
+from crdt.properties.days import read_time
 from daemon.interchange.chunks import as_utf8
-from daemon.interchange.escaping import escaped_lines, link_text
+from daemon.interchange.escaping import escaped, escaped_lines, link_text
 from daemon.interchange.note_apps.conversion import (
     ATTACHMENTS,
     NOTE_TOO_LARGE,
@@ -27,17 +31,26 @@ from daemon.interchange.tar import ArchivedFile
 MAX_KEEP_BYTES: Final = 4 * 1024 * 1024
 """Keep allows 20,000 characters, or 1,000 items, for a note."""
 _TITLE_CHARACTERS: Final = 80
+_FORMATTING: Final = re.compile(
+    r"<(?:h[1-6]|[abius]|strong|em|[ou]l)[\s>]|font-weight:\s*(?:bold|[6-9]00)"
+    r"|font-style:\s*italic|text-decoration:[^;]{0,40}(?:underline|line-through)"
+)
+_TIMES: Final = ("createdTimestampUsec", "userEditedTimestampUsec")
+_SMALLEST_MS: Final = 10**11
+"""In 1973. A smaller number is in another unit than microseconds."""
 
 
 class _Entry(msgspec.Struct, rename="camel"):
     """An item of any of the lists in a note."""
 
     text: str | None = None
+    text_html: str | None = None
     is_checked: bool = False
     name: str = ""
     file_path: str = ""
     url: str = ""
     title: str | None = None
+    description: str | None = None
     email: str = ""
 
 
@@ -47,6 +60,7 @@ class KeepNote(msgspec.Struct, rename="camel"):
     is_trashed: bool
     title: str | None = None
     text_content: str | None = None
+    text_content_html: str | None = None
     list_content: list[_Entry] | None = None
     labels: list[_Entry] | None = None
     attachments: list[_Entry] | None = None
@@ -59,11 +73,24 @@ class KeepNote(msgspec.Struct, rename="camel"):
     user_edited_timestamp_usec: object = None
 
 
+_OF_ENTRIES: Final = (
+    *_Entry.__struct_encode_fields__,
+    "mimetype",
+    "source",
+    "isOwner",
+    "type",
+)
+
+
+def _decoded(content: bytes) -> str:
+    return b"".join(as_utf8((content,))).decode("utf-8-sig", "replace")
+
+
 def keep_note(content: bytes) -> KeepNote | None:
     """Return the note in a JSON file; None if it is not one of Keep."""
     if len(content) > MAX_KEEP_BYTES:
         return None
-    text = b"".join(as_utf8((content,))).decode("utf-8-sig", "replace")
+    text = _decoded(content)
     if 'TimestampUsec"' not in text:
         return None
     try:
@@ -103,10 +130,31 @@ def convert_keep(conversion: Conversion) -> Iterator[ArchivedFile | RecordFailur
             conversion.omitted["trash"] += 1
             files.drop(file, raw)
         elif raw is not None:
-            text = _text(raw)
+            _count_fields(file, conversion)
+            text = _text(raw, note, conversion)
             note.title = note.title or _first_line(raw)
             embedded = map(note.embedding, files.take(file, raw))
-            yield note.file("\n\n".join(filter(None, (text, *embedded))))
+            body = "\n\n".join(filter(None, (text, *embedded)))
+            yield note.file(body, 0 if note.created_ms else file.modified_ms)
+
+
+def _count_fields(file: WaitingFile, conversion: Conversion) -> None:
+    """Count unknown fields, and times that cannot be read."""
+    unconverted = conversion.unconverted
+    try:
+        fields: dict[str, Any] = msgspec.json.decode(_decoded(file.content.read()))
+    except (msgspec.MsgspecError, RecursionError):  # such as a number out of range
+        unconverted.add(posixpath.basename(file.path))
+        return
+    unconverted.add_fields(fields, KeepNote.__struct_encode_fields__)
+    for name in _TIMES:
+        is_set = fields.get(name) not in (None, 0, "0", "")
+        unconverted.add(name, is_set and not _time(fields[name]))
+    for name in ("listContent", "labels", "attachments", "annotations", "sharees"):
+        for entry in fields.get(name) or ():
+            unconverted.add_fields(entry, _OF_ENTRIES)
+            if name == "annotations" and not entry.get("url"):
+                unconverted.add(name)
 
 
 def _described(raw: KeepNote) -> ConvertedNote:
@@ -126,23 +174,49 @@ def _described(raw: KeepNote) -> ConvertedNote:
 
 def _time(microseconds: object) -> int:
     """Return milliseconds, or 0: an odd time does not cost the note."""
-    digits = str(microseconds)[:20]
-    time_ms = int(digits) // 1000 if digits.isdecimal() else 0
-    return time_ms if time_ms <= MAX_TIME_MS else 0
+    text = str(microseconds)[:40]
+    try:
+        number = int(float(text))
+    except (ValueError, OverflowError):
+        return read_time(text) or 0
+    # Other tools write these files, too: with milliseconds, or with seconds.
+    times = (number // 1000, number, number * 1000)
+    return next((each for each in times if _SMALLEST_MS <= each <= MAX_TIME_MS), 0)
 
 
-def _text(raw: KeepNote) -> str:
+def _text(raw: KeepNote, note: ConvertedNote, conversion: Conversion) -> str:
+    def formatted(plain: str | None, html: str | None) -> str:
+        """Return Markdown if the HTML says more than the plain text, and no less."""
+        if not html or (plain and not _FORMATTING.search(html)):
+            return ""
+        from daemon.interchange.note_apps.html_text import markdown_of, parse_html
+
+        with suppress(InvalidError):
+            page = parse_html(html)
+            if not plain or "".join(page.text.split()) == "".join(plain.split()):
+                for each in page.select("p"):  # a line, not a paragraph
+                    each.tag = "div"
+                return markdown_of(page, note, conversion, lambda _: None).strip()
+        conversion.unconverted.add("textContentHtml")
+        return ""
+
+    def task(item: _Entry) -> str:
+        if words := " ".join(formatted(item.text, item.text_html).split()):
+            return task_line("", is_done=item.is_checked) + words
+        return task_line(item.text or "", is_done=item.is_checked)
+
     text = (raw.text_content or "").strip("\r\n")
-    tasks = (
-        task_line(e.text or "", is_done=e.is_checked) for e in raw.list_content or ()
-    )
-    links = (
-        f"[{link_text(each.title or each.url)}](<{each.url}>)"
-        for each in raw.annotations or ()
-        if each.url not in text
-    )
-    written = escaped_lines(text, has_hashtags=True)
-    return "\n\n".join(filter(None, (written, "\n".join(tasks), *links)))
+    tasks = "\n".join(map(task, raw.list_content or ()))
+    links = (_preview(each) for each in raw.annotations or () if each.url not in text)
+    written = formatted(text, raw.text_content_html)
+    written = written or escaped_lines(text, has_hashtags=True)
+    return "\n\n".join(filter(None, (written, tasks, *links)))
+
+
+def _preview(link: _Entry) -> str:
+    """Return the link of a web page's preview, with its description."""
+    words = escaped(" ".join((link.description or "").split()), starts_line=False)
+    return f"[{link_text(link.title or link.url)}](<{link.url}>) {words}".rstrip()
 
 
 def _first_line(raw: KeepNote) -> str:

@@ -1,18 +1,15 @@
-"""Turns the code, formulas, callouts and lists of note apps into ordinary HTML."""
+"""Turns the code, callouts and lists of note apps into ordinary HTML."""
 
 import re
 from typing import Final
 
 from turbohtml import Document, Element, Node, Text
 
-from daemon.interchange.note_apps.html_inline import FORMULA
-
 _CODE_BLOCKS: Final = (
     'div[style*="-en-codeblock:"],'
     ' div[style*=monospace]:is([style*="white-space:pre"], [style*="white-space: pre"])'
 )
 _LANGUAGE: Final = re.compile(r"(?:codeblock|syntax)Language:\s*([\w+#-]+)\s*(?:;|$)")
-_TEX_COMMENT: Final = re.compile(r"(\\.)|%.*")
 
 
 def fit_code(page: Document) -> None:
@@ -23,7 +20,8 @@ def fit_code(page: Document) -> None:
                 each.replace_with(Text(each.text))
                 block.insert_after(Element("p", {}, [each]))
         if block.tag != "pre":
-            block.replace_with(_preformatted(block))
+            language = _LANGUAGE.search(block.attr("style") or "")
+            block.replace_with(preformatted(block, language[1] if language else ""))
     for link in page.select("code a[href]:not(pre a)"):
         if (code := link.closest("code")) is not None:
             code.tag = "span"
@@ -31,34 +29,20 @@ def fit_code(page: Document) -> None:
                 text.replace_with(Element("code", {}, [Text(text.data)]))
 
 
-def _preformatted(block: Element) -> Element:
-    language = _LANGUAGE.search(block.attr("style") or "")
+def preformatted(block: Element, language: str) -> Element:
+    """Return a code block with the lines of another block."""
+    kind = {"class": f"language-{language}"} if language else {}
+    return Element("pre", {}, [Element("code", kind, [Text(lines_of(block))])])
+
+
+def lines_of(block: Element) -> str:
+    """Return the text of a block that has a `div` or `br` for each line."""
     for each in block.select("div"):
         if each.select_one("div, br") is None:
             each.append(Text("\n"))
     for each in block.select("br"):
         each.replace_with(Text("\n"))
-    kind = {"class": f"language-{language[1]}"} if language else {}
-    return Element("pre", {}, [Element("code", kind, [Text(block.text.rstrip())])])
-
-
-def fit_formulas(page: Document) -> None:
-    """Replace MathML, and what KaTeX draws beside it, by its TeX if it has any."""
-    for math in page.select("math"):
-        source = math.select_one('annotation[encoding="application/x-tex"]')
-        tex = (math.attr("alttext") or "") if source is None else source.text
-        tex = " ".join(_TEX_COMMENT.sub(r"\1", tex).split())
-        if not tex:
-            continue
-        if math.closest("td, th") is not None:
-            tex = tex.replace(r"\|", r"\Vert{}").replace("|", r"\vert{}")
-        dollars = "$$" if math.attr("display") == "block" else "$"
-        whole = math.closest(".katex, .mwe-math-element")
-        formula = Element(FORMULA, {}, [Text(f"{dollars}{tex}{dollars}")])
-        (math if whole is None else whole).replace_with(formula)
-    for each in page.select("msup > :nth-child(2), msub > :nth-child(2)"):
-        tag = "sup" if each.matches("msup > *") else "sub"
-        each.replace_with(Element(tag, {}, [Text(each.text)]))
+    return block.text.rstrip()
 
 
 def fit_notion_blocks(page: Document) -> None:

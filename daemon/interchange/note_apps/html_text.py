@@ -22,10 +22,11 @@ from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote
 from daemon.interchange.note_apps.html_blocks import (
     fit_code,
-    fit_formulas,
     fit_notion_blocks,
     previous_content,
 )
+from daemon.interchange.note_apps.html_elements import count_unconverted, fit_elements
+from daemon.interchange.note_apps.html_formulas import fit_formulas
 from daemon.interchange.note_apps.html_inline import InlineWriter, styles_of_classes
 from daemon.interchange.note_apps.html_tables import fit_tables
 from fractality_client.messages import Message
@@ -64,7 +65,7 @@ _NOT_SHOWN: Final = (
     ' div[style*="--en-chs"]'
 )
 """Other hidden elements stay: they may be folded sections."""
-_OBJECTS: Final = "svg, canvas, math, select, input:not([type=checkbox], [type=hidden])"
+_OBJECTS: Final = "svg, canvas, select, input:not([type=checkbox], [type=hidden])"
 _LOCAL: Final = re.compile(r"(?![A-Za-z][A-Za-z0-9+.-]*:|#|$)")
 _INLINE: Final = ("b", "em", "font", "i", "s", "span", "strike", "strong", "u")
 _BLOCKS: Final = (
@@ -125,13 +126,17 @@ def markdown_of(
     Without `has_hashtags`, a `#word` is escaped, and so does not become a tag.
     """
     inline = InlineWriter(styles_of_classes(page), has_hashtags=has_hashtags)
-    fit_formulas(page)
+    fit_formulas(page, conversion.unconverted)
     for each in page.select(_NOT_SHOWN):
         each.extract()
     conversion.omitted["objects"] += len(page.select(_OBJECTS))
     for each in page.select("svg"):
-        each.extract()
+        title = each.select_one(":scope > title")
+        words = each.attr("aria-label") if title is None else title.text
+        each.replace_with(Text(words or ""))
     _link_media(page)
+    fit_elements(page)
+    count_unconverted(page, conversion.unconverted)
     _resolve_addresses(page, note, conversion, resolve)
     fit_code(page)
     fit_notion_blocks(page)
@@ -183,6 +188,8 @@ def _resolve_addresses(
             each.replace_with(Text(words))
         elif address.startswith("http"):  # it is shown as a link
             each.attrs["alt"] = _hidden_signs(words or _name_in(address))
+        elif words:
+            each.attrs["alt"] = _hidden_signs(words)
 
 
 def _name_in(address: str) -> str:
@@ -218,7 +225,8 @@ def _link_media(page: Document) -> None:
             address = source.attr("src")
         if address:
             name = "" if _DATA_URL.match(address) else address.rpartition("/")[2]
-            each.replace_with(Element("a", {"href": address}, [Text(name or each.tag)]))
+            words = each.attr("title") or name or each.tag
+            each.replace_with(Element("a", {"href": address}, [Text(words)]))
 
 
 def _stored(address: str, element: Element, conversion: Conversion) -> str | None:

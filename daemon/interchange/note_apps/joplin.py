@@ -38,10 +38,32 @@ _HTML: Final = "2"
 _MAX_NESTING: Final = 32
 _MAX_FIELDS_CHARACTERS: Final = 256 * 1024
 _ID: Final = r"(?::/|joplin://x-callback-url/openNote\?id=)([0-9a-f]{32})"
-_ADDRESS: Final = re.compile(rf"(\]\(\s{{0,9}}<?|\]: {{1,9}}<?){_ID}")
+_ADDRESS: Final = re.compile(
+    rf"(\]\(\s{{0,9}}<?|\]: {{1,9}}<?|\s(?:src|href)=[\"']?){_ID}"
+)
 _HTML_LINK: Final = re.compile(
     rf"""<img\s[^<>]*?\bsrc=["']{_ID}["'][^<>]*+>"""
     rf"""|<a\s[^<>]*?\bhref=["']{_ID}["'][^<>]*+>([^<]*+)</a>"""
+)
+_DESCRIPTION: Final = re.compile(r"""\s(alt|title)=(?:"([^"]*)"|'([^']*)')""")
+_KEY: Final = "9"
+_FIELDS: Final = frozenset(
+    (
+        *("id", "type_", "parent_id", "note_id", "tag_id", "markup_language", "mime"),
+        *("created_time", "updated_time", "user_created_time", "user_updated_time"),
+        *("author", "source_url", "latitude", "longitude", "altitude", "is_conflict"),
+        *("is_todo", "todo_due", "todo_completed"),
+        # The others serve Joplin.
+        *("order", "source", "source_application", "application_data", "deleted_time"),
+        *("is_shared", "share_id", "master_key_id", "conflict_original_id", "size"),
+        *(
+            "filename",
+            "file_extension",
+            "blob_updated_time",
+            "encryption_blob_encrypted",
+        ),
+        *("ocr_status", "ocr_details", "ocr_error", "ocr_driver_id"),
+    )
 )
 
 
@@ -85,6 +107,7 @@ def convert_joplin(
             conversion.omitted["trash"] += 1
         else:
             kinds[item.get("type_")][item.fields["id"]] = item
+            _count_fields(item, conversion)
     tags = defaultdict[str, list[str]](list)
     for each in kinds[_NOTE_TAG].values():
         if tag := kinds[_TAG].get(each.get("tag_id")):
@@ -101,6 +124,16 @@ def convert_joplin(
             yield note.file(_text(kinds[_NOTE][key], note, paths, conversion))
         except InvalidError as error:
             yield RecordFailure(note.path, message_of(error))
+
+
+def _count_fields(item: JoplinItem, conversion: Conversion) -> None:
+    """Count an unknown kind of item, or the unknown fields of a known one."""
+    kind = item.get("type_")
+    if kind in (_NOTE, _NOTEBOOK, _RESOURCE, _TAG, _NOTE_TAG):
+        given = {name: item.get(name) for name in item.fields}
+        conversion.unconverted.add_fields(given, _FIELDS)
+    elif kind != _KEY:
+        conversion.unconverted.add(f"type_: {kind}")
 
 
 def _described(
@@ -120,6 +153,7 @@ def _described(
         "source-url": item.get("source_url"),
         "latitude": item.get("latitude"),
         "longitude": item.get("longitude"),
+        "altitude": item.get("altitude"),
         "todo": item.get("is_todo") and ("done" if done else "open"),
         "due": due and format_time(due),
         "completed": done and format_time(done),
@@ -164,11 +198,12 @@ def _text(
 
     def as_markdown(found: re.Match[str]) -> str:
         image, target, words = found.groups()
-        return (
-            f"![](:/{image})"
-            if image
-            else f"[{link_text(html.unescape(words))}](:/{target})"
-        )
+        tag = found[0].partition(">")[0]
+        given = {name: a or b for name, a, b in _DESCRIPTION.findall(tag)}
+        title = " ".join(html.unescape(given.get("title", "")).split())
+        title = title and ' "{}"'.format(re.sub(r'["\\]', r"\\\g<0>", title))
+        shown = link_text(html.unescape(given.get("alt", "") if image else words))
+        return f"{'!' if image else ''}[{shown}](:/{image or target}{title})"
 
     text = item.text.read().decode()
     if item.get("markup_language") != _HTML:

@@ -24,11 +24,20 @@ class _Note(msgspec.Struct, rename="camel"):
     last_modified: str = ""
     tags: list[str] = []
     pinned: bool = False
+    public_url: str | None = msgspec.field(name="publicURL", default=None)
+    collaborator_emails: list[str] | None = None
 
 
 class _Export(msgspec.Struct, rename="camel"):
     active_notes: list[_Note]
     trashed_notes: list[_Note] = []
+
+
+class _Fields(msgspec.Struct, rename="camel"):
+    active_notes: list[dict[str, object]]
+
+
+_FIELDS: Final = (*_Note.__struct_encode_fields__, "markdown")
 
 
 def convert_simplenote(conversion: Conversion) -> Iterator[ArchivedFile]:
@@ -39,6 +48,7 @@ def convert_simplenote(conversion: Conversion) -> Iterator[ArchivedFile]:
     try:
         text = conversion.held[path].content.read().decode("utf-8-sig", "replace")
         export = msgspec.json.decode(text, type=_Export)
+        fields = msgspec.json.decode(text, type=_Fields).active_notes
     except (msgspec.MsgspecError, RecursionError):
         return  # the copies are read instead
     for each in [*conversion.held]:
@@ -46,6 +56,11 @@ def convert_simplenote(conversion: Conversion) -> Iterator[ArchivedFile]:
         if is_copy or each == path:
             del conversion.held[each]
     conversion.omitted["trash"] += len(export.trashed_notes)
+    for given in fields:
+        conversion.unconverted.add_fields(given, _FIELDS)
+        for name in ("creationDate", "lastModified"):
+            is_odd = given.get(name) and read_time(str(given[name])) is None
+            conversion.unconverted.add(name, bool(is_odd))
     notes = [*map(_described, export.active_notes)]
     name_notes(notes)
     pairs = [*zip(export.active_notes, notes, strict=True)]
@@ -69,5 +84,9 @@ def _described(raw: _Note) -> ConvertedNote:
         read_time(raw.creation_date) or 0,
         read_time(raw.last_modified) or 0,
         raw.tags,
-        {"pinned": raw.pinned},
+        {
+            "pinned": raw.pinned,
+            "public-url": raw.public_url,
+            "shared-with": raw.collaborator_emails,
+        },
     )

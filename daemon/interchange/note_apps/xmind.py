@@ -1,8 +1,11 @@
 """Reads a map of XMind: a ZIP file with trees of topics, and their attachments."""
 
+import html
 import io
 import posixpath
+import re
 import zipfile
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Any, Final
@@ -20,7 +23,11 @@ from daemon.interchange.markdown.attachments import (
     attachment_node,
     media_type_of,
 )
-from daemon.interchange.note_apps.conversion import ATTACHMENTS, attachment_name
+from daemon.interchange.note_apps.conversion import (
+    ATTACHMENTS,
+    Conversion,
+    attachment_name,
+)
 from daemon.interchange.note_apps.xmind_content import (
     XmindSheet,
     XmindTopic,
@@ -35,6 +42,7 @@ from daemon.interchange.records import (
     NotePlace,
     RecordFailure,
 )
+from daemon.interchange.unconverted import Unconverted
 from daemon.interchange.zip_members import check_members, open_member, open_zip
 from fractality_client.messages import Message, message_of
 
@@ -43,6 +51,8 @@ MAX_MAP_BYTES: Final = 256 * 1024 * 1024
 _CHUNK_BYTES: Final = 256 * 1024
 _INSIDE: Final = "xap:"
 _TOPIC: Final = "xmind:#"
+_FORMATTING: Final = re.compile(r"<(?!(?:p|div|br|span|html|body)\b(?![^<>]*style=))\w")
+_TAG: Final = re.compile(r"<[^<>]*>")
 
 
 def read(
@@ -50,11 +60,12 @@ def read(
 ) -> Iterator[Imported]:
     """Yield the commands for all sheets; raise `InvalidError` if none can be read."""
     archive = _archive(chunks)
-    sheets = _sheets(archive)
     topics = _Topics(archive, known, keep)
+    sheets = _sheets(archive, topics.conversion.unconverted)
     for sheet in sheets:
         yield from topics.of_sheet(sheet, has_siblings=len(sheets) > 1)
     yield from topics.edges()
+    reading.remarks += topics.conversion.remarks()
     if topics.omitted:
         reading.remarks.append(
             Message(
@@ -94,7 +105,7 @@ def _chunks(archive: zipfile.ZipFile, name: str) -> Iterator[bytes]:
         raise InvalidError(name, error.strerror or "") from None
 
 
-def _sheets(archive: zipfile.ZipFile) -> list[XmindSheet]:
+def _sheets(archive: zipfile.ZipFile, unconverted: Unconverted) -> list[XmindSheet]:
     names = archive.namelist()
 
     def text(name: str) -> bytes:
@@ -102,11 +113,11 @@ def _sheets(archive: zipfile.ZipFile) -> list[XmindSheet]:
 
     # Beside `content.json`, `content.xml` only tells older versions to upgrade.
     if "content.json" in names:
-        sheets = sheets_of_json(text("content.json"))
+        sheets = sheets_of_json(text("content.json"), unconverted)
     elif b"encryption-data" in text("META-INF/manifest.xml"):
         sheets = []
     else:
-        sheets = sheets_of_xml(text("content.xml"), text("comments.xml"))
+        sheets = sheets_of_xml(text("content.xml"), text("comments.xml"), unconverted)
     if not sheets:
         raise not_a_map()
     return sheets
@@ -125,6 +136,7 @@ class _Topics:
         self._files: dict[str, str] = {}
         """The paths of the attachments, by their names in the ZIP file."""
         self.omitted = 0
+        self.conversion = Conversion(known, keep)
 
     def of_sheet(self, sheet: XmindSheet, *, has_siblings: bool) -> Iterator[Imported]:
         """Yield the nodes of a sheet, each after its parent."""
@@ -164,15 +176,19 @@ class _Topics:
             "pictures": [image] if image and not image.startswith(_INSIDE) else [],
             "icons": [each.marker_id for each in topic.markers or ()],
             "boundaries": [each.title for each in topic.boundaries or () if each.title],
+            "task": topic.task(self.conversion.unconverted),
             "modified": topic.timestamp,
         }
         self.omitted += len(topic.boundaries or ())
         metadata = given | {name: value for name, value in fields.items() if value}
         is_shown = "\n" not in title and len(title.encode()) <= MAX_LABEL_BYTES
-        note = topic.notes.plain.content if topic.notes and topic.notes.plain else ""
-        texts = (note, *(each.content for each in topic.comments or ()))
-        plain = filter(None, ("" if is_shown else title, *map(_lines, texts)))
-        body = [*map(escaped_lines, plain)]
+        note, inside = self._note(topic)
+        comments = (
+            escaped_lines(_lines(each.content)) for each in topic.comments or ()
+        )
+        body = [
+            *filter(None, ("" if is_shown else escaped_lines(title), note, *comments))
+        ]
         if formula := topic.formula():
             body.append(f"$$\n{formula}\n$$")
         label = label_of(title) or label_of(formula) or NO_TEXT
@@ -182,11 +198,31 @@ class _Topics:
         yield from self._rows.tags(
             key, labels.split(",") if isinstance(labels, str) else labels
         )
-        if href.startswith(_TOPIC):
-            self._links.append((key, href.removeprefix(_TOPIC), ""))
-        for address, name in ((href, title), (image, "")):
-            if address.startswith(_INSIDE):
+        for address, name in ((href, title), (image, ""), *((e, "") for e in inside)):
+            if address.startswith(_TOPIC):
+                self._links.append((key, address.removeprefix(_TOPIC), ""))
+            elif address.startswith(_INSIDE):
                 yield from self._attach(key, address.removeprefix(_INSIDE), name)
+
+    def _note(self, topic: XmindTopic) -> tuple[str, list[str]]:
+        """Return a note as Markdown, and the addresses of topics and files in it."""
+        plain = topic.notes.plain.content if topic.notes and topic.notes.plain else ""
+        formatted = topic.note_html(self.conversion.unconverted)
+        text = escaped_lines(_lines(plain))
+        if not formatted or (plain and not _FORMATTING.search(formatted)):
+            return text, []
+        from daemon.interchange.note_apps.xmind_notes import formatted_note
+
+        try:
+            markdown, inside = formatted_note(formatted, self.conversion)
+        except InvalidError:
+            self.conversion.unconverted.add("notes.html")
+            return text, []
+        # Other programs change only one of the two copies.
+        words = html.unescape(_TAG.sub("", formatted))
+        is_whole = Counter(filter(str.isalpha, plain)) <= Counter(words)
+        parts = (markdown, "" if is_whole else text)
+        return "\n\n".join(filter(None, parts)), [*dict.fromkeys(inside)]
 
     def _attach(self, key: str, member: str, title: str) -> Iterator[Imported]:
         """Yield the node of a file in the map, and its edge from a topic."""

@@ -1,13 +1,16 @@
 """Parses the sheets of an XMind map: `content.json`, or `content.xml` of XMind 8."""
 
+import html
 from collections import defaultdict
 from contextlib import suppress
-from typing import Final
+from typing import Any, Final
 
 import msgspec
 
 from crdt.errors import InvalidError
 from daemon.interchange.foreign.outlines import MAX_DEPTH
+from daemon.interchange.note_apps import xmind_fields
+from daemon.interchange.unconverted import Unconverted
 from daemon.interchange.xml_parser import XmlParser
 from fractality_client.messages import Message
 
@@ -22,13 +25,60 @@ class _Part(msgspec.Struct, rename="camel", gc=False):
     content: str = ""
 
 
+class _Span(msgspec.Struct, gc=False):
+    """A part of a note of XMind Zen: a paragraph, a link, an image or a text."""
+
+    text: str = ""
+    href: str = ""
+    image: str = ""
+    style: dict[str, Any] = {}
+    spans: "tuple[_Span, ...]" = ()
+    paragraphs: "tuple[_Span, ...]" = ()
+
+    def html(self) -> str:
+        """Return the same as HTML."""
+        inner = html.escape(self.text) + "".join(each.html() for each in self.spans)
+        inner += "".join(f"<div>{each.html()}</div>" for each in self.paragraphs)
+        if self.image:
+            inner += f'<img src="{html.escape(self.image)}">'
+        if self.href:
+            inner = f'<a href="{html.escape(self.href)}">{inner}</a>'
+        given = self.style.get("properties")
+        if not isinstance(given, dict):
+            return inner
+        css = ";".join(f"{n.removeprefix('fo:')}:{v}" for n, v in given.items())
+        return f'<span style="{html.escape(css)}">{inner}</span>'
+
+
+class _Formatted(msgspec.Struct, gc=False):
+    content: _Span | str = ""
+
+
 class _Notes(msgspec.Struct, gc=False):
     plain: _Part | None = None
+    real_html: msgspec.Raw = msgspec.field(name="realHTML", default=msgspec.Raw())
+    html: msgspec.Raw = msgspec.Raw()
 
 
 class _Extension(msgspec.Struct, gc=False):
     provider: str = ""
     content: msgspec.Raw = msgspec.Raw()
+
+
+class _Detail(msgspec.Struct, gc=False):
+    name: str
+    content: Any = ""
+
+
+_Task = dict[str, Any] | list[_Detail]
+
+
+def _merged(details: list[_Detail]) -> dict[str, Any]:
+    """Return details by their names; one that is repeated becomes a list."""
+    values = defaultdict[str, list[Any]](list)
+    for each in details:
+        values[each.name].append(each.content)
+    return {name: each if len(each) > 1 else each[0] for name, each in values.items()}
 
 
 class XmindTopic(msgspec.Struct, gc=False):
@@ -48,10 +98,35 @@ class XmindTopic(msgspec.Struct, gc=False):
     timestamp: int | str | None = None
     extensions: tuple[_Extension, ...] | None = None
 
+    def note_html(self, unconverted: Unconverted) -> str:
+        """Return the formatted copy of its note, if it has one."""
+        given = self.notes and (self.notes.real_html or self.notes.html)
+        if not given:
+            return ""
+        try:
+            found = msgspec.json.decode(given, type=_Formatted | None)
+            content = found.content if found else ""
+            return content if isinstance(content, str) else content.html()
+        except (msgspec.MsgspecError, RecursionError):
+            unconverted.add("notes.html")
+            return ""
+
+    def task(self, unconverted: Unconverted) -> dict[str, Any]:
+        """Return the details of its task, such as dates and progress."""
+        for each in self.extensions or ():
+            if each.provider in xmind_fields.TASKS and each.content:
+                try:
+                    found = msgspec.json.decode(each.content, type=_Task)
+                except (msgspec.MsgspecError, RecursionError):
+                    unconverted.add(each.provider)
+                    continue
+                return found if isinstance(found, dict) else _merged(found)
+        return {}
+
     def formula(self) -> str:
         """Return the TeX of its formula, if it has one."""
         for each in self.extensions or ():
-            if each.provider == "org.xmind.ui.mathJax":
+            if each.provider == xmind_fields.FORMULA:
                 with suppress(msgspec.MsgspecError, RecursionError):
                     return msgspec.json.decode(each.content, type=_Part).content.strip()
         return ""
@@ -73,8 +148,9 @@ class XmindSheet(msgspec.Struct, rename="camel"):
     relationships: list[XmindLine] | None = None
 
 
-def sheets_of_json(content: bytes) -> list[XmindSheet]:
+def sheets_of_json(content: bytes, unconverted: Unconverted) -> list[XmindSheet]:
     """Return the sheets in UTF-8, or raise `InvalidError`."""
+    xmind_fields.count_fields(content, unconverted)
     try:
         return msgspec.json.decode(content, type=list[XmindSheet])
     except RecursionError:
@@ -84,12 +160,14 @@ def sheets_of_json(content: bytes) -> list[XmindSheet]:
         raise not_a_map() from None
 
 
-def sheets_of_xml(content: bytes, comments: bytes) -> list[XmindSheet]:
+def sheets_of_xml(
+    content: bytes, comments: bytes, unconverted: Unconverted
+) -> list[XmindSheet]:
     """Return the sheets with their comments, or raise `InvalidError`."""
     said = defaultdict[str, list[_Part]](list)
     sheets: list[XmindSheet] = []
     for document in filter(None, (comments.lstrip(), content.lstrip())):
-        parser = _Parser(sheets, said)
+        parser = _Parser(sheets, said, unconverted)
         for at in range(0, len(document), _CHUNK_BYTES):
             parser.parse(document[at : at + _CHUNK_BYTES])
         parser.close()
@@ -110,7 +188,10 @@ class _Parser(XmlParser):
     """Reads `content.xml`, or before that `comments.xml`, which is by topic."""
 
     def __init__(
-        self, sheets: list[XmindSheet], comments: defaultdict[str, list[_Part]]
+        self,
+        sheets: list[XmindSheet],
+        comments: defaultdict[str, list[_Part]],
+        unconverted: Unconverted,
     ) -> None:
         super().__init__("utf-8", 3 * MAX_DEPTH, namespace_separator=None)
         self._sheets, self._comments = sheets, comments
@@ -123,6 +204,11 @@ class _Parser(XmlParser):
         self._text: list[str] = []
         self._titles: dict[str, str] = {}
         self._root: XmindTopic | None = None
+        self._unconverted = unconverted
+        self._inner_depth = 0
+        """That of the formatted note or the extension that is being read."""
+        self._html: list[str] = []
+        self._details: list[_Detail] = []
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         name = name.rpartition(":")[2]
@@ -130,7 +216,16 @@ class _Parser(XmlParser):
         parent, above = self._path[-1]
         self._path.append((name, fields))
         self._text = []
-        if name == "topic":
+        if self._inner_depth:
+            pairs = (f' {n}="{html.escape(v)}"' for n, v in fields.items())
+            self._html.append(f"<{'div' if name == 'p' else name}{''.join(pairs)}>")
+            # Its styles are in another file.
+            self._unconverted.add("style-id", "style-id" in fields)
+        elif name in ("html", "extension"):
+            self._inner_depth = self._depth
+        elif name not in xmind_fields.ELEMENTS:
+            self._unconverted.add(f"<{name}>", parent in xmind_fields.ELEMENTS)
+        elif name == "topic":
             key = fields.get("id", "")
             topic = XmindTopic(key, href=fields.get("href"))
             topic.timestamp = fields.get("timestamp")
@@ -148,12 +243,38 @@ class _Parser(XmlParser):
 
     def _characters(self, text: str) -> None:
         self._text.append(text)
+        if self._inner_depth:
+            self._html.append(html.escape(text))
+
+    def _end_inner(self, name: str, fields: dict[str, str], text: str) -> None:
+        """Take the end of a formatted note or an extension, or of a part of it."""
+        if self._depth >= self._inner_depth:
+            self._html.append(f"</{'div' if name == 'p' else name}>")
+            if given := text.strip() or fields:
+                self._details.append(_Detail(name, given))
+            return
+        provider = fields.get("provider", "")
+        if name == "extension":
+            xmind_fields.count_extension(provider, self._unconverted)
+        if name == "html" and self._open:
+            note = msgspec.json.encode(_Formatted("".join(self._html)))
+            self._notes().real_html = msgspec.Raw(note)
+        elif provider in xmind_fields.TASKS and self._open:
+            content = msgspec.Raw(msgspec.json.encode(self._details))
+            self._open[-1].extensions = (_Extension(provider, content),)
+        self._inner_depth, self._html, self._details = 0, [], []
+
+    def _notes(self) -> _Notes:
+        notes = self._open[-1].notes = self._open[-1].notes or _Notes()
+        return notes
 
     def _end(self, name: str) -> None:
         name, fields = self._path.pop()
         parent, above = self._path[-1]
         text, self._text = "".join(self._text), []
         match name, parent:
+            case _, _ if self._inner_depth:
+                self._end_inner(name, fields, text)
             case "topic", _:
                 self._open.pop()
             case "title", "topic":
@@ -161,7 +282,7 @@ class _Parser(XmlParser):
             case "title", _:
                 self._titles[parent] = text
             case "plain", "notes" if self._open:
-                self._open[-1].notes = _Notes(_Part(content=text))
+                self._notes().plain = _Part(content=text)
             case "label", _:
                 self._labels.append(text)
             case "labels", "topic":

@@ -107,7 +107,7 @@ async function bodyOf(parcel: Exclude<Parcel, { kind: "unknown" }>, change: (mor
   if (parcel.isGzipped) {
     return new Blob([parcel.file], { type: "application/gzip" });
   }
-  return new Blob([parcel.file], { type: /\.zip$/i.test(parcel.name) ? "application/zip" : "application/octet-stream" });
+  return new Blob([parcel.file], { type: /\.(?:zip|textpack)$/i.test(parcel.name) ? "application/zip" : "application/octet-stream" });
 }
 
 async function wanted(files: readonly Packed[]): Promise<Packed[]> {

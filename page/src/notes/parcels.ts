@@ -8,6 +8,7 @@ const FORMATS = new Map([
   ["graphml", "graphml"],
   ["tar", "markdown"],
   ["zip", "markdown"],
+  ["textpack", "markdown"],
   ["enex", "enex"],
   ["jex", "jex"],
   ["json", "json"],
