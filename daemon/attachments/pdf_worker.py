@@ -7,27 +7,16 @@ output as a line of JSON, so the pages before a failure are kept.
 
 import json
 import os
-import re
 import sys
 import threading
 import time
+from contextlib import suppress
 from enum import IntEnum
 from typing import Final
 
 from fractality_client import platform
 
 _CHECK_SECONDS: Final = 0.02
-_LINE_END_HYPHEN: Final = "\ufffe"
-"""PDFium puts this where a word was hyphenated."""
-_COMBINING: Final = {
-    "\N{ACUTE ACCENT}": "\u0301",
-    "\N{MODIFIER LETTER CIRCUMFLEX ACCENT}": "\u0302",
-    "\N{SMALL TILDE}": "\u0303",
-    "\N{DIAERESIS}": "\u0308",
-}
-_LOOSE_ACCENT: Final = re.compile(f"([{''.join(_COMBINING)}])([aeiounAEIOUN\u0131])")
-"""TeX's default fonts print an accent as a character of its own, before the letter."""
-_LOOSE_CEDILLA: Final = re.compile("\N{CEDILLA}c|c\N{CEDILLA}")
 
 
 class PdfExit(IntEnum):
@@ -45,7 +34,10 @@ def main() -> PdfExit:
     platform.lower_priority()
     platform.forbid_core_files()
     threading.Thread(target=_enforce, args=(seconds, memory), daemon=True).start()
-    import pypdfium2  # the daemon imports this module for `PdfExit`
+    # The daemon imports this module for `PdfExit`, and must not load PDFium.
+    import pypdfium2
+
+    from daemon.attachments.pdf_pages import page_text
 
     try:
         document = pypdfium2.PdfDocument(sys.stdin.buffer.read())
@@ -53,10 +45,12 @@ def main() -> PdfExit:
         locked = pypdfium2.raw.FPDF_ERR_PASSWORD, pypdfium2.raw.FPDF_ERR_SECURITY
         return PdfExit.ENCRYPTED if error.err_code in locked else PdfExit.DAMAGED
     status = PdfExit.DONE
+    with suppress(pypdfium2.PdfiumError):  # the pages can still be read
+        document.init_forms()
     for number in range(len(document)):
         try:
             page = document[number]
-            text = whole_words(page.get_textpage().get_text_range())
+            text = page_text(page)
             page.close()
         except pypdfium2.PdfiumError:
             text, status = "", PdfExit.DAMAGED
@@ -66,12 +60,6 @@ def main() -> PdfExit:
         if characters < 0:
             return PdfExit.OVER_LIMIT
     return status
-
-
-def whole_words(text: str) -> str:
-    """Join the words that hyphenation or loose accents have split."""
-    text = _LOOSE_CEDILLA.sub("ç", text.replace(_LINE_END_HYPHEN, ""))
-    return _LOOSE_ACCENT.sub(lambda each: each[2] + _COMBINING[each[1]], text)
 
 
 def _enforce(seconds: float, memory: float) -> None:
