@@ -8,6 +8,7 @@ Rules of this file:
 """
 
 import hashlib
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, TypeAlias
@@ -24,7 +25,8 @@ if TYPE_CHECKING:
 Row: TypeAlias = Sequence[str | int]
 
 _VOTES: Final = {Stance.AFFIRM: 1, Stance.DISSENT: -1, Stance.PASS: 0}
-_FORMULA_SIGNS: Final = tuple("=+-@\uff1d\uff0b\uff0d\uff20")
+_FORMULA: Final = re.compile(r"'*\s*[-=+@\uff1d\uff0b\uff0d\uff20]")
+"""Also after apostrophes, so that the escaping can be undone."""
 _NO_AUTHOR: Final = 0
 _ACCEPTED: Final = 1
 
@@ -67,13 +69,13 @@ class PolisTables:
 
     def _summary(self) -> Iterator[Row]:
         opinions, moderation = self._opinions, self._opinions.moderation
-        yield "topic", _cell(moderation.question or self._facts.name)
+        yield "topic", cell_of_text(moderation.question or self._facts.name)
         yield "url", ""
         yield "voters", len(self._voters)
         yield "voters-in-conv", sum(map(len, opinions.sides or ()))
         yield "comments", len(self._texts)
         yield "groups", len(opinions.sides or ())
-        yield "conversation-description", _cell(moderation.description)
+        yield "conversation-description", cell_of_text(moderation.description)
         if moderation.guest_round is not None:
             yield "guest-access", moderation.guest_round.access
 
@@ -84,7 +86,7 @@ class PolisTables:
         )
         for number, id_ in enumerate(self._texts):
             count = StanceCount.of(self._opinions.stances.get(id_, {}).values())
-            text = _cell(self._opinions.texts[id_].text)
+            text = cell_of_text(self._opinions.texts[id_].text)
             votes = count.affirm, count.dissent
             yield *self._time, number, _NO_AUTHOR, *votes, _ACCEPTED, text, "false"
 
@@ -111,7 +113,12 @@ class PolisTables:
             yield number, f"{kind}-{number}", side, *counts, *cells
 
 
-def _cell(text: str) -> str:
+def cell_of_text(text: str) -> str:
     """Return a person's text; an apostrophe keeps it from being a formula."""
     shown = shown_text(text)
-    return f"'{shown}" if shown.lstrip().startswith(_FORMULA_SIGNS) else shown
+    return f"'{shown}" if _FORMULA.match(shown) else shown
+
+
+def text_of_cell(cell: str) -> str:
+    """Return the text in a cell, without the apostrophe that an export added."""
+    return cell[1:] if cell.startswith("'") and _FORMULA.match(cell) else cell

@@ -286,6 +286,11 @@ def test_a_list_is_published_in_one_step(town, tmp_path):
             True,
             True,
         )
+    file.write_text("\n".join([BENCH, *map(str, range(201))]))
+    refused = park.run("circle", "post", str(file), "--yes", check=False)
+    assert "has 201 new statements, and 200 can" in " ".join(refused.stderr.split())
+    known = [BENCH.replace(" ", "  ")] * 201
+    assert park.ask("POST", "posts", {"texts": known})["texts"] == []
     assert sorted(each["text"] for each in park.report()["texts"]) == ["A pond", BENCH]
 
 

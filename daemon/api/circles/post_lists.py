@@ -1,14 +1,17 @@
 """The route that publishes a list of statements in one step."""
 
 import secrets
+from collections.abc import Iterable, Sequence
 from typing import Annotated, Final
 
 import msgspec
 from aiohttp import web
 
 from consensus.circle_sets.forms import RECORDS_OF_AN_AUTHOR
+from consensus.records.published_text import shown_text
 from crdt.errors import ConflictError, InvalidError
 from crdt.graph.commands import AddNode
+from crdt.unicode_forms import normalized
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.contributions import consent_for
 from daemon.api.routing import Call, json_response, route
@@ -23,7 +26,8 @@ MAX_POSTS: Final = 200
 class PostsContent(Request, frozen=True):
     """Statements to publish. Each becomes a node, too."""
 
-    texts: Annotated[list[str], msgspec.Meta(min_length=1, max_length=MAX_POSTS)]
+    texts: Annotated[list[str], msgspec.Meta(min_length=1)]
+    """Up to 200 of them may be new to the circle."""
     dry_run: bool = False
     """Only check them."""
 
@@ -41,13 +45,11 @@ class PostsDocument(msgspec.Struct, frozen=True):
     "POST /v1/circles/{id}/posts", "Publish a list of statements", {200: PostsDocument}
 )
 async def post_posts(call: Call, body: PostsContent) -> web.Response:
-    """Publish each new text, or none if one is invalid. It can be repeated."""
+    """Publish all new texts or none. It can be repeated."""
     circle, service = circle_of(call), call.service
-    texts = [_checked(text, at) for at, text in enumerate(body.texts, start=1)]
     opinions = await service.bridge.reporting.opinions(circle)
     told = [*opinions.texts.values(), *opinions.hidden.values()]
-    known = {each.text for each in told}
-    new = [each for each in dict.fromkeys(texts) if each not in known]
+    new = _new_texts(body.texts, (each.text for each in told))
     room = RECORDS_OF_AN_AUTHOR - sum(e.author == circle.records.author for e in told)
     if len(new) > room:
         message = Message(
@@ -56,11 +58,39 @@ async def post_posts(call: Call, body: PostsContent) -> web.Response:
             count=room,
         )
         raise ConflictError(message)
-    for text in () if body.dry_run else new:
-        key = new_thought_key(text, secrets.token_bytes(END_BYTES))
-        await service.owner.write(AddNode(key, text))
-        await service.publishing.publish(circle.records, service.reader.node(key))
-    return json_response(PostsDocument(new, consent_for(circle)))
+    if new:
+        notes = {
+            number: AddNode(new_thought_key(text, secrets.token_bytes(END_BYTES)), text)
+            for number, text in new.items()
+        }
+        posting = service.note_posting
+        await posting.post_statements(circle.records, notes, dry_run=body.dry_run)
+    return json_response(PostsDocument([*new.values()], consent_for(circle)))
+
+
+def _new_texts(texts: Sequence[str], posted: Iterable[str]) -> dict[int, str]:
+    """Return the texts to publish by their numbers, or raise `InvalidError`."""
+    known = {*map(_compared, posted)}
+    new = {}
+    for number, text in enumerate(texts, start=1):
+        if (form := _compared(text)) not in known:
+            known.add(form)
+            new[number] = text
+    if len(new) > MAX_POSTS:
+        message = Message(
+            "circle.list_too_long",
+            "The list has {count} new statements, and {limit} can be published at"
+            " once. Split it. Nothing was published.",
+            count=len(new),
+            limit=MAX_POSTS,
+        )
+        raise InvalidError("texts", message)
+    return {number: _checked(text, number) for number, text in new.items()}
+
+
+def _compared(text: str) -> str:
+    """Return a form that is the same for a post and for its line in an export."""
+    return " ".join(shown_text(normalized("NFC", text)).split())
 
 
 def _checked(text: str, number: int) -> str:

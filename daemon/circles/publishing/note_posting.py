@@ -2,13 +2,20 @@
 
 Rules of this file:
 
-1. Only `post` sends texts: those that it is given, which a preview has shown.
-2. It checks all of them before it sends any.
+1. Only `post` and `post_statements` send texts: those that a preview has shown.
+2. They check all texts before they send any.
 3. No error and no log contains the text of a person.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Container, Sequence
+from collections.abc import (
+    Awaitable,
+    Callable,
+    Collection,
+    Container,
+    Mapping,
+    Sequence,
+)
 from typing import TYPE_CHECKING, Final, Protocol, TypeAlias, TypeVar
 
 import msgspec
@@ -22,8 +29,8 @@ from consensus.records.contribution import (
 )
 from consensus.records.excerpt import check_excerpt_text
 from consensus.rule.parameters import QUOTA, Preset
-from crdt.errors import ConflictError, InvalidError
-from crdt.graph.commands import PutUnlisted
+from crdt.errors import ConflictError, InvalidError, RefusedError
+from crdt.graph.commands import AddNode, DeleteNode, PutUnlisted
 from crdt.graph.records import LAND_KEY, Metadata
 from crdt.ids import NodeKey
 from daemon.circles.publishing.edited_excerpts import (
@@ -128,7 +135,6 @@ class NotePosting:
         embed: EmbedTitles,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Post nothing yet."""
         self._graph = graph
         self._names = names
         self._ledger = ledger
@@ -175,6 +181,50 @@ class NotePosting:
         added = sum(each.former is None for each in due)
         return PostingResult(added, len(due) - added, len(plan) - len(due))
 
+    async def post_statements(
+        self, records: CircleRecords, notes: Mapping[int, AddNode], *, dry_run: bool
+    ) -> None:
+        """Add notes and post their labels, all or none; errors name their numbers.
+
+        Raises `InvalidError`, `EmbeddingError`, or `ConflictError` for a former member.
+        """
+        records.check_member()
+        texts = [each.label for each in notes.values()]
+        embeddings = await self._embed(records.preset, texts, EMBED_TIMEOUT_SECONDS)
+        for number, embedding in zip(notes, embeddings, strict=True):
+            if not any(embedding.vector):
+                raise InvalidError(f"statement {number}", NO_MEANING)
+        if dry_run:
+            return
+        added = [*notes.values()]
+        async with self._turn:
+            outcomes = await self._graph.owner.write_all(added)
+            try:
+                for outcome in outcomes:
+                    if isinstance(outcome, RefusedError):
+                        raise outcome  # noqa: TRY301  # the other notes have to go, too
+                await self._send_notes(records, added, embeddings)
+            except Exception:
+                await self._graph.owner.write_all([DeleteNode(e.key) for e in added])
+                raise
+
+    async def _send_notes(
+        self,
+        records: CircleRecords,
+        notes: Sequence[AddNode],
+        embeddings: Sequence[Embedding],
+    ) -> None:
+        now_ms, sequence = self._wall_ms(), records.next_sequence() - 1
+        posts = []
+        for note, embedding in zip(notes, embeddings, strict=True):
+            key, sequence = NodeKey(note.key), next_sequence(sequence)
+            reference = records.identity.reference(key)
+            post = _post(
+                records, reference, sequence, note.label, embedding, now_ms=now_ms
+            )
+            posts.append((post, key, now_ms))
+        await records.contribute_all(posts)
+
     async def withdraw(
         self, records: CircleRecords, references: Collection[Reference]
     ) -> list[Contribution]:
@@ -200,15 +250,8 @@ class NotePosting:
             if not any(embedding.vector):
                 raise InvalidError(f"items[{at}].title", NO_MEANING)
             sequence = next_sequence(sequence)
-            post = posts[each.reference] = contribute(
-                records.circle,
-                records.author,
-                each.reference,
-                sequence,
-                text=each.title,
-                model=embedding.model,
-                vector=embedding.vector,
-                epoch=epoch_at(now_ms),
+            post = posts[each.reference] = _post(
+                records, each.reference, sequence, each.title, embedding, now_ms=now_ms
             )
             since_ms = each.former.published.since_ms if each.former else now_ms
             sent.append((post, each.key, since_ms))
@@ -225,6 +268,27 @@ class NotePosting:
         }
         if fields:
             await self._graph.write(PutUnlisted(key=LAND_KEY, metadata=fields))
+
+
+def _post(
+    records: CircleRecords,
+    reference: Reference,
+    sequence: int,
+    text: str,
+    embedding: Embedding,
+    *,
+    now_ms: int,
+) -> Contribution:
+    return contribute(
+        records.circle,
+        records.author,
+        reference,
+        sequence,
+        text=text,
+        model=embedding.model,
+        vector=embedding.vector,
+        epoch=epoch_at(now_ms),
+    )
 
 
 def room_of(own: OwnPosts) -> int:

@@ -170,6 +170,11 @@ class CircleRecords:
         """Call `listener` on the event loop after each change."""
         self._listeners.append(listener)
 
+    def check_member(self) -> None:
+        """Raise `ConflictError` if this person is not a member."""
+        if self.author not in self.members:
+            raise ConflictError(_NO_MEMBER)
+
     def next_sequence(self) -> int:
         """Return the sequence of this person's next contribution.
 
@@ -264,8 +269,7 @@ class CircleRecords:
         of this person is left out, as are links beyond `MAX_LINKS`. Raises
         `InvalidError` for a text, and `ConflictError` if a post no longer stands.
         """
-        if self.author not in self.members:
-            raise ConflictError(_NO_MEMBER)
+        self.check_member()
         held = self.sets.maps[ItemKind.CONTRIBUTION]
         for each in drafts:
             if each.post.author != self.author or each.post.id not in held:

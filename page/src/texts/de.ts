@@ -2075,6 +2075,7 @@ export const messages: MessageTable = {
   "circle.founder_unknown": "Dieses Gerät weiß noch nicht, wer den Kreis erstellt hat.",
   "circle.invalid_member_id": "Die Kennung eines Mitglieds hat 64 Hexadezimalziffern.",
   "circle.key_not_received": "Dieses Gerät hat den Schlüssel des Kreises noch nicht. Nichts wurde gesendet.",
+  "circle.list_too_long": "Die Liste hat {count} neue Aussagen, und {limit} lassen sich auf einmal veröffentlichen. Teile sie auf. Nichts wurde veröffentlicht.",
   "circle.map_refused": "Der Kreis wurde nicht erstellt: {reason}. Nichts wurde geändert. Sein Relay muss mit 0.4.0 oder neuer laufen, und mit --open-circles. Frag den Betreiber nach einem Kartencode, und schreib ihn statt des Zugangscodes hinter die Adresse.",
   "circle.member_not_found": "Dieses Mitglied gibt es im Kreis nicht.",
   "circle.model_missing": "Dieser Kreis braucht das Modell „{name}“, und es ist nicht installiert. So holst du es: „fractality model --download {name}“.",
