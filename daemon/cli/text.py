@@ -33,6 +33,14 @@ def shell_word(text: str) -> str:
     return safe_line(platform.quote(text))
 
 
+def command_line(command: str, *operands: str, options: str = "") -> str:
+    """Return a command that people can paste, also if an operand begins with `-`."""
+    words = [*map(shell_word, operands)]
+    is_like_option = any(each.startswith("-") for each in operands)
+    arguments = [options, "--", *words] if is_like_option else [*words, options]
+    return " ".join(["fractality", command, *filter(None, arguments)])
+
+
 def safe_block(text: str) -> str:
     """Return `text` as `safe_line` does, but keep its line breaks and tabs."""
     lines = text.replace("\r\n", "\n").split("\n")

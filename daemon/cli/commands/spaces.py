@@ -25,7 +25,7 @@ from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
-from daemon.cli.text import many, safe_line
+from daemon.cli.text import command_line, many, safe_line
 from daemon.client import Client, Document, ProblemError, node_path
 from fractality_client import platform
 from fractality_client.spaces import ListedSpace, chosen_space
@@ -493,7 +493,7 @@ def move(session: Session, *, key: str, to: str, yes: bool) -> None:
     files = f", with {many(count, 'attachment')}" if count else ""
     text = f"Moved {key} to {target['name']}{files}. Its key there is {moved['key']}."
     click.echo(safe_line(text))
-    erase = f"fractality erase {platform.quote(safe_line(key))}"
+    erase = command_line("erase", key)
     click.echo(pasteable(f"The original is in the trash. To erase it: {erase}"))
 
 

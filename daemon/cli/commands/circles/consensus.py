@@ -28,7 +28,7 @@ from daemon.cli.output import Column, hint, print_fields, print_json, print_tabl
 from daemon.cli.paging import whole_list
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of
-from daemon.cli.text import many, number, safe_line, shell_word
+from daemon.cli.text import command_line, many, number, safe_line
 from daemon.client import Document, ProblemError
 
 CONSENSUS_COLUMNS: Final = (
@@ -79,7 +79,7 @@ def publish(
         print_json(answer)
         return
     click.echo(f"Published {safe_line(key)} to {safe_line(chosen['name'])}.")
-    hint(f"To withdraw it: fractality withdraw {shell_word(key)}")
+    hint(f"To withdraw it: {command_line('withdraw', key)}")
     if not yes:
         ask_about_label(client, chosen, answer)
 

@@ -11,7 +11,7 @@ from daemon.cli.output import hint, print_json
 from daemon.cli.post_report import embedded, print_posts
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
-from daemon.cli.text import many, safe_line, shell_word
+from daemon.cli.text import command_line, many, safe_line
 from daemon.client import Document
 
 _LIMIT: Final = click.option(
@@ -139,7 +139,7 @@ def save(session: Session, *, key: str | None, circle: str | None) -> None:
     click.echo(
         f"Added {many(answer['added'], 'post')} to {safe_line(answer['label'])}."
     )
-    hint(f"To read it: fractality show {shell_word(answer['key'])}")
+    hint(f"To read it: {command_line('show', answer['key'])}")
 
 
 def _print_end(answer: Document, none: str) -> None:

@@ -10,7 +10,7 @@ from crdt.graph.conflict_copies import original_name
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
-from daemon.cli.text import many, safe_line, shell_word
+from daemon.cli.text import command_line, many, safe_line, shell_word
 from daemon.client import Client, Document, ProblemError, node_path
 
 _KINDS: Final = {
@@ -70,10 +70,9 @@ def conflicts(
     else:
         for each in found:
             _print_conflict(each)
-        place = f"{shell_word(found[0]['key'])} {shell_word(found[0]['id'])}"
-        hint(
-            f"To resolve one: fractality conflicts {place} --keep first (second, both)"
-        )
+        key, first = found[0]["key"], found[0]["id"]
+        command = command_line("conflicts", key, first, options="--keep first")
+        hint(f"To resolve one: {command} (second, both)")
 
 
 def _listed(client: Client, note: str | None) -> list[Document]:

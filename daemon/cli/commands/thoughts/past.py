@@ -9,7 +9,7 @@ from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
 from daemon.cli.paging import whole_list
 from daemon.cli.session import Session, pass_session
-from daemon.cli.text import many, safe_line, shell_word
+from daemon.cli.text import command_line, many, safe_line
 from daemon.client import Client, Document, ProblemError, node_path
 
 _EFFECTS = {"remove": "removes", "restore": "restores", "change": "reverts"}
@@ -61,8 +61,8 @@ def history(
 def _hint_at_version(key: str, items: list[Document]) -> None:
     """Say how to see the node before its last change, if it has changed."""
     if items and items[0]["changed"] != ["created"]:
-        command = f"fractality history {shell_word(key)}"
-        hint(f"To see it as it was before: {command} --show {items[0]['id']}")
+        command = command_line("history", key, options=f"--show {items[0]['id']}")
+        hint(f"To see it as it was before: {command}")
 
 
 def _changes(client: Client, items: list[Document]) -> list[str]:
@@ -135,8 +135,8 @@ def _list_deletions(session: Session, items: list[Document]) -> None:
     for item in items:
         name, nodes = item["name"], f"{item['nodes']:,} of {item['all_nodes']:,} notes"
         click.echo(f"{safe_line(name)} deleted {nodes}.")
-        command = f"fractality deletions {shell_word(name)}"
-        hint(f"To keep them: {command} --keep (or --delete)")
+        command = command_line("deletions", name, options="--keep")
+        hint(f"To keep them: {command} (or --delete)")
     if not items:
         click.echo("No mass deletion is pending.")
 

@@ -30,7 +30,14 @@ from daemon.cli.shapes import (
     node_row,
     value_text,
 )
-from daemon.cli.text import ago, many, number, safe_block, safe_line, shell_word
+from daemon.cli.text import (
+    ago,
+    command_line,
+    many,
+    number,
+    safe_block,
+    safe_line,
+)
 from daemon.client import Client, Document, ProblemError, Query, node_path
 from daemon.programs.kept_votes import votes_note
 
@@ -113,7 +120,7 @@ def _print_edges(client: Client, key: str) -> None:
         columns = (Column("edge"), Column("key"), Column("label", wide=True))
         print_table(columns, [("  " + a, b, c) for a, b, c in lines], header=False)
     if more:
-        click.echo(pasteable(f"  … and more: fractality neighbours {shell_word(key)}"))
+        click.echo(pasteable(f"  … and more: {command_line('neighbours', key)}"))
 
 
 def _print_body(text: str) -> None:

@@ -20,7 +20,7 @@ from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of
 from daemon.cli.steps import carry_out, check_present
-from daemon.cli.text import number, safe_line, shell_word
+from daemon.cli.text import command_line, number, safe_line
 from daemon.client import Client, Document, Query, node_path
 
 _AMOUNT: Final = re.compile(r"\+?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?", re.ASCII)
@@ -163,8 +163,8 @@ def remove(session: Session, keys: tuple[str, ...]) -> None:
     for key in keys:
         click.echo(f"Moved {safe_line(key)} to the trash.")
     if keys:
-        named = shell_word(keys[0]) if len(keys) == 1 else "KEY"
-        hint(f"To restore it within 30 days: fractality restore-node {named}")
+        command = command_line("restore-node", keys[0] if len(keys) == 1 else "KEY")
+        hint(f"To restore it within 30 days: {command}")
 
 
 @click.command("restore-node", short_help="Restore a note from the trash.")

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 from daemon.cli.output import to_json
 from daemon.cli.text import (
     ago,
+    command_line,
     cut,
     duration,
     many,
@@ -64,6 +65,18 @@ def test_harmless_text_stays_as_it_is(text: str) -> None:
     elif shell_word(text) != text:  # the rules of PowerShell for double quotes
         inside = re.fullmatch(r'"((?:[^"`$“”„]|""|`.)*)"', shell_word(text))[1]
         assert re.sub(r'[`"](.)', r"\1", inside) == text
+
+
+def test_a_suggested_command_takes_no_key_for_an_option() -> None:
+    """Its options come before the `--`."""
+    options = "--keep first"
+
+    assert command_line("conflicts", "a", "b", options=options).endswith(
+        f"a b {options}"
+    )
+    assert shlex.split(command_line("conflicts", "-5", "b", options=options)) == [
+        *("fractality", "conflicts", "--keep", "first", "--", "-5", "b")
+    ]
 
 
 def test_an_escape_sequence_is_shown_not_obeyed() -> None:
