@@ -311,7 +311,7 @@ class FolderCycle:
 
     def _queue_due(self) -> None:
         """Queue what the worker has finished, what was answered, and retries."""
-        for job in self._transfers.take_finished():
+        for job in self._transfers.take_finished(self._deps.awake_ms()):
             if job.path not in self._files.seen and self._files.is_wanted(job.path):
                 self._files.add_settled({job.path: job.mark})
         while self._rejected:

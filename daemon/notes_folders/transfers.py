@@ -8,7 +8,7 @@ from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from functools import partial
 from itertools import takewhile
-from typing import Any, TypeAlias, TypeVar
+from typing import Any, Final, TypeAlias, TypeVar
 
 import msgspec
 
@@ -31,6 +31,9 @@ from fractality_client.messages import message_of
 
 _Result = TypeVar("_Result")
 Submit: TypeAlias = Callable[[Callable[[], None]], None]
+_MANY_JOBS: Final = 20
+_BATCH: Final = 100
+_BATCH_MS: Final = 1_000
 
 
 class TransferPendingError(FractalityError):
@@ -55,6 +58,7 @@ class Transfers:
         self._submit = submit
         self._discard = discard
         self._jobs: dict[Transfer, Future[Any]] = {}
+        self._taken_ms = 0
         self.pending: dict[str, Transfer] = {}
         """By path, the jobs of whose end the cycle has not heard; oldest first."""
 
@@ -71,13 +75,19 @@ class Transfers:
             del self._jobs[job]
         return future.result()
 
-    def take_finished(self) -> list[Transfer]:
-        """Return the jobs that have ended since the last call."""
-        jobs = self._jobs
-        done = takewhile(
-            lambda e: e not in jobs or jobs[e].done(), self.pending.values()
-        )
-        return [self.pending.pop(each.path) for each in [*done]]
+    def take_finished(self, now_ms: int) -> list[Transfer]:
+        """Return jobs that have ended; in batches while many more are to come.
+
+        Part of a round's cost grows with the folder, so a round for every few files
+        would take quadratic time.
+        """
+        jobs, pending = self._jobs, self.pending
+        done = [*takewhile(lambda e: e not in jobs or jobs[e].done(), pending.values())]
+        is_busy = len(pending) - len(done) > _MANY_JOBS
+        if is_busy and len(done) < _BATCH and now_ms < self._taken_ms + _BATCH_MS:
+            return []
+        self._taken_ms = now_ms
+        return [pending.pop(each.path) for each in done]
 
     def release(self, is_needed: Callable[[Transfer], bool]) -> None:
         """Cancel jobs, and drop results, that are not needed."""

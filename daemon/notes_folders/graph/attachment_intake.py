@@ -1,16 +1,17 @@
 """Takes attachments into the graph, each with its entry in one transaction."""
 
 import hashlib
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Final, Protocol, TypeAlias
 
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, FractalityError, RefusedError
-from crdt.graph.commands import Executable
+from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.conflict_copies import copy_path, original_name
 from crdt.graph.origin import is_erased
+from crdt.graph.records import LAND_KEY, Metadata
 from crdt.graph.replaced_files import first_version, with_replaced
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
@@ -152,11 +153,11 @@ class AttachmentIntake:
         results = {each.path: self._stage(replica, each, changes) for each in files}
         taken = {at: e for at, e in results.items() if isinstance(e, BaselineEntry)}
         former = [e.entry for e in files if e.entry and e.path in taken]
-        commands = [
+        commands = _combined(
             command
             for key, stored in changes.items()
             for command in self._nodes.describing(replica, key, stored)
-        ]
+        )
         gone = [each.node for each in former if each.node != taken[each.path].node]
         # A former entry may not be stored yet, and is the base of a later merge.
         entries = [*(each for each in former if each.node not in gone), *taken.values()]
@@ -327,3 +328,15 @@ class AttachmentIntake:
                 return
             item = copy_path(item, file.hash)
         raise ConflictError(NO_NAME_FOR_COPY)
+
+
+def _combined(commands: Iterable[Executable]) -> list[Executable]:
+    """Join the writes to the node that lists the editor's files: each copies it."""
+    fields: Metadata = {}
+    others = []
+    for command in commands:
+        if isinstance(command, PutUnlisted) and command.key == LAND_KEY:
+            fields |= command.metadata
+        else:
+            others.append(command)
+    return [PutUnlisted(key=LAND_KEY, metadata=fields), *others] if fields else others
