@@ -38,6 +38,12 @@ test("a vault's own names decide the locale, whatever the browser's is", () => {
   assert.equal(name(["2026-03-02"], "ar", "YYYY-MM-DD"), "2026-03-05");
 });
 
+test("among locales that fit equally, a widely used language without a region wins", () => {
+  assert.equal(localeOfNames("YYYY/MMMM", ["2026/Dezember"], ["en"]), "de");
+  assert.equal(localeOfNames("YYYY/MMMM", ["2026/Dezember"], ["en", "de-AT"]), "de-AT");
+  assert.equal(localeOfNames("gggg-ww", ["2026-53"], ["en", "en-GB"]), "en-GB");
+});
+
 test("a vault's formats count where a field has none", () => {
   const formats = { date: "D.M.YYYY", time: "" };
   const text = filled("{{date}} {{time}} {{date:YY}}", new Date(2026, 2, 5, 9), "en", "", formats);

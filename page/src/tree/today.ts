@@ -10,7 +10,7 @@ export async function goToToday(): Promise<void> {
   const now = new Date();
   const { key, format, names = [] } = await ask("GET /v1/daily-notes/template", {});
   const own = /^(?:en|de)\b/.test(navigator.language) ? texts.language : navigator.language; // the app has only these two
-  const locale = format ? localeOfNames(format, names, [own]) : localeOfNames("YYYY-MM-DD", [dayOf(now)], [own]);
+  const locale = format ? localeOfNames(format, names, [own, ...navigator.languages]) : localeOfNames("YYYY-MM-DD", [dayOf(now)], [own]);
   const name = format ? formatted(format, now, locale) : dayOf(now);
   const content = key === null ? {} : await contentOf(key, now, locale, name.slice(name.lastIndexOf("/") + 1));
   go("thought", (await ask("POST /v1/daily-notes", { body: { day: dayOf(now), name, ...content } })).key, "!");
