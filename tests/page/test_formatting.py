@@ -1,5 +1,6 @@
 """Notes look as in Obsidian: HTML, callouts, maths, diagrams, PDFs and canvases."""
 
+import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from bench.raw_markup import raw_markup, shown_of
-from tests.page.formatted import TEXT, expect_viewers, import_vault, show
+from tests.page.formatted import BOX, TEXT, expect_viewers, import_vault, show
 from tests.page.test_markdown import LOADED
 from tests.page.test_printing import saved
 from tests.page.writing import body_of, expect_body, put_note
@@ -23,12 +24,22 @@ from tests.support.daemons.daemons import Api, node_path, serving
 from tests.support.daemons.spaces import in_space, new_space
 
 BROKEN = "![[bad.pdf]] ![[bad.canvas]] ![[bad.svg]]\n\n```mermaid\ngraph LR\nA -->\n```"
+ON_BOARD = {
+    "Paper [2024].md": "Brackets.",
+    "Board/C# 50%25 (a).md": "Signs.",
+    "Top.md": "At the top.",
+}
 
 
 @pytest.fixture(scope="module")
 def notes(api: Api) -> Api:
     bad = dict.fromkeys(("bad.pdf", "bad.canvas", "bad.svg"), "Something else")
-    import_vault(api, {"Broken.md": BROKEN, **bad})
+    cards = [
+        {"id": path, "type": "file", "file": path, "x": 300 * at, **BOX}
+        for at, path in enumerate(ON_BOARD)
+    ]
+    board = {"Board/Top.md": "Beside.", "Board/b.canvas": json.dumps({"nodes": cards})}
+    import_vault(api, {"Broken.md": BROKEN, **bad, **ON_BOARD, **board})
     put_note(api, "windows", TEXT.replace("\n", "\r\n"))
     return api
 
@@ -77,6 +88,13 @@ def test_editor_paper_and_html_file_agree(page: Page, tmp_path: Path) -> None:
     expect(page.locator(".canvas-card")).to_contain_text(["Oak", "Another note."])
     expect(page.get_by_role("img", name="paper.pdf#page=7")).to_be_visible()
     keep_picture(page, "formats-files-saved")
+
+
+def test_a_canvas_finds_files_by_their_paths(page: Page, notes: Api) -> None:
+    """Also with signs that end a link, and beside a file with the same name."""
+    show(page, "Board/b.canvas")
+
+    expect(page.locator(".canvas-card")).to_contain_text([*ON_BOARD.values()])
 
 
 def test_folding_and_reading_change_nothing(page: Page, notes: Api) -> None:

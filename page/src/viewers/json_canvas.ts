@@ -93,8 +93,19 @@ function cardOf({ type, x, y, width, height, color, ...content }: Fields): Card 
     throw new Error(words.badCanvas);
   }
   const { text, label, url, file, subpath } = content;
-  const shown = type === "file" ? `![[${textOf(file)}${textOf(subpath)}]]` : (text ?? url ?? label);
+  const shown = type === "file" ? embedOf(textOf(file), textOf(subpath)) : (text ?? url ?? label);
   return { ...box, type: textOf(type), text: textOf(shown), colour: colourOf(color) };
+}
+
+/** Returns Markdown that embeds the file at a path, which starts at the top of the vault. */
+function embedOf(path: string, subpath: string): string {
+  if (/[[\]|#^%\\]/.test(path) || /[[\]|%\\]/.test(subpath)) {
+    const encoded = (part: string) =>
+      part.replace(/[[\]|#^%\\<>& ]/g, (sign) => encodeURIComponent(sign));
+    return `![](</${encoded(path)}${subpath && `#${encoded(subpath.slice(1))}`}>)`;
+  }
+  // With `.md`, the name would be looked up in the folder of the canvas first.
+  return `![[${path.replace(/^([^.]*)\.md$/i, "$1")}${subpath}]]`;
 }
 
 function colourOf(value: unknown): string {
