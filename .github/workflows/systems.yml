@@ -13,6 +13,7 @@ jobs:
       fail-fast: false
       matrix:
         system: [windows-latest, macos-latest]
+        installer: [uv, pipx]
     runs-on: ${{ matrix.system }}
     timeout-minutes: 90
     defaults:
@@ -31,7 +32,15 @@ jobs:
         with:
           node-version: 22
 
-      - name: Install as the README says
+      - name: Install with uv and its own Python, as the manual advises
+        if: matrix.installer == 'uv'
+        run: |
+          pipx install uv
+          uv tool install --managed-python --python 3.14 .
+          uv tool dir --bin >> "$GITHUB_PATH"
+
+      - name: Install with pipx and the oldest supported Python
+        if: matrix.installer == 'pipx'
         run: pipx install .
 
       - name: Use the service
@@ -47,7 +56,7 @@ jobs:
 
       - name: Install what the tests need
         id: tools
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && matrix.installer == 'pipx' }}
         run: |
           python -m pip install --constraint constraints.txt pip
           python -m pip install --constraint constraints.txt --editable '.[relay]' --group dev
