@@ -3,28 +3,58 @@
 It may have words that no text has any more. These match nothing.
 """
 
+import re
 from collections import defaultdict, deque
-from collections.abc import Iterable, Iterator
-from typing import Final
+from collections.abc import Callable, Iterable, Iterator
+from typing import Final, TypeAlias
 
 _MAX_PENDING: Final = 1_000_000
 """Characters of new texts. Beyond them, reading the index again is cheaper."""
+
+SpelledWord: TypeAlias = tuple[str, str]
+"""A term, and how it is written: with its accents, or else as the term."""
+
+
+class _Lists:
+    """Words between spaces: a tenth of the memory of a set, and fast to scan."""
+
+    def __init__(self) -> None:
+        self.terms: dict[int, str] = {}
+        """By their length."""
+        self.spellings: dict[int, str] = {}
+        """As `term=spelling`, by the length of the term."""
+        self.read_until: str | None = ""
+        """The last term that was read from the index; None after all of them."""
+
+    def add(self, words: Iterable[SpelledWord], *, are_new: bool) -> None:
+        terms: defaultdict[int, set[str]] = defaultdict(set)
+        spellings: defaultdict[int, set[str]] = defaultdict(set)
+        for term, spelling in words:
+            if term == spelling:
+                terms[len(term)].add(term)
+            else:
+                spellings[len(term)].add(f"{term}={spelling}")
+        for lists, new in (self.terms, terms), (self.spellings, spellings):
+            for length, added in new.items():
+                known = lists.get(length, " ")
+                if unknown := added if are_new else added.difference(known.split()):
+                    lists[length] = f"{known}{' '.join(unknown)} "
 
 
 class Vocabulary:
     """The owner's thread calls `note` and `clear`; readers update it one at a time."""
 
     def __init__(self) -> None:
-        self.is_loaded = False
-        self._by_length: dict[int, str] = {}
-        """Words between spaces: a tenth of the memory of a set, and fast to scan."""
+        self._lists = _Lists()
+        self._current: _Lists | None = None
+        """The lists that are being loaded or kept up to date."""
         self._pending: deque[str] = deque()
         self._pending_size = 0
 
     def note(self, texts: Iterable[str]) -> None:
         """Keep committed texts for the next search, so that writes stay fast."""
         for text in texts:
-            if not self.is_loaded:
+            if self._current is None:
                 return
             self._pending.append(text)
             self._pending_size += len(text)
@@ -33,8 +63,26 @@ class Vocabulary:
 
     def clear(self) -> None:
         """Let the next search load all words again."""
-        self.is_loaded = False
-        self._by_length, self._pending, self._pending_size = {}, deque(), 0
+        self._current = None
+        self._lists, self._pending, self._pending_size = _Lists(), deque(), 0
+
+    def load(
+        self, read: Callable[[str], tuple[Iterable[SpelledWord], str | None]]
+    ) -> bool:
+        """Load more of the index, unless all is loaded; return whether more is left.
+
+        `read` returns words after a term, and the term to go on after; None at the end.
+        """
+        lists = self._current
+        if lists is None:
+            lists = self._current = _Lists()  # first, so that no commit is missed
+        if lists.read_until is not None:
+            words, last = read(lists.read_until)
+            lists.add(words, are_new=True)
+            lists.read_until = last
+            if last is None:
+                self._lists = lists
+        return lists.read_until is not None
 
     def take_pending(self) -> Iterator[str]:
         """Yield the texts whose words are still to be added."""
@@ -42,33 +90,31 @@ class Vocabulary:
         while pending:
             yield pending.popleft()
 
-    def add(self, words: Iterable[str]) -> None:
-        """Add words, which have no spaces."""
-        new: defaultdict[int, set[str]] = defaultdict(set)
-        for word in words:
-            new[len(word)].add(word)
-        for length, added in new.items():
-            if unknown := added.difference(self.of_length(length)):
-                known = self._by_length.get(length, " ")
-                self._by_length[length] = f"{known}{' '.join(unknown)} "
+    def add(self, words: Iterable[SpelledWord]) -> None:
+        """Add words, which have no spaces, after all of the index is loaded."""
+        self._lists.add(words, are_new=False)
 
     def __contains__(self, word: object) -> bool:
-        return isinstance(word, str) and f" {word} " in self._by_length.get(
+        return isinstance(word, str) and f" {word} " in self._lists.terms.get(
             len(word), ""
         )
 
     def of_length(self, length: int) -> list[str]:
-        """Return the words with so many characters."""
-        return self._by_length.get(length, "").split()
+        """Return the terms with so many characters."""
+        return self._lists.terms.get(length, "").split()
 
-    def starting_with(self, prefix: str, lengths: range) -> Iterator[str]:
-        """Yield the words of some lengths that start with a prefix."""
-        return self.containing(f" {prefix}", lengths)
+    def starting_with(self, pattern: str, lengths: range) -> Iterator[SpelledWord]:
+        """Yield each spelling of the terms whose start matches a regular expression."""
+        find, lists = re.compile(f" ({pattern}[^ =]*)=?([^ ]*)").findall, self._lists
+        for length in lengths:
+            for words in lists.terms, lists.spellings:
+                for term, spelling in find(words.get(length, "")):
+                    yield term, spelling or term
 
     def containing(self, part: str, lengths: range) -> Iterator[str]:
-        """Yield the words of some lengths that contain a part."""
+        """Yield the terms of some lengths that contain a part."""
         for length in lengths:
-            words, end = self._by_length.get(length, ""), 0
+            words, end = self._lists.terms.get(length, ""), 0
             while (at := words.find(part, end)) >= 0:
                 end = at - at % (length + 1) + length + 1
                 yield words[end - length : end]

@@ -14,10 +14,12 @@ from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
 from crdt.read_model.past.thinning import thin
 from crdt.read_model.saved_index import IndexSaver, unsaved_rows
 from crdt.read_model.words.text_index import (
+    add_spellings,
     has_older_texts,
     has_queued_bodies,
     index_older_texts,
     index_queued_bodies,
+    lacks_spellings,
     merge_texts,
 )
 from crdt.replica.graph_writer import GraphWriter
@@ -129,6 +131,17 @@ class Maintenance:
             has_more = index_older_texts(self._connection, _INDEX_AT_ONCE)
         if not has_more:
             self._writer.index.vocabulary.clear()
+        return has_more
+
+    def add_spellings(self) -> bool:
+        """Index the spellings of some older texts; return whether more are left."""
+        with store_errors():
+            if not lacks_spellings(self._connection):
+                return False
+        with self._database.unflushed(), self._writer.transaction():
+            texts = add_spellings(self._connection)
+            has_more = lacks_spellings(self._connection)
+        self._writer.index.vocabulary.note(texts)
         return has_more
 
     def defer_indexing(self) -> None:

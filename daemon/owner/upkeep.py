@@ -142,6 +142,7 @@ class Upkeep:
             or store.pack_past(now_ms)
             or store.merge_texts()
             or store.save_index_part()
+            or store.add_spellings()
             or self._drop_remains(replica)
             or store.shrink()
         ):

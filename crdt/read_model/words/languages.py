@@ -26,6 +26,7 @@ _MARKERS: Final = {
     "turkish": "bir icin ile olarak degil",
 }
 """By Snowball's name of a language. They are terms, so without accents."""
+STEMMED_LANGUAGES: Final = ("english", *_MARKERS)
 _ENOUGH_MARKERS: Final = 3
 _STOP_WORDS: Final = {
     "english": "a an and are as at be but by do for from how i if in is it my no not of"

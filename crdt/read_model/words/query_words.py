@@ -3,12 +3,17 @@
 Rule: only terms reach FTS5, always in quotes. No typed character is syntax there.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from itertools import islice, pairwise
 from typing import Final, TypeAlias
 
 import msgspec
 
+from crdt.read_model.words.spellings import (
+    parts_at_apostrophes,
+    spelling_term,
+    spellings_in,
+)
 from crdt.read_model.words.terms import has_forms, is_sign, is_word, term_forms
 from crdt.read_model.words.word_forms import WordForms
 
@@ -95,7 +100,26 @@ def query_words(
     `count` says how many nodes match an FTS5 expression. That alone decides whether a
     word is unknown: the vocabulary also has deleted words, and those outside a scope.
     """
-    pieces = [*islice(_pieces(typed_words(text), count), MAX_WORDS)]
+    typed, spellings = typed_words(text), spellings_in(text)
+
+    def inflections(word: str) -> list[str]:
+        return forms.inflections(
+            word,
+            [each for each, term in spellings.items() if term == word],
+            lambda each: count(phrase([spelling_term(each)])) > 0,
+        )
+
+    main_parts = {
+        terms: part
+        for parts in parts_at_apostrophes(text)[:MAX_WORDS]
+        if len(terms := tuple(term_forms(" ".join(parts)))) > 1
+        and terms in typed
+        and (part := forms.main_part(parts))
+        and count(
+            any_of(Variant((e,)) for e in [part, *inflections(part)][:_MAX_VARIANTS])
+        )
+    }
+    pieces = [*islice(_pieces(typed, count, main_parts), MAX_WORDS)]
     limit = _MAX_VARIANTS // max(1, len(pieces))
     words: list[QueryWord] = []
     for at, (offset, terms) in enumerate(pieces):
@@ -106,6 +130,9 @@ def query_words(
         joined = ["".join(one + other) for one, other in pairwise(neighbours)]
         joined += ["".join(terms)] * (len(terms) > 1)
         variants += [Variant((e,), _SPACING) for e in joined if e in forms.vocabulary]
+        if part := main_parts.get(terms):
+            others = [part, *inflections(part)][:limit]
+            variants += [Variant((each,), _INFLECTION) for each in others]
         if any(e.is_prefix for e in variants) and len("".join(terms)) <= _SHORT_PREFIX:
             words.append(QueryWord(offset, (*variants,), None))
         elif len(terms) > 1 or not has_forms(terms[0]) or terms[0] in forms.stop_words:
@@ -115,7 +142,7 @@ def query_words(
         ):
             words.append(QueryWord(offset, (*variants,), nodes))
         else:
-            variants += _other_forms(terms[0], forms, limit)
+            variants += _other_forms(terms[0], inflections(terms[0]), forms, limit)
             word = QueryWord(offset, (*variants,), count(any_of(variants)))
             words += [word] if word.count else _guessed(word, forms, count, limit)
     return words
@@ -131,14 +158,18 @@ def content_words(words: Iterable[QueryWord], forms: WordForms) -> list[QueryWor
 
 
 def _pieces(
-    typed: Sequence[Terms], count: Callable[[str], int]
+    typed: Sequence[Terms], count: Callable[[str], int], kept: Container[Terms]
 ) -> Iterator[tuple[int, Terms]]:
     """Yield (offset, terms). `9:30` and `C++` stay whole, unless no node has them."""
     offset = 0
     for terms in typed:
         is_letter = [not is_word(term) and not is_sign(term) for term in terms]
         whole = Variant(terms, is_prefix=terms is typed[-1] and is_word(terms[-1]))
-        if len(terms) == 1 or (not any(is_letter) and count(whole.expression)):
+        if (
+            len(terms) == 1
+            or terms in kept
+            or (not any(is_letter) and count(whole.expression))
+        ):
             yield offset, terms
         else:
             for at, term in enumerate(terms):
@@ -151,8 +182,9 @@ def _pieces(
         offset += len(terms)
 
 
-def _other_forms(word: str, forms: WordForms, limit: int) -> list[Variant]:
-    inflections = forms.inflections(word)
+def _other_forms(
+    word: str, inflections: Sequence[str], forms: WordForms, limit: int
+) -> list[Variant]:
     compounds = [each for each in forms.compounds(word) if each not in inflections]
     return [
         *(Variant((each,), _INFLECTION) for each in inflections[:limit]),

@@ -101,7 +101,12 @@ def index_text(text: str) -> str:
 
 def term_forms(text: str) -> list[str]:
     """Return what the index has of a text: the forms of its terms, in order."""
-    return _FORM.findall(index_text(text).lower())
+    return indexed_forms(index_text(text))
+
+
+def indexed_forms(prepared: str) -> list[str]:
+    """Return the terms that the tokenizer of SQLite finds in a prepared text."""
+    return _FORM.findall(prepared.lower())
 
 
 def count_terms(text: str) -> int:

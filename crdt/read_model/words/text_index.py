@@ -4,20 +4,24 @@ The index is derived, like all rows, and keeps only the terms of a text.
 """
 
 import threading
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import Any, Final
 
 import apsw
 
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
-from crdt.index.vocabulary import Vocabulary
+from crdt.index.vocabulary import SpelledWord, Vocabulary
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.file_texts import current_file_texts
-from crdt.read_model.words.terms import has_forms, index_text, term_forms
+from crdt.read_model.words.spellings import spelling_of, spelling_term, spellings_in
+from crdt.read_model.words.terms import has_forms, index_text, indexed_forms
 from crdt.store.bodies import load_body
 
-ALL_INDEXED: Final = "DELETE FROM setting WHERE name = 'unindexed texts'"
+ALL_INDEXED: Final = (
+    "DELETE FROM setting WHERE name IN ('unindexed texts', 'texts without spellings')"
+)
 """Notes that the index has every node."""
 NOTE_SUFFIX: Final = ".md"
 _MERGE: Final = "INSERT INTO node_text (node_text, rank) VALUES ('merge', ?)"
@@ -27,8 +31,13 @@ _CHANGES_IF_NONE: Final = 1
 """SQLite counts the command itself as one (documentation of FTS5, "merge")."""
 _QUEUED_AT_ONCE: Final = 500
 _QUEUED_CHARACTERS: Final = 500_000
+_RESPELLED_CHARACTERS: Final = 200_000
+_TERMS_AT_ONCE: Final = 500
 _UPDATING: Final = threading.Lock()
 _UNINDEXED: Final = "SELECT value FROM setting WHERE name = 'unindexed texts'"
+_WITHOUT_SPELLINGS: Final = (
+    "SELECT value FROM setting WHERE name = 'texts without spellings'"
+)
 
 
 def replace_texts(
@@ -48,12 +57,7 @@ def replace_texts(
         connection.executemany("DELETE FROM node_text WHERE rowid = ?", numbers)
         extracted = current_file_texts(connection, {n: node for n, node, _ in texts})
     indexed = [
-        (
-            number,
-            index_text(node.label),
-            index_text(f"{body}\n{extracted[number]}" if number in extracted else body),
-            index_text(_indexed_properties(node)),
-        )
+        (number, *_columns(node, body, extracted.get(number)))
         for number, node, body in texts
         if node.deleted_ms is None
     ]
@@ -62,6 +66,14 @@ def replace_texts(
         indexed,
     )
     return [text for row in indexed for text in row[1:]]
+
+
+def _columns(node: Node, body: str, extracted: str | None) -> tuple[str, str, str]:
+    whole = body if extracted is None else f"{body}\n{extracted}"
+    texts = node.label, whole, _indexed_properties(node)
+    label, whole, rest = map(index_text, texts)
+    spellings = {each: None for text in texts for each in spellings_in(text)}
+    return label, whole, " ".join([rest, *map(spelling_term, spellings)])
 
 
 def index_again(connection: apsw.Connection, numbers: Iterable[int]) -> list[str]:
@@ -119,20 +131,20 @@ def body_of(connection: apsw.Connection, number: int, node: Node) -> str:
 def update_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> None:
     """Bring the vocabulary up to date, through the connection of a reader."""
     with _UPDATING:
-        if not vocabulary.is_loaded:
-            vocabulary.is_loaded = True  # first, so that no commit is missed
-            try:
-                vocabulary.add(filter(has_forms, _indexed_terms(connection)))
-            except BaseException:
-                vocabulary.clear()
-                raise
-        terms = {
-            term for text in vocabulary.take_pending() for term in term_forms(text)
-        }
-        vocabulary.add(filter(has_forms, terms))
+        vocabulary.load(partial(_indexed_words, connection, -1))
+        texts = vocabulary.take_pending()
+        vocabulary.add(_words({term for e in texts for term in indexed_forms(e)}))
 
 
-def _indexed_terms(connection: apsw.Connection) -> list[str]:
+def load_some_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> bool:
+    """Do a short step of what a first search would do; return if more are left."""
+    with _UPDATING:
+        return vocabulary.load(partial(_indexed_words, connection, _TERMS_AT_ONCE))
+
+
+def _indexed_words(
+    connection: apsw.Connection, limit: int, after: str
+) -> tuple[Iterator[SpelledWord], str | None]:
     connection.pragma("query_only", 0)
     try:
         connection.execute(
@@ -141,11 +153,23 @@ def _indexed_terms(connection: apsw.Connection) -> list[str]:
         )
     finally:
         connection.pragma("query_only", 1)
-    terms: str | None = connection.execute(
-        "SELECT group_concat(term, ' ') FROM temp.term"
-        " WHERE term >= 'a' AND term NOT GLOB '*[0-9]*'"
+    # Numbers come before `a`. A space sorts before all that a term can go on with.
+    joined: str | None = connection.execute(
+        "SELECT group_concat(term, ' ') FROM"
+        " (SELECT term FROM temp.term WHERE term >= ? LIMIT ?)",
+        (f"{after} " if after else "a", limit),
     ).get
-    return (terms or "").split()
+    terms = joined.split(" ") if joined else []
+    return _words(terms), max(terms) if len(terms) == limit else None
+
+
+def _words(terms: Iterable[str]) -> Iterator[SpelledWord]:
+    """Yield the terms that can have other forms, and the spellings."""
+    for term in terms:
+        if has_forms(term):
+            yield term, term
+        elif spelling := spelling_of(term):
+            yield index_text(spelling), spelling
 
 
 def index_older_texts(connection: apsw.Connection, count: int) -> bool:
@@ -159,13 +183,43 @@ def index_older_texts(connection: apsw.Connection, count: int) -> bool:
     last = int(row[0])
     index_again(connection, range(last, max(0, last - count), -1))
     if last <= count:
-        connection.execute(ALL_INDEXED)
+        connection.execute("DELETE FROM setting WHERE name = 'unindexed texts'")
     else:
         connection.execute(
             "UPDATE setting SET value = ? WHERE name = 'unindexed texts'",
             (last - count,),
         )
     return last > count
+
+
+def lacks_spellings(connection: apsw.Connection) -> bool:
+    """Whether `add_spellings` has something to do."""
+    return connection.execute(_WITHOUT_SPELLINGS).fetchone() is not None
+
+
+def add_spellings(connection: apsw.Connection) -> list[str]:
+    """Index the spellings of some nodes of an older version, the newest first.
+
+    Writes in the caller's transaction; see `replace_texts` for the result.
+    """
+    last, size = int(connection.execute(_WITHOUT_SPELLINGS).get), 0
+    end = max(0, last - _QUEUED_AT_ONCE)
+    texts: list[tuple[int, Node, str]] = []
+    while last > end and size < _RESPELLED_CHARACTERS:
+        if (node := read_node(connection, last)) and node.deleted_ms is None:
+            body = body_of(connection, last, node)
+            extracted = current_file_texts(connection, {last: node}).get(last, "")
+            text = f"{node.label} {body} {extracted} {_indexed_properties(node)}"
+            size += len(text)
+            if spellings_in(text):
+                texts.append((last, node, body))
+        last -= 1
+    connection.execute(
+        "UPDATE setting SET value = ? WHERE name = 'texts without spellings';"
+        " DELETE FROM setting WHERE name = 'texts without spellings' AND ? = 0",
+        (last, last),
+    )
+    return replace_texts(connection, texts, are_new=False)
 
 
 def merge_texts(connection: apsw.Connection) -> bool:

@@ -1,18 +1,21 @@
 """Looks up inflections, compounds and spellings of a word in a vocabulary."""
 
-from collections.abc import Iterator
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache
-from itertools import takewhile
+from itertools import islice
 from typing import Final
 
 from crdt.index.vocabulary import Vocabulary
 from crdt.read_model.words.languages import languages_in, stop_words
-from crdt.read_model.words.terms import LONGEST_WORD
+from crdt.read_model.words.stem_patterns import forms_of_stem
+from crdt.read_model.words.terms import LONGEST_WORD, has_forms, index_text
 
 _COMPOUNDING: Final = {"danish", "dutch", "finnish", "german", "norwegian", "swedish"}
 _LINKING_LETTERS: Final = ("", "s", "n", "en", "es")
 _SHORTEST_STEM: Final = 3
-_LONGEST_ENDING: Final = 7
+_MOST_STEMMED: Final = 1_000
+"""Of the words that start like a stem, the shortest: each takes up to 0.1 ms."""
 _SHORTEST_PART: Final = 4
 _SHORTEST_PART_ELSEWHERE: Final = 6
 """In English, a short word is inside others mostly by chance: `rate` in `separate`."""
@@ -27,23 +30,44 @@ class WordForms:
         self._languages = languages_in(vocabulary)
         self.stop_words: Final = stop_words(self._languages)
 
-    def inflections(self, word: str) -> list[str]:
-        """Return the other words with the same stem, the shortest first."""
-        found: set[str] = set()
+    def inflections(
+        self, word: str, typed: Iterable[str], is_written: Callable[[str], bool]
+    ) -> list[str]:
+        """Return the other words with the same stem, the shortest first.
+
+        `typed` are the word's spellings in the query. A spelling of the vocabulary
+        counts only if it `is_written` in a node that the search may see.
+        """
+        own = self.vocabulary.starting_with(
+            re.escape(word), range(len(word), len(word) + 1)
+        )
+        spellings = {word, *typed, *(e for _, e in own if e != word and is_written(e))}
+        found = {word}
         for language in self._languages:
-            stem = _stem(language, word)
-            # Stemmers change the end of some words: `story` and `stories` give `stori`.
-            same = takewhile(
-                lambda pair: pair[0] == pair[1], zip(word, stem, strict=False)
-            )
-            prefix = word[: len([*same])]
-            if len(prefix) > _SHORTEST_STEM and prefix.endswith(("e", "i")):
-                prefix = prefix[:-1]
-            if len(prefix) >= _SHORTEST_STEM:
-                lengths = range(len(prefix), len(stem) + _LONGEST_ENDING + 1)
-                others = set(self.vocabulary.starting_with(prefix, lengths)) - found
-                found.update(each for each in others if _stem(language, each) == stem)
+            for stem in {_stem(language, each) for each in spellings}:
+                alike = self.vocabulary.starting_with(*forms_of_stem(language, stem))
+                for term, spelling in islice(alike, _MOST_STEMMED):
+                    if (
+                        term not in found
+                        and _stem(language, spelling) == stem
+                        and (spelling == term or is_written(spelling))
+                    ):
+                        found.add(term)
         return _shortest_first(found - {word})
+
+    def main_part(self, parts: Sequence[str]) -> str | None:
+        """Return what stemmers keep of `l'eau`, `cat's` or `Ankara'da`, as a term."""
+        for language in self._languages:
+            stem = _stem(language, "'".join(parts))
+            for part in parts:
+                term = index_text(part)
+                if (
+                    has_forms(term)
+                    and term not in self.stop_words
+                    and _stem(language, part) == stem
+                ):
+                    return term
+        return None
 
     def compounds(self, word: str) -> list[str]:
         """Return the longer words that have this one as a part, the shortest first."""
@@ -96,7 +120,8 @@ def _shortest_first(words: set[str]) -> list[str]:
 
 @lru_cache(maxsize=8_192)
 def _stem(language: str, word: str) -> str:
+    """Return the stem of a spelling, without its accents."""
     import snowballstemmer  # slow to load
 
     # A stemmer has state, so threads cannot share one.
-    return str(snowballstemmer.stemmer(language).stemWord(word))
+    return index_text(snowballstemmer.stemmer(language).stemWord(word))
