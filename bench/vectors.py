@@ -53,6 +53,10 @@ def measure_vectors(home: Path, nodes: int, seed: int) -> Iterator[Figure]:
         grown = home.joinpath("store.db").stat().st_size - size
         yield Figure("vectors on disk", nodes, "MB", grown / _MEGABYTE)
         with VectorSearch(database, index) as reader:
+            started = time.perf_counter()
+            while reader.load_some():  # as a daemon does after its start
+                pass
+            yield Figure("loading the signs", nodes, "s", time.perf_counter() - started)
             yield from _questions(reader, nodes, vectors, rng)
 
 

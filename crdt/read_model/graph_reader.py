@@ -78,7 +78,7 @@ from crdt.read_model.words.hits import Hit, Search, Similarity
 from crdt.read_model.words.languages import are_english, sampled_bodies
 from crdt.read_model.words.names import labelled_like
 from crdt.read_model.words.operators import ParsedQuery, SearchCondition
-from crdt.read_model.words.text_index import has_queued_bodies
+from crdt.read_model.words.text_index import has_queued_bodies, load_some_vocabulary
 from crdt.read_model.words.text_search import TextSearch
 from crdt.read_model.words.titles import keys_called, similar_titles
 from crdt.store.bodies import body_updates_since, load_body
@@ -564,6 +564,11 @@ class GraphReader(StoreReader):
             return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
                 condition
             )
+
+    def load_some_words(self) -> bool:
+        """Load some of the vocabulary for searches; return whether more is left."""
+        with store_errors():
+            return load_some_vocabulary(self._connection, self._index.vocabulary)
 
     def has_queued_bodies(self) -> bool:
         """Whether a search could miss the last edits."""

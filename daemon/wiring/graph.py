@@ -30,6 +30,7 @@ from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
 from daemon.meaning.model_choice import model_of
 from daemon.meaning.power import PowerSource
+from daemon.meaning.search_warmup import warm_up
 from daemon.meaning.vector_sharing import VectorSharing
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
@@ -112,6 +113,21 @@ async def open_meaning(store: OpenStore, mesh: Mesh) -> Meaning:
     await parts.enter_async_context(meaning)
     store.listeners.append(meaning.committed)
     return meaning
+
+
+def start_search_warmup(store: OpenStore, meaning: Meaning) -> None:
+    """Begin to load what the first search needs."""
+
+    async def words() -> bool:
+        loop = asyncio.get_running_loop()
+        return await loop.run_in_executor(
+            store.threads, store.slow_reader.load_some_words
+        )
+
+    async def vectors() -> bool:
+        return meaning.is_on and await meaning.read(VectorSearch.load_some)
+
+    run_apart(store.parts, warm_up(words, vectors))
 
 
 def _embedder_for_search(store: OpenStore, folder: Path) -> Embedder:

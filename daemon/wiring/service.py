@@ -45,6 +45,7 @@ from daemon.wiring.graph import (
     open_meaning,
     open_notes_folders,
     open_wikilinks,
+    start_search_warmup,
 )
 from daemon.wiring.peers import make_mesh, make_phone_server, serve_peers
 from daemon.wiring.store import (
@@ -158,6 +159,7 @@ async def _open_service(
     link_reader = await open_link_reader(store)
     live = await open_live(store, mesh)
     meaning = await open_meaning(store, mesh)
+    start_search_warmup(store, meaning)
     land = await open_land(store, meaning)
     circles = await connect_circles(store, mesh, meaning, link_reader)
     attachments = await open_attachments(store, mesh)

@@ -1,13 +1,15 @@
 """Finds nodes by their meaning, with embeddings: a vector search.
 
-A reader has a connection of its own and is used by one thread. The first query reads
-the signs of all vectors from the store. After that the owner's thread passes new
-vectors to `apply`. The signs only choose candidates; `ranking` decides.
+A reader has a connection of its own and is used by one thread. It reads the signs of
+all vectors from the store, at the latest for the first query. After that the owner's
+thread passes new vectors to `apply`. The signs only choose candidates; `ranking`
+decides.
 """
 
 import threading
-from collections.abc import Callable, Sequence
-from typing import Final
+from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -40,6 +42,8 @@ MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""
 _READ_AT_ONCE: Final = 10_000
 
+_Loaded: TypeAlias = tuple[SignIndex, PassageIndex, StoredModel]
+
 
 class SimilarNode(msgspec.Struct, frozen=True):
     """A node that is near a search text in meaning."""
@@ -64,7 +68,7 @@ class VectorSearch(StoreReader):
         self._signs: SignIndex | None = None
         self._passages = PassageIndex()
         self._model: StoredModel | None = None
-        self._is_loading = False
+        self._loading: Iterator[_Loaded | None] | None = None
         self._pending: list[Callable[[], None]] = []
         self.changing: Final = threading.Lock()
         """Held from when vectors become durable until they are found. Without it,
@@ -139,8 +143,33 @@ class VectorSearch(StoreReader):
     def reset(self) -> None:
         """Drop all signs after a change of the model; the owner's thread calls it."""
         with self._lock:
-            self._signs = None
+            self._signs = self._loading = None
             self._pending.clear()
+
+    def load_some(self) -> bool:
+        """Read some signs, as the first query would; return whether more are left."""
+        with self._lock:
+            if self._signs is not None:
+                return False
+            loading = self._loading = self._loading or self._read_signs()
+        is_over, loaded = True, None
+        try:
+            with store_errors():
+                for part in islice(loading, 1):
+                    is_over, loaded = part is not None, part
+        finally:
+            with self._lock:
+                was_reset = self._loading is not loading
+                if is_over and not was_reset:
+                    self._finish_loading(loaded)
+        return was_reset or not is_over
+
+    def _finish_loading(self, loaded: _Loaded | None) -> None:
+        pending, self._pending, self._loading = self._pending, [], None
+        if loaded is not None:
+            self._signs, self._passages, self._model = loaded
+            for update in pending:
+                update()
 
     def nearest(self, query: VectorQuery, limit: int) -> list[tuple[Node, float]]:
         """Return (node, resonance) of the nodes nearest in meaning, best first.
@@ -265,46 +294,39 @@ class VectorSearch(StoreReader):
 
     def _loaded(self) -> tuple[SignIndex, StoredModel | None]:
         """Return the signs of the answering model, read from the store if need be."""
+        while self.load_some():
+            pass
         with self._lock:
-            if self._signs is not None:
-                return self._signs, self._model
-            self._is_loading = True
-        signs, in_passages, model = self._read_signs()
-        with self._lock:
-            self._model, self._is_loading = model, False
-            pending, self._pending = self._pending, []
-            if model is not None:
-                self._signs, self._passages = signs, in_passages
-                for update in pending:
-                    update()
-        return signs, model
+            signs = self._signs
+            return (SignIndex(), None) if signs is None else (signs, self._model)
 
-    def _read_signs(self) -> tuple[SignIndex, PassageIndex, StoredModel | None]:
+    def _read_signs(self) -> Iterator[_Loaded | None]:
+        """Yield None after each part, and at last the signs, if a model answers."""
+        model = embeddings.answering_model(self._connection)
+        if model is None:
+            return
         signs, in_passages = SignIndex(), PassageIndex()
-        with store_errors():
-            model = embeddings.answering_model(self._connection)
-            if model is None:
-                return signs, in_passages, None
-            for read, index in (
-                (embeddings.all_vectors, signs),
-                (passages.all_passages, in_passages),
-            ):
-                after, is_more = 0, True
-                while is_more:
-                    numbers, content = read(
-                        self._connection, model.number, after, _READ_AT_ONCE
-                    )
-                    index.put(numbers, content)
-                    is_more = len(numbers) == _READ_AT_ONCE
-                    after = numbers[-1] if numbers else after
-        return signs, in_passages, model
+        for read, index in (
+            (embeddings.all_vectors, signs),
+            (passages.all_passages, in_passages),
+        ):
+            after, is_more = 0, True
+            while is_more:
+                numbers, content = read(
+                    self._connection, model.number, after, _READ_AT_ONCE
+                )
+                index.put(numbers, content)
+                is_more = len(numbers) == _READ_AT_ONCE
+                after = numbers[-1] if numbers else after
+                yield None
+        yield signs, in_passages, model
 
     def _update(self, update: Callable[[], None]) -> None:
         """Change the signs now, or when they are loaded, or not at all without any."""
         with self._lock:
             if self._signs is not None:
                 update()
-            elif self._is_loading:
+            elif self._loading is not None:
                 self._pending.append(update)
 
     def _update_signs(

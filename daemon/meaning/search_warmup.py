@@ -1,0 +1,32 @@
+"""Loads what searches need into memory after a start, so that the first one is quick.
+
+Each step is short and runs in a reader's thread, in turn with its queries. A search
+that comes earlier loads the rest itself.
+"""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from typing import Final, TypeAlias
+
+from crdt.errors import StoreError
+
+_DELAY_SECONDS: Final = 1.0
+"""The first requests, and connecting to other devices, come first."""
+_PAUSE_SECONDS: Final = 0.005
+
+Step: TypeAlias = Callable[[], Awaitable[bool]]
+"""Loads a part, and returns whether more is left."""
+
+logger = logging.getLogger(__name__)
+
+
+async def warm_up(*steps: Step) -> None:
+    """Repeat each step until it is done."""
+    await asyncio.sleep(_DELAY_SECONDS)
+    for step in steps:
+        try:
+            while await step():  # noqa: ASYNC110  # it works, and does not poll
+                await asyncio.sleep(_PAUSE_SECONDS)
+        except StoreError as error:
+            logger.warning("could not prepare the search: %s", error)
