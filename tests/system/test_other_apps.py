@@ -75,3 +75,25 @@ def test_a_damaged_member_is_listed_with_its_cause(daemon):
     problems = [(e["item"], e["problem"]["code"]) for e in lines if "problem" in e]
     assert problems == [("bad.md", "zip.file_damaged")]
     assert lines[-1]["effects"] == {"new": 1}
+
+
+def test_a_textpack_without_a_folder_is_named_after_its_file(daemon):
+    """The text in it has the same name in every TextBundle."""
+    content = zipped({"text.md": "Socks"})
+
+    imported(
+        daemon, content, "application/zip", format="markdown", file="Trip.textpack"
+    )
+
+    assert daemon.api.get(node_path("text"))["label"] == "Trip"
+
+
+def test_the_answer_names_what_was_not_converted(daemon):
+    """With a code, by which the web app translates it."""
+    content = enex(enex_note("Poll", '<div style="--en-poll:true">Tea?</div>'))
+
+    lines = imported(daemon, content, "application/xml", format="enex", file="b.enex")
+
+    (remark,) = (each for each in lines if "remark" in each)
+    assert remark["remark"].endswith("--en-poll (1).")
+    assert "import.unconverted" in str(remark)

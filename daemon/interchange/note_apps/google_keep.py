@@ -36,6 +36,8 @@ _FORMATTING: Final = re.compile(
     r"|font-style:\s*italic|text-decoration:[^;]{0,40}(?:underline|line-through)"
 )
 _TIMES: Final = ("createdTimestampUsec", "userEditedTimestampUsec")
+_NO_NUMBER: Final = re.compile(r'(TimestampUsec"\s*+:\s*+)(NaN|-?Infinity)')
+"""Python writes these, although JSON forbids them."""
 _SMALLEST_MS: Final = 10**11
 """In 1973. A smaller number is in another unit than microseconds."""
 
@@ -83,7 +85,8 @@ _OF_ENTRIES: Final = (
 
 
 def _decoded(content: bytes) -> str:
-    return b"".join(as_utf8((content,))).decode("utf-8-sig", "replace")
+    text = b"".join(as_utf8((content,))).decode("utf-8-sig", "replace")
+    return _NO_NUMBER.sub(r'\1"\2"', text)
 
 
 def keep_note(content: bytes) -> KeepNote | None:

@@ -1,19 +1,28 @@
 """Writes presentation MathML as TeX."""
 
 import re
+import unicodedata
 from typing import Final
 
-from turbohtml import Element, Text
+from turbohtml import Element, Node, Text
 
 from daemon.interchange.unconverted import Unconverted
 
 _MAX_DEPTH: Final = 60
 _MAX_FENCE: Final = 8
 """A separator is repeated, so a long one could multiply a formula."""
+_STRUCK: Final = {
+    chr(code): rf"\not {parts[0]}"
+    for code in range(0x2190, 0x2300)
+    if (parts := unicodedata.normalize("NFD", chr(code))).endswith("\u0338")
+}
+"""Signs such as "not an element of", which the web app's renderer refuses."""
 _SIGNS: Final = str.maketrans(
     {each: f"\\{each}" for each in "#$%&_{}"}
     | {"\\": r"\backslash ", "^": r"\hat{}", "~": r"\sim ", "\xa0": "~"}
     | {"\u2212": "-", "\u2032": "'", "\u2033": "''", "\u2016": r"\|"}
+    | _STRUCK
+    | {"≠": r"\ne ", "∉": r"\notin "}
     | {"\u2061": "", "\u2062": "", "\u2063": "", "\u2064": ""}  # invisible operators
 )
 _SIGN_IN_TEXT: Final = re.compile(r"([#$%&_{}\\^~])")
@@ -71,8 +80,14 @@ def _name(element: Element) -> str:
     return element.tag.rpartition(":")[2]
 
 
+def _is_content(node: Node) -> bool:
+    if isinstance(node, Element):  # KaTeX adds this operator even to a fraction
+        return _name(node) != "mo" or node.text != "\u2061"
+    return isinstance(node, Text) and bool(node.data.strip())
+
+
 def _signs(text: str) -> str:
-    return " ".join(text.split()).translate(_SIGNS)
+    return unicodedata.normalize("NFC", " ".join(text.split())).translate(_SIGNS)
 
 
 def _words(text: str) -> str:
@@ -100,12 +115,7 @@ class _Writer:
             return _words(" ".join(element.stripped_strings))
         if name in _TOKENS and element.select_one("*") is None:
             return self._styled(element, _token(name, element))
-        children = [
-            each
-            for each in element.children
-            if isinstance(each, Element)
-            or (isinstance(each, Text) and each.data.strip())
-        ]
+        children = [each for each in element.children if _is_content(each)]
         parts = [
             self.tex(each, depth + 1)
             if isinstance(each, Element)

@@ -57,10 +57,12 @@ def marked(style, content=""):
             "",
         ),
         (f"<mo><mfrac>{N}{N}</mfrac></mo>", r"\frac{2}{2}", ""),
+        ("<mo>=&#x338;</mo><mo>⊄</mo>", r"\ne \not ⊂", ""),
+        (f"<mfrac>{X}<mo>&#x2061;</mo>{N}</mfrac>", r"\frac{x}{2}", ""),
         (f"<mlongdiv>{N}{N}</mlongdiv>", r"\text{mlongdiv}(2, 2)", "<mlongdiv> (1)"),
         ("<mrow>" * 400 + X + "</mrow>" * 400, r"\text{x}", "<mrow> (1)"),
     ],
-    ids=range(10),
+    ids=range(12),
 )
 def test_mathml_becomes_tex(graph, mathml, tex, names):
     """No two numbers become one."""
@@ -163,6 +165,7 @@ def test_joplin_keeps_what_html_says_of_attachments(graph):
         (1_600_000_000_000, 1_600_000_000_000, ""),
         ("2020-09-13T12:26:40Z", 1_600_000_000_000, ""),
         (0, 1_700_000_600_000, ""),
+        (float("nan"), 1_700_000_600_000, "createdTimestampUsec (1)"),
         ("soon", 1_700_000_600_000, "createdTimestampUsec (1)"),
     ],
 )
