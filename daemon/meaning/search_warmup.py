@@ -15,13 +15,13 @@ _DELAY_SECONDS: Final = 1.0
 """The first requests, and connecting to other devices, come first."""
 _PAUSE_SECONDS: Final = 0.005
 
-Step: TypeAlias = Callable[[], Awaitable[bool]]
+_Step: TypeAlias = Callable[[], Awaitable[bool]]
 """Loads a part, and returns whether more is left."""
 
 logger = logging.getLogger(__name__)
 
 
-async def warm_up(*steps: Step) -> None:
+async def warm_up(*steps: _Step) -> None:
     """Repeat each step until it is done."""
     await asyncio.sleep(_DELAY_SECONDS)
     for step in steps:
