@@ -67,3 +67,21 @@ class QueryCondition(And, frozen=True):
 SearchCondition: TypeAlias = (
     Text | RegularExpression | Within | Property | Not | And | Or
 )
+
+
+def exact_where_excluded(
+    condition: SearchCondition, *, is_excluded: bool = False
+) -> SearchCondition:
+    """Make excluded words exact: a guess at a typo or a form must not hide a note."""
+    match condition:
+        case Text() if is_excluded:
+            return msgspec.structs.replace(condition, is_exact=True)
+        case Not(part):
+            return Not(exact_where_excluded(part, is_excluded=not is_excluded))
+        case Within(name, part):
+            return Within(name, exact_where_excluded(part, is_excluded=is_excluded))
+        case And(parts) | Or(parts):
+            each = (exact_where_excluded(e, is_excluded=is_excluded) for e in parts)
+            return msgspec.structs.replace(condition, parts=tuple(each))
+        case _:
+            return condition

@@ -29,10 +29,11 @@ from crdt.read_model.words.conditions import (
     SearchCondition,
     Text,
     Within,
+    exact_where_excluded,
 )
 from crdt.read_model.words.operators import CASE_OPERATORS
-from crdt.read_model.words.predicates import Predicates, TimeLimit, is_literal
-from crdt.read_model.words.query_words import QueryWord, Variant, phrase, query_words
+from crdt.read_model.words.predicates import Predicates, TimeLimit, is_literal, words_of
+from crdt.read_model.words.query_words import QueryWord, phrase, query_words
 from crdt.read_model.words.terms import term_forms
 from crdt.read_model.words.text_index import update_vocabulary
 from crdt.read_model.words.text_search import TextSearch
@@ -86,7 +87,7 @@ class Filter:
     def scope(self, condition: SearchCondition) -> MatchingNodes:
         """Return the nodes that match a condition."""
         try:
-            bounds = self._bounds(_exact_where_excluded(condition), None)
+            bounds = self._bounds(exact_where_excluded(condition), None)
         except TimeoutError:
             return MatchingNodes(is_complete=False, is_complete_by_words=False)
         unsure = bounds.possible & ~bounds.sure
@@ -202,46 +203,28 @@ class Filter:
         return _bits(self._texts.matching(expression))
 
     def _with_path(self, condition: SearchCondition, *, is_whole: bool) -> _Bounds:
-        holds, found = self._predicates.of_path(condition), []
-        for at, (number, path) in enumerate(self._paths):
-            if at % 1024 == 0:
-                self._limit.check()
-            if holds(path if is_whole else path.rpartition("/")[2]):
-                found.append(number)
+        holds, paths = self._predicates.of_path(condition), self._paths
+        found: list[int] = []
+        for at in reversed(range(len(paths))):
+            number, path = paths[at]
+            try:
+                if at % 1024 == 0:
+                    self._limit.check()
+                if holds(path if is_whole else path.rpartition("/")[2]):
+                    found.append(number)
+            except TimeoutError:
+                sure = _bits(found)
+                untested = _bits(number for number, _ in paths[: at + 1])
+                return _known(sure, sure | untested, _out_of_time)
         return _exactly(_bits(found))
 
     @cached_property
     def _paths(self) -> list[tuple[int, str]]:
-        return read_paths(self._texts.connection)
+        return sorted(read_paths(self._texts.connection))
 
     def _query_words(self, text: Text) -> Sequence[QueryWord]:
-        terms = tuple(term_forms(text.text))
-        if not terms:
-            return []
         self._limit.check()
-        exact = [QueryWord(0, (Variant(terms),), None)]
-        if text.is_exact:
-            return exact
-        count = self._texts.count
-        return query_words(text.text, self._forms, count) or exact
-
-
-def _exact_where_excluded(
-    condition: SearchCondition, *, is_excluded: bool = False
-) -> SearchCondition:
-    """A guess at a typo or at a word's form must not hide a note."""
-    match condition:
-        case Text() if is_excluded:
-            return msgspec.structs.replace(condition, is_exact=True)
-        case Not(part):
-            return Not(_exact_where_excluded(part, is_excluded=not is_excluded))
-        case Within(name, part):
-            return Within(name, _exact_where_excluded(part, is_excluded=is_excluded))
-        case And(parts) | Or(parts):
-            each = (_exact_where_excluded(e, is_excluded=is_excluded) for e in parts)
-            return msgspec.structs.replace(condition, parts=tuple(each))
-        case _:
-            return condition
+        return words_of(text, self._forms, self._texts.count)
 
 
 def _needed(condition: SearchCondition, expression_of: Callable[[Text], str]) -> str:
@@ -277,6 +260,10 @@ def _joined(parts: Sequence[_Bounds], *, needs_all: bool) -> _Bounds:
         reduce(join, (each.possible for each in parts)),
         lambda node: combine(each.holds(node) for each in parts),
     )
+
+
+def _out_of_time(_: WrittenTexts) -> bool:
+    raise TimeoutError
 
 
 def _exactly(nodes: int) -> _Bounds:

@@ -20,7 +20,9 @@ from crdt.read_model.words.excerpts import (
     note_excerpt,
 )
 from crdt.read_model.words.file_texts import chunk_at
+from crdt.read_model.words.operator_excerpts import OperatorExcerpts
 from crdt.read_model.words.operators import ParsedQuery
+from crdt.read_model.words.predicates import words_of
 from crdt.read_model.words.query_words import any_of, content_words, query_words
 from crdt.read_model.words.relevance import Occurrences, Relevance, Scorer, Tier
 from crdt.read_model.words.terms import count_terms
@@ -113,6 +115,11 @@ class Search:
             required = query_words(plain, forms, texts.count, is_typing=is_typing)
             self._required = " AND ".join(word.expression for word in required)
             self._sufficient = []
+        self._by_operators = query.condition and OperatorExcerpts(
+            query.condition,
+            lambda each: words_of(each, forms, texts.count),
+            self._scorer.matcher,
+        )
         self._bodies: dict[int, str] = {}
 
     def hits(self, page: range, now_ms: int, *, excerpts: bool) -> list[Hit]:
@@ -227,6 +234,10 @@ class Search:
     def _excerpt(self, hit: _Candidate) -> MatchedPassage | None:
         """Return an excerpt of the label if that has the words, else of the text."""
         found, matcher = hit.found, self._scorer.matcher
+        if self._by_operators and (
+            shown := self._by_operators.excerpt(lambda: self._body(hit))
+        ):
+            return shown
         if found.body.keys() - found.label.keys() and (
             shown := self._text_excerpt(hit)
         ):

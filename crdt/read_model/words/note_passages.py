@@ -26,16 +26,21 @@ def passages_of(kind: str, text: str) -> Iterator[str]:
     elif kind == "section":
         yield from _sections(text)
     elif kind == "block":
-        yield from ("\n".join(lines) for _, lines in _blocks(text))
-    elif "[" in text:
-        for found, (first, *rest) in _blocks(text):
-            if found.startswith(kind):
-                yield "\n".join([first.partition("]")[2].lstrip(), *rest])
+        yield from ("\n".join(lines) for _, _, lines in _blocks(text))
+    else:
+        yield from (task for _, task in tasks_of(kind, text))
+
+
+def tasks_of(kind: str, text: str) -> Iterator[tuple[int, str]]:
+    """Yield (line from 1, text) for `task`, `task-todo` or `task-done`."""
+    for line, found, (first, *rest) in _blocks(text) if "[" in text else ():
+        if found.startswith(kind):
+            yield line, "\n".join([first.partition("]")[2].lstrip(), *rest])
 
 
 def _sections(text: str) -> Iterator[str]:
     section: list[str] = []
-    for kind, lines in _blocks(text):
+    for _, kind, lines in _blocks(text):
         if kind == "heading" and section:
             yield "\n".join(section)
             section = []
@@ -43,18 +48,21 @@ def _sections(text: str) -> Iterator[str]:
     yield "\n".join(section)
 
 
-def _blocks(text: str) -> Iterator[tuple[_Kind, list[str]]]:
-    """Yield paragraphs, headings, code, and list items without their children."""
+def _blocks(text: str) -> Iterator[tuple[int, _Kind, list[str]]]:
+    """Yield paragraphs, headings, code, and list items without their children.
+
+    Each comes with the number of its first line.
+    """
     kind: _Kind = "text"
     lines: list[str] = []
-    fence, was_quoted = "", False
-    for line in text.replace("\r\n", "\n").split("\n"):
+    first, fence, was_quoted = 0, "", False
+    for number, line in enumerate(text.replace("\r\n", "\n").split("\n"), 1):
         start = cast("re.Match[str]", _LINE.match(line))  # all of it is optional
         if fence and (start["quote"] or not was_quoted):
             lines.append(line)
             rest = line[start.end("quote") :].strip()
             if rest.startswith(fence) and not rest.strip(fence[0]):
-                yield kind, lines
+                yield first, kind, lines
                 fence, lines = "", []
             continue
         rule, is_quoted = _RULE.fullmatch(line), bool(start["quote"])
@@ -64,15 +72,15 @@ def _blocks(text: str) -> Iterator[tuple[_Kind, list[str]]]:
         begun = _kind(start)
         ends = is_gap or begun != "text" or kind in {"heading", "code"}
         if lines and (ends or is_quoted > was_quoted):
-            yield kind, lines
+            yield first, kind, lines
             lines = []
         fence = start["fence"] or ""
         if not is_gap:
             if not lines:
-                kind, was_quoted = begun, is_quoted
+                first, kind, was_quoted = number, begun, is_quoted
             lines.append(line)
     if lines:
-        yield kind, lines
+        yield first, kind, lines
 
 
 def _kind(start: re.Match[str]) -> _Kind:

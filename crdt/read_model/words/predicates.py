@@ -22,9 +22,11 @@ from crdt.read_model.words.conditions import (
     Within,
 )
 from crdt.read_model.words.note_passages import passages_of
-from crdt.read_model.words.query_words import QueryWord
+from crdt.read_model.words.query_words import QueryWord, Variant, query_words
 from crdt.read_model.words.regular_expressions import compiled
+from crdt.read_model.words.terms import term_forms
 from crdt.read_model.words.text_index import value_text
+from crdt.read_model.words.word_forms import WordForms
 from crdt.read_model.words.written_texts import SearchedTexts
 from crdt.unicode_forms import normalized
 
@@ -55,6 +57,15 @@ class TimeLimit:
         if left <= 0:
             raise TimeoutError
         return left
+
+
+def words_of(
+    text: Text, forms: WordForms, count: Callable[[str], int]
+) -> Sequence[QueryWord]:
+    """Return the words that a match must all have; none if the text has no terms."""
+    terms = tuple(term_forms(text.text))
+    exact = [QueryWord(0, (Variant(terms),), None)] if terms else []
+    return exact if text.is_exact else query_words(text.text, forms, count) or exact
 
 
 def is_literal(text: Text, words: Sequence[QueryWord]) -> bool:
@@ -99,7 +110,7 @@ class Predicates:
     def of_properties(self, condition: Property) -> _Predicate[Metadata]:
         """Return a test of all properties of a node."""
         has_name = self._of_name(condition.name)
-        has_value = condition.value and self._of_value(condition.value)
+        has_value = self._of_value(condition.value) if condition.value else None
         return lambda properties: any(
             has_name(name) and (has_value is None or has_value(value))
             for name, value in properties.items()

@@ -10,7 +10,7 @@ from crdt.read_model.words.note_passages import passages_of
 from crdt.read_model.words.operators import parse_query
 from crdt.read_model.words.regular_expressions import compiled, translated
 from tests.unit.crdt.read_model.test_graph_reader import running
-from tests.unit.crdt.read_model.words.test_search import keys, write
+from tests.unit.crdt.read_model.words.test_search import hits, keys, write
 
 
 @pytest.fixture
@@ -30,6 +30,34 @@ def test_a_former_name_hides_nothing(home):
 
     assert keys(home, "crossing -ferry -plan -travel") == ["ferry"]
     assert keys(home, '"ferry" OR "plan" OR "travel"') == []
+
+
+@pytest.mark.parametrize(
+    ("query", "shown", "line"),
+    [
+        ("task-todo:call", "<mark>call</mark> Bo", 4),
+        ("task-done:", "call Ada", 3),
+        (r"/<\d+/", "Call at <mark>&lt;10</mark> &amp; wait.", 1),
+    ],
+)
+def test_the_excerpt_is_what_the_operator_matched(home, query, shown, line):
+    """Not the first place that has the word."""
+    write(home, jobs="Call at <10 & wait.\n\n- [x] call Ada\n- [ ] call **Bo**")
+
+    (hit,) = hits(home, query)
+
+    assert (hit.highlight, hit.excerpt.location.line) == (shown, line)
+
+
+def test_paths_that_were_tested_in_time_are_kept(home, monkeypatch):
+    """The newest are tested first."""
+    names = "a.png", "a" * 200 + "!", "aa"
+    home.write(*(PutNode(f"f{n}", name, "file") for n, name in enumerate(names)))
+    monkeypatch.setattr(filters, "MAX_SECONDS", 0.3)
+
+    found = matching(home.reader, "file:/^(a|aa)+$/")
+
+    assert (len(found.numbers), found.is_complete) == (1, False)
 
 
 def test_an_expression_that_backtracks_is_stopped(home, monkeypatch):
