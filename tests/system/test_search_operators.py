@@ -81,7 +81,7 @@ FOUND = {
     "task-done:phone": "done",
     "task-done:write": "done",
     'task-todo:""': "open",
-    "task-done:": "open done",
+    'task-done:""': "open done",
     "[aliases]": "spring summer autumn",
     "[aliases:Thaw]": "spring",
     '[aliases:"early year"]': "spring",
@@ -106,6 +106,7 @@ FOUND = {
 }
 REMARKS = {
     "(choir OR": "search.malformed",
+    "task:": "search.malformed",
     "/(?R)/": "search.bad_regular_expression",
     "tag:/mus/": "search.misplaced_operator",
     "line:(rye tag:music)": "search.misplaced_operator",

@@ -16,6 +16,7 @@ _LINE: Final = re.compile(
     re.VERBOSE,
 )
 _RULE: Final = re.compile(r" {0,3}(?:(?P<underline>=++|--++)|\*{3,}+|_{3,}+)[ \t]*+")
+_BOX: Final = re.compile(r"\[[^\]]\](?!\S)")
 _Kind: TypeAlias = Literal["text", "item", "code", "heading", "task-todo", "task-done"]
 
 
@@ -33,7 +34,7 @@ def passages_of(kind: str, text: str) -> Iterator[str]:
 
 def tasks_of(kind: str, text: str) -> Iterator[tuple[int, str]]:
     """Yield (line from 1, text) for `task`, `task-todo` or `task-done`."""
-    for line, found, (first, *rest) in _blocks(text) if "[" in text else ():
+    for line, found, (first, *rest) in _blocks(text) if _BOX.search(text) else ():
         if found.startswith(kind):
             yield line, "\n".join([first.partition("]")[2].lstrip(), *rest])
 

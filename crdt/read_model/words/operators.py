@@ -222,8 +222,6 @@ def _operator(name: str, tokens: _Tokens, place: _Place) -> SearchCondition:
         return part if place.operator else Within(name, part)
     if place.operator and not (place.compares_words and name in PASSAGE_KINDS):
         raise _misplaced(f"{name}:", place)
-    if name.startswith("task") and not tokens:
-        return Within(name, Text("", is_exact=True))
     return Within(name, _factor(tokens, _Place(name, place.matches_case)))
 
 

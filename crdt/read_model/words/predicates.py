@@ -6,7 +6,7 @@ Rule: a test that can take long raises `TimeoutError` when the time is up.
 import operator
 import re
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
 from typing import Any, Final, TypeAlias, TypeVar
 
@@ -102,8 +102,7 @@ class Predicates:
                 wanted = fold(text)
                 return lambda path: wanted in fold(path)
             case RegularExpression():
-                has_match = self._has_match(condition)
-                return lambda path: has_match(normalized("NFC", path))
+                return self._has_match(condition)
             case _:
                 return _combined(condition, self.of_path)
 
@@ -147,10 +146,14 @@ class Predicates:
         fold = _folding(text)
         literal = fold(text.text) if is_literal(text, words) else None
 
+        def has_forms(searched: SearchedTexts) -> bool:
+            return all(any(e in searched.terms for e in word) for word in forms)
+
         def has_words(searched: SearchedTexts) -> bool:
-            return all(any(e in searched.terms for e in word) for word in forms) and (
-                literal is None or any(literal in fold(e) for e in searched.texts)
-            )
+            if literal is not None:
+                lines = _lines_with(literal, searched.texts, fold)
+                return any(has_forms(SearchedTexts(each)) for each in lines)
+            return has_forms(searched)
 
         return has_words
 
@@ -170,7 +173,9 @@ class Predicates:
     def _has_match(self, expression: RegularExpression) -> _Predicate[str]:
         pattern = compiled(expression.source, matches_case=expression.matches_case)
         return lambda text: bool(
-            pattern.search(text, concurrent=True, timeout=self._limit.check())
+            pattern.search(
+                normalized("NFC", text), concurrent=True, timeout=self._limit.check()
+            )
         )
 
 
@@ -192,6 +197,14 @@ def _folding(text: Text) -> Callable[[str], str]:
     if text.matches_case:
         return lambda each: normalized("NFC", each)
     return lambda each: normalized("NFC", each).lower()
+
+
+def _lines_with(
+    literal: str, texts: Iterable[str], fold: Callable[[str], str]
+) -> Iterator[str]:
+    for text in map(fold, texts):
+        if literal in text:
+            yield from (line for line in text.split("\n") if literal in line)
 
 
 def _for_any_item(

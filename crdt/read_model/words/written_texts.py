@@ -11,14 +11,13 @@ from crdt.graph.origin import shown_metadata
 from crdt.graph.records import Metadata, Node
 from crdt.read_model.words.terms import term_forms
 from crdt.read_model.words.text_index import NOTE_SUFFIX, body_of, file_name, value_text
-from crdt.unicode_forms import normalized
 
 
 class SearchedTexts:
     """Some texts, of which no match spans two."""
 
     def __init__(self, *texts: str) -> None:
-        self.texts = [normalized("NFC", each) for each in texts]
+        self.texts = texts
 
     @cached_property
     def terms(self) -> str:

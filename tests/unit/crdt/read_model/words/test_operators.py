@@ -36,7 +36,7 @@ def test_a_former_name_hides_nothing(home):
     ("query", "shown", "line"),
     [
         ("task-todo:call", "<mark>call</mark> Bo", 4),
-        ("task-done:", "call Ada", 3),
+        ('task-done:""', "call Ada", 3),
         (r"/<\d+/", "Call at <mark>&lt;10</mark> &amp; wait.", 1),
     ],
 )
@@ -90,7 +90,7 @@ def test_a_scope_hides_texts_from_all_operators(home):
     home.write(PatchNode("diary", metadata={"mood": 3}), PutBody("diary", "- [ ] sail"))
     device, scope = home.device, NodeScope(types=("task",))
     with ScopedReader(device.database, device.replica.index, scope) as reader:
-        for query in ("/sail/", "task:sail", "task:", "content:sail", "[mood:>1]"):
+        for query in ("/sail/", "task:sail", 'task:""', "content:sail", "[mood:>1]"):
             assert keys(home, query) == ["diary"]
             assert matching(reader, query) == filters.MatchingNodes(numbers=[])
 
