@@ -45,7 +45,9 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
       );
     const show = (found: HitGroup[]) => {
       if (!signal.aborted) {
-        setGroups(found.filter((each) => each.items.length > 0 || each.problem || isCutShort(each)));
+        setGroups(
+          found.filter((each) => each.items.length > 0 || each.problem || isCutShort(each)),
+        );
       }
     };
     const again = async (group: HitGroup) => ({
