@@ -1,6 +1,7 @@
 """Adds the text of attachments to the full-text index, one file at a time.
 
-There is no queue to keep: a file waits if it is here and has no row in `file_text`.
+There is no queue to keep: a file waits if it is here and its row in `file_text` is
+missing or outdated.
 """
 
 import asyncio

@@ -51,7 +51,7 @@ def write_file_text(
         return False
     connection.execute("DELETE FROM file_text WHERE node = ?", (number,))
     connection.execute(
-        "INSERT INTO file_text VALUES (?, ?, ?)", (number, file_hash, problem)
+        "INSERT INTO file_text VALUES (?, ?, ?, 0)", (number, file_hash, problem)
     )
     connection.executemany(
         "INSERT INTO file_chunk VALUES (?, ?, ?, ?)",
@@ -99,12 +99,13 @@ def chunk_at(connection: apsw.Connection, number: int, term: int) -> TextChunk |
 
 
 def unread_files(connection: apsw.Connection) -> list[tuple[int, str, Any, Any]]:
-    """Return (number, name, hash, media type) of the files not read, newest first."""
+    """Return (number, name, hash, media type) of the files to read, newest first."""
     rows: list[Any] = connection.execute(
         f"SELECT id, label, {_HASH}, json_extract(metadata, '$.file.type')"
         " FROM node INDEXED BY node_by_type"
         " WHERE type = 'file' AND type != 'thought' AND state = 1"
-        " AND id NOT IN (SELECT node FROM file_text) ORDER BY id DESC"
+        " AND id NOT IN (SELECT node FROM file_text WHERE NOT is_outdated)"
+        " ORDER BY id DESC"
     ).fetchall()
     return rows
 
