@@ -563,6 +563,11 @@ class StoreReader:
         """Close the connection."""
         self._connection.close()
 
+    def drop_cache(self) -> None:
+        """Free the pages that SQLite keeps in memory, after a scan."""
+        with store_errors():
+            self._connection.pragma("shrink_memory")
+
     def in_snapshot(self, read: Callable[[Connection], _Found]) -> _Found:
         """Run several queries on one committed state; raises a `StoreError`."""
         with store_errors(), self._connection:

@@ -7,9 +7,11 @@ that comes earlier loads the rest itself.
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeAlias
+from typing import Final, TypeAlias, TypeVar
 
 from crdt.errors import StoreError
+from crdt.store.database import StoreReader
+from fractality_client import platform
 
 _DELAY_SECONDS: Final = 1.0
 """The first requests, and connecting to other devices, come first."""
@@ -17,6 +19,8 @@ _PAUSE_SECONDS: Final = 0.005
 
 _Step: TypeAlias = Callable[[], Awaitable[bool]]
 """Loads a part, and returns whether more is left."""
+
+_Reader = TypeVar("_Reader", bound=StoreReader)
 
 logger = logging.getLogger(__name__)
 
@@ -30,3 +34,11 @@ async def warm_up(*steps: _Step) -> None:
                 await asyncio.sleep(_PAUSE_SECONDS)
         except StoreError as error:
             logger.warning("could not prepare the search: %s", error)
+    await asyncio.to_thread(platform.return_free_memory)
+
+
+def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:
+    """Do a step, and free the pages that it read: no search needs them again."""
+    has_more = load(reader)
+    reader.drop_cache()
+    return has_more

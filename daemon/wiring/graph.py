@@ -30,7 +30,7 @@ from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
 from daemon.meaning.model_choice import model_of
 from daemon.meaning.power import PowerSource
-from daemon.meaning.search_warmup import warm_up
+from daemon.meaning.search_warmup import load_uncached, warm_up
 from daemon.meaning.vector_sharing import VectorSharing
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
@@ -119,13 +119,13 @@ def start_search_warmup(store: OpenStore, meaning: Meaning) -> None:
     """Begin to load what the first search needs."""
 
     async def words() -> bool:
-        loop = asyncio.get_running_loop()
-        return await loop.run_in_executor(
-            store.threads, store.slow_reader.load_some_words
-        )
+        loop, reader = asyncio.get_running_loop(), store.slow_reader
+        step = partial(load_uncached, reader, GraphReader.load_some_words)
+        return await loop.run_in_executor(store.threads, step)
 
     async def vectors() -> bool:
-        return meaning.is_on and await meaning.read(VectorSearch.load_some)
+        step = partial(load_uncached, load=VectorSearch.load_some)
+        return meaning.is_on and await meaning.read(step)
 
     run_apart(store.parts, warm_up(words, vectors))
 
