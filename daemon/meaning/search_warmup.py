@@ -26,15 +26,18 @@ logger = logging.getLogger(__name__)
 
 
 async def warm_up(*steps: _Step) -> None:
-    """Repeat each step until it is done."""
+    """Repeat the steps, side by side, until each is done."""
     await asyncio.sleep(_DELAY_SECONDS)
-    for step in steps:
-        try:
-            while await step():  # noqa: ASYNC110  # it works, and does not poll
-                await asyncio.sleep(_PAUSE_SECONDS)
-        except StoreError as error:
-            logger.warning("could not prepare the search: %s", error)
+    await asyncio.gather(*map(_repeat, steps))
     await asyncio.to_thread(platform.return_free_memory)
+
+
+async def _repeat(step: _Step) -> None:
+    try:
+        while await step():  # noqa: ASYNC110  # it works, and does not poll
+            await asyncio.sleep(_PAUSE_SECONDS)
+    except StoreError as error:
+        logger.warning("could not prepare the search: %s", error)
 
 
 def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:

@@ -300,13 +300,14 @@ def all_vectors(
     connection: apsw.Connection, model: int, after: int, limit: int
 ) -> tuple[list[int], bytes]:
     """Return (numbers, concatenated vectors) of the nodes numbered above `after`."""
-    rows: list[tuple[int, bytes]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        "SELECT id, vector FROM vector WHERE id > ? AND id < ? AND vector != x''"
-        " ORDER BY id LIMIT ?",
-        (_row(model, after), _row(model + 1, 0), limit),
-    ).fetchall()
-    nodes = [row - _row(model, 0) for row, _ in rows]
-    return nodes, b"".join(vector for _, vector in rows)
+    # As one row: for each, this thread would wait for Python's global lock again.
+    numbers, content = connection.execute(
+        "SELECT json_group_array(id - ?1), CAST(group_concat(vector, '') AS BLOB) FROM"
+        " (SELECT id, vector FROM vector WHERE id > ?1 + ?2 AND id < ?3"
+        " AND vector != x'' ORDER BY id LIMIT ?4)",
+        (_row(model, 0), after, _row(model + 1, 0), limit),
+    ).get
+    return json.loads(numbers), content or b""
 
 
 def count_vectors(connection: apsw.Connection, model: int) -> int:

@@ -32,7 +32,7 @@ _CHANGES_IF_NONE: Final = 1
 _QUEUED_AT_ONCE: Final = 500
 _QUEUED_CHARACTERS: Final = 500_000
 _RESPELLED_CHARACTERS: Final = 200_000
-_TERMS_AT_ONCE: Final = 500
+_TERMS_AT_ONCE: Final = 4_000
 _UPDATING: Final = threading.Lock()
 _UNINDEXED: Final = "SELECT value FROM setting WHERE name = 'unindexed texts'"
 _WITHOUT_SPELLINGS: Final = (
@@ -154,13 +154,13 @@ def _indexed_words(
     finally:
         connection.pragma("query_only", 1)
     # Numbers come before `a`. A space sorts before all that a term can go on with.
-    joined: str | None = connection.execute(
-        "SELECT group_concat(term, ' ') FROM"
-        " (SELECT term FROM temp.term WHERE term >= ? LIMIT ?)",
+    joined, last, count = connection.execute(
+        "SELECT group_concat(term, ' ') FILTER (WHERE term NOT GLOB '*[0-9]*'),"
+        " max(term), count(*)"
+        " FROM (SELECT term FROM temp.term WHERE term >= ? LIMIT ?)",
         (f"{after} " if after else "a", limit),
     ).get
-    terms = joined.split(" ") if joined else []
-    return _words(terms), max(terms) if len(terms) == limit else None
+    return _words((joined or "").split()), last if count == limit else None
 
 
 def _words(terms: Iterable[str]) -> Iterator[SpelledWord]:

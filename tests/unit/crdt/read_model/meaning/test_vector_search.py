@@ -3,7 +3,7 @@
 import pytest
 
 from crdt.graph.commands import PatchNode, PutNode
-from crdt.read_model.meaning import ranking, vector_search
+from crdt.read_model.meaning import embeddings, ranking, vector_search
 from tests.unit.crdt.read_model.meaning.test_embeddings import OTHER_TAG, filled, shelf
 
 
@@ -40,3 +40,15 @@ def test_a_new_model_between_steps_starts_the_loading_again(held):
 
     assert held.near("bake bread at home", 1) == ["bread"]
     assert not held.reader.load_some()
+
+
+def test_vectors_are_read_together_with_all_their_bytes(held):
+    """SQLite joins them as texts, although they have zeros and are no UTF-8."""
+    store, vectors = held.device.database.writer, [b"\0\xff\0", b"\0\0\0", b"\x80a\0"]
+    ids = [each for (each,) in store.execute("SELECT id FROM vector ORDER BY id")]
+    store.executemany(
+        "UPDATE vector SET vector = ? WHERE id = ?", zip(vectors, ids[1:4], strict=True)
+    )
+
+    assert embeddings.all_vectors(store, 1, 1, 3) == ([2, 3, 4], b"".join(vectors))
+    assert embeddings.all_vectors(store, 1, 99, 3) == ([], b"")

@@ -1,6 +1,7 @@
 """Words with one stem find each other, and the vocabulary is loaded in steps."""
 
 import unicodedata
+from importlib.resources import files
 
 import pytest
 
@@ -39,6 +40,7 @@ PAIRS = {
         ("ev", "evlerimiz"),
     ],
 }
+MIGRATION = files("crdt.store") / "migrations" / "0030_spellings.sql"
 PORTUGUESE = " ".join(stop_words(["portuguese"]))
 
 
@@ -113,7 +115,7 @@ def test_an_older_store_is_searched_while_it_gets_spellings(tmp_path, monkeypatc
         do(device, PutNode("a", "informação"))
         do(device, PutNode("b", "B"), PutBody("b", "organização"))
     with Database(tmp_path, STORE_KEY) as database:
-        database.writer.pragma("user_version", 29)
+        database.writer.execute(MIGRATION.read_text())
     monkeypatch.setattr(text_index, "_RESPELLED_CHARACTERS", 1)
 
     def found(*queries):
