@@ -19,10 +19,10 @@ from bench.public_data import BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Figure, machine, spread
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.numpy_encoder import NumpyEncoder
+from crdt.graph_layout.land_table import LandTable, unit_vectors
+from crdt.graph_layout.planning import Unplanned, draw_plan
 from crdt.ids import key_hash
 from crdt.index.quantised_vectors import quantise
-from crdt.land.land_table import LandTable, unit_vectors
-from crdt.land.planning import Unplanned, draw_plan
 
 TEXTS: Final = (POLIS_COMMENTS, BANKING77, CLINC150)
 LEAST_KEPT: Final = 0.6

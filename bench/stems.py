@@ -19,11 +19,11 @@ import apsw
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
 from crdt.ids import NodeKey
 from crdt.index.vocabulary import Vocabulary
-from crdt.read_model.words.languages import STEMMED_LANGUAGES, stop_words
-from crdt.read_model.words.query_words import query_words
-from crdt.read_model.words.text_index import replace_texts, update_vocabulary
-from crdt.read_model.words.text_search import TextSearch
-from crdt.read_model.words.word_forms import WordForms
+from crdt.read_model.text_search.languages import STEMMED_LANGUAGES, stop_words
+from crdt.read_model.text_search.query_words import query_words
+from crdt.read_model.text_search.text_index import replace_texts, update_vocabulary
+from crdt.read_model.text_search.text_search import TextSearch
+from crdt.read_model.text_search.word_forms import WordForms
 
 _TABLE: Final = (
     "CREATE VIRTUAL TABLE node_text USING fts5 (label, body, properties, content = '',"

@@ -72,15 +72,18 @@ from crdt.read_model.rows import (
 )
 from crdt.read_model.stream_history import Trend, read_history, read_trends
 from crdt.read_model.streams import Bucket, Point, mean_points
-from crdt.read_model.words.file_texts import unread_files
-from crdt.read_model.words.filters import Filter
-from crdt.read_model.words.hits import Hit, Search, Similarity
-from crdt.read_model.words.languages import are_english, sampled_bodies
-from crdt.read_model.words.names import labelled_like
-from crdt.read_model.words.operators import ParsedQuery, SearchCondition
-from crdt.read_model.words.text_index import has_queued_bodies, load_some_vocabulary
-from crdt.read_model.words.text_search import TextSearch
-from crdt.read_model.words.titles import keys_called, similar_titles
+from crdt.read_model.text_search.file_texts import unread_files
+from crdt.read_model.text_search.filters import Filter
+from crdt.read_model.text_search.hits import Hit, Search, Similarity
+from crdt.read_model.text_search.languages import are_english, sampled_bodies
+from crdt.read_model.text_search.names import labelled_like
+from crdt.read_model.text_search.operators import ParsedQuery, SearchCondition
+from crdt.read_model.text_search.text_index import (
+    has_queued_bodies,
+    load_some_vocabulary,
+)
+from crdt.read_model.text_search.text_search import TextSearch
+from crdt.read_model.text_search.titles import keys_called, similar_titles
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.erasures import ErasureKind, all_pending

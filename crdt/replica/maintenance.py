@@ -13,7 +13,7 @@ from crdt.read_model.past.node_past import TYPING_MS
 from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
 from crdt.read_model.past.thinning import thin
 from crdt.read_model.saved_index import IndexSaver, unsaved_rows
-from crdt.read_model.words.text_index import (
+from crdt.read_model.text_search.text_index import (
     add_spellings,
     has_older_texts,
     has_queued_bodies,

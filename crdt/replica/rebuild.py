@@ -36,7 +36,7 @@ from crdt.read_model.rows import (
     update_nodes,
 )
 from crdt.read_model.saved_index import load_index
-from crdt.read_model.words.text_index import ALL_INDEXED, replace_texts
+from crdt.read_model.text_search.text_index import ALL_INDEXED, replace_texts
 from crdt.store import journal
 from crdt.store.bodies import load_body
 from crdt.store.change_feed import FeedStamps, reset_feed

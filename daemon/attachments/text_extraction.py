@@ -11,7 +11,7 @@ from typing import Final, Literal, TypeAlias
 import msgspec
 
 from crdt.errors import InvalidError
-from crdt.read_model.words.plain_text import plain_text
+from crdt.read_model.text_search.plain_text import plain_text
 from daemon.attachments.pdf_worker import PdfExit
 
 TextFormat: TypeAlias = Literal["pdf", "canvas", "text"]

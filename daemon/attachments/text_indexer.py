@@ -10,8 +10,8 @@ from typing import Final
 
 from crdt.errors import DamagedError, NotFoundError
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.words.file_texts import TextChunk, chunks_of, write_file_text
-from crdt.read_model.words.text_index import index_again
+from crdt.read_model.text_search.file_texts import TextChunk, chunks_of, write_file_text
+from crdt.read_model.text_search.text_index import index_again
 from crdt.store.database import Connection
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import hash_of

@@ -20,8 +20,8 @@ from consensus.rule.keywords import keywords
 from crdt.errors import FractalityError, NotFoundError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.records import LAND_KEY
-from crdt.land.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
-from crdt.land.planning import Laid, Unplanned, draw_plan
+from crdt.graph_layout.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
+from crdt.graph_layout.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
 from crdt.replica.results import Committed
 from daemon.meaning.meaning import EmbeddedQuestion

@@ -10,7 +10,7 @@ from typing import Final
 
 from crdt.errors import DamagedError, DiskFullError, NotAskableError, StoreError
 from crdt.read_model.stream_archive import archive_files, read_streams
-from crdt.read_model.words.file_texts import file_problems
+from crdt.read_model.text_search.file_texts import file_problems
 from crdt.store.database import (
     DATABASE_NAME,
     Connection,

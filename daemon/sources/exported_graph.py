@@ -11,8 +11,8 @@ from crdt.graph.limits import format_accumulator
 from crdt.graph.origin import origin_of, program_metadata, shown_metadata
 from crdt.graph.pins import Pins, decode_pins
 from crdt.graph.records import Edge, Node
+from crdt.graph_layout.plan import named_regions
 from crdt.ids import NodeKey, key_hash
-from crdt.land.plan import named_regions
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.note_paths import describes_file

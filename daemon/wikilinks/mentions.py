@@ -9,7 +9,11 @@ from crdt.graph.commands import DeleteEdge
 from crdt.graph.records import Node
 from crdt.ids import NodeKey, edge_id
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.words.plain_text import lines_around, plain_text, without_pictures
+from crdt.read_model.text_search.plain_text import (
+    lines_around,
+    plain_text,
+    without_pictures,
+)
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, link_places
 from daemon.interchange.markdown.notes import LINK, TAGGED

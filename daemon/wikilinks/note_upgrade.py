@@ -15,7 +15,7 @@ from crdt.errors import FractalityError
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.device_names import open_name
 from crdt.read_model.origins import has_notes, note_keys
-from crdt.read_model.words.text_index import index_again
+from crdt.read_model.text_search.text_index import index_again
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.sources.note_rules import NoteRules, is_upgraded

@@ -13,7 +13,7 @@ from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.words.names import labels_with_links, mentioning
+from crdt.read_model.text_search.names import labels_with_links, mentioning
 from daemon.interchange.markdown import link_paths, links
 from daemon.interchange.markdown.links import MarkdownLink
 from daemon.sources.arranging.relinking import strings_in

@@ -18,7 +18,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.origins import has_notes
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.rows import read_edges, read_node
-from crdt.read_model.words.names import awaited_names, labels_with_links
+from crdt.read_model.text_search.names import awaited_names, labels_with_links
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from daemon.clocks import Clocks

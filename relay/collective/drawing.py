@@ -16,8 +16,8 @@ import msgspec
 
 from consensus.records.published_text import shown_text
 from consensus.rule.keywords import keywords
-from crdt.land.land_table import unit_vectors
-from crdt.land.layout import lay_out
+from crdt.graph_layout.land_table import unit_vectors
+from crdt.graph_layout.layout import lay_out
 from relay.collective.contours import PlanePoint, Relief
 from relay.collective.frame import text_html
 

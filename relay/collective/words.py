@@ -13,7 +13,7 @@ from itertools import pairwise
 from typing import Final, TypeAlias
 
 from crdt.errors import InvalidError
-from crdt.read_model.words.terms import find_terms, is_word, term_forms
+from crdt.read_model.text_search.terms import find_terms, is_word, term_forms
 
 MAX_QUERY_CHARACTERS: Final = 280
 MAX_QUERY_KEYS: Final = 8

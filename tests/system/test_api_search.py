@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from crdt.read_model.words.text_search import MOST_SCORED
+from crdt.read_model.text_search.text_search import MOST_SCORED
 from daemon.programs.mcp_server import GraphTools
 from fractality_client import GraphClient
 from tests.support.daemons.command_line import CommandLine

@@ -12,11 +12,9 @@ from hashlib import blake2b
 from typing import Final
 
 from crdt.graph.records import DEFAULT_NODE_TYPE, LAND_KEY, MINOR_TYPES
-from crdt.ids import key_hash
-from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.land.land_table import LandTable
-from crdt.land.linked_places import places_by_links
-from crdt.land.plan import (
+from crdt.graph_layout.land_table import LandTable
+from crdt.graph_layout.linked_places import places_by_links
+from crdt.graph_layout.plan import (
     MAX_BEACONS,
     MIDDLE,
     NO_PLAN,
@@ -26,7 +24,9 @@ from crdt.land.plan import (
     Spot,
     decode_plan,
 )
-from crdt.land.planning import Unplanned
+from crdt.graph_layout.planning import Unplanned
+from crdt.ids import key_hash
+from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.meaning import embeddings
 from crdt.read_model.node_lists import IS_WRITTEN
 from crdt.store.database import Connection, Database, StoreReader, store_errors

@@ -8,7 +8,7 @@ import hashlib
 import re
 from typing import Final
 
-from crdt.read_model.words.plain_text import plain_text
+from crdt.read_model.text_search.plain_text import plain_text
 
 HASH_BYTES: Final = 16
 QUICK_BYTES: Final = 200

@@ -18,7 +18,7 @@ from crdt.read_model.past.node_past import (
     changes_of,
     forget_changes_of,
 )
-from crdt.read_model.words.text_index import index_again
+from crdt.read_model.text_search.text_index import index_again
 from crdt.replica.commands.text_merging import common_lines
 from crdt.store.base_texts import erase_bases
 from crdt.store.bodies import compact_body, load_body

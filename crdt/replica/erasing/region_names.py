@@ -7,9 +7,9 @@ from msgspec.structs import replace
 
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.records import LAND_KEY, Node
-from crdt.land.plan import decode_plan, encode_plan
+from crdt.graph_layout.plan import decode_plan, encode_plan
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.terms import index_text
+from crdt.read_model.text_search.terms import index_text
 from crdt.replica.commands.nodes import put_unlisted
 from crdt.replica.graph_writer import GraphWriter
 from crdt.store.devices import OWN_DEVICE

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from crdt.envelope_log.chains import ChainStore
 from crdt.graph.events import Event
-from crdt.read_model.words.text_index import merge_all_texts
+from crdt.read_model.text_search.text_index import merge_all_texts
 from crdt.replica.graph_writer import GraphWriter
 from crdt.store.database import Database
 from crdt.store.erasures import (

@@ -35,7 +35,7 @@ from crdt.read_model.rows import (
     update_edges,
     update_nodes,
 )
-from crdt.read_model.words.text_index import queue_bodies, replace_texts
+from crdt.read_model.text_search.text_index import queue_bodies, replace_texts
 from crdt.store.bodies import load_body
 from crdt.store.change_feed import FeedStamps, write_scope_exits
 from crdt.store.devices import OWN_DEVICE, device_number

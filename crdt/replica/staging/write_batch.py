@@ -45,7 +45,7 @@ from crdt.read_model.origins import is_changed_here
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.rows import read_edge, read_node
 from crdt.read_model.streams import record_point
-from crdt.read_model.words.text_index import has_same_properties
+from crdt.read_model.text_search.text_index import has_same_properties
 from crdt.replica.staging.awaited_nodes import AwaitedNodes
 from crdt.replica.staging.joined_texts import JoinedText
 from crdt.replica.staging.mass_deletions import Deletion

@@ -12,8 +12,8 @@ from consensus.errors import EmbeddingError
 from crdt.errors import NotFoundError
 from crdt.graph.limits import check_name
 from crdt.graph.records import Node
+from crdt.graph_layout.plan import Spot
 from crdt.ids import AuthorKey
-from crdt.land.plan import Spot
 from crdt.vectors import covers
 from daemon.api.devices.devices import device_of
 from daemon.api.graph import land_shapes as shapes

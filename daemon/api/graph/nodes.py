@@ -38,7 +38,7 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.streams import Point
-from crdt.read_model.words.text_index import file_name
+from crdt.read_model.text_search.text_index import file_name
 from crdt.replica.commands.outcome import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes

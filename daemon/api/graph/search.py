@@ -14,11 +14,11 @@ from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
-from crdt.read_model.words.filters import MatchingNodes
-from crdt.read_model.words.hits import Hit, Similarity
-from crdt.read_model.words.operators import ParsedQuery, parse_query
-from crdt.read_model.words.plain_text import plain_text, without_pictures
-from crdt.read_model.words.relevance import meaning_weight
+from crdt.read_model.text_search.filters import MatchingNodes
+from crdt.read_model.text_search.hits import Hit, Similarity
+from crdt.read_model.text_search.operators import ParsedQuery, parse_query
+from crdt.read_model.text_search.plain_text import plain_text, without_pictures
+from crdt.read_model.text_search.relevance import meaning_weight
 from crdt.store.programs import Program
 from crdt.unicode_forms import normalized
 from daemon.api import shapes

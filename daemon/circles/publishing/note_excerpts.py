@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Final
 
 from consensus.records.published_text import MAX_TEXT_BYTES, is_known
-from crdt.read_model.words.plain_text import plain_text
+from crdt.read_model.text_search.plain_text import plain_text
 
 USUAL_BYTES: Final = 700
 """The length of an excerpt that its author has not edited."""

@@ -8,7 +8,7 @@ from typing import Final
 import msgspec
 
 from crdt.ids import NodeKey
-from crdt.read_model.words.plain_text import plain_text
+from crdt.read_model.text_search.plain_text import plain_text
 from daemon.circles.publishing.note_excerpts import without_data
 
 _FRONT: Final = re.compile(r"\A---[ \t]*\n.*?\n---[ \t]*(?:\n|\Z)", re.DOTALL)

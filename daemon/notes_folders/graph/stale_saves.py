@@ -5,7 +5,7 @@ from functools import partial
 from typing import Final
 
 from crdt.ids import NodeKey
-from crdt.read_model.words.names import mentioning
+from crdt.read_model.text_search.names import mentioning
 from crdt.replica.replica import Replica
 from crdt.store.sources.replaced_contents import (
     delete_replaced,

@@ -27,7 +27,7 @@ from crdt.graph.records import Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.words.names import labels_with_links, mentioning
+from crdt.read_model.text_search.names import labels_with_links, mentioning
 from daemon.interchange.markdown import link_paths, logseq
 from daemon.interchange.markdown.links import (
     Dialect,

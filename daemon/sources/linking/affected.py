@@ -16,7 +16,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.origins import is_changed_here
-from crdt.read_model.words.names import labels_with_links, mentioning
+from crdt.read_model.text_search.names import labels_with_links, mentioning
 from daemon.interchange.markdown import links, logseq, notes, properties
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.edges import tag_key

@@ -20,7 +20,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, any_node, if_visible, visible_node
 from crdt.read_model.origins import note_sources
-from crdt.read_model.words.names import awaited_names
+from crdt.read_model.text_search.names import awaited_names
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.links import MarkdownLink, wiki_links
 from daemon.interchange.markdown.note_index import absolute_target

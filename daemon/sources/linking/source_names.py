@@ -12,7 +12,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, body_text
 from crdt.read_model.origins import read_source_nodes
-from crdt.read_model.words.names import mentioning
+from crdt.read_model.text_search.names import mentioning
 from daemon.interchange.markdown import logseq, notes
 from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.note_names import last_name

@@ -7,7 +7,7 @@ from crdt.graph.origin import origin_of
 from crdt.graph.records import TOPIC_TYPE, Node
 from crdt.properties.days import read_day
 from crdt.read_model.graph_view import GraphView
-from crdt.read_model.words.names import labelled_like
+from crdt.read_model.text_search.names import labelled_like
 from daemon.interchange.markdown.note_names import folded, last_name
 from daemon.interchange.markdown.note_paths import note_paths
 from daemon.interchange.records import ExportedNode

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from crdt.land import planning
+from crdt.graph_layout import planning
 from crdt.read_model.meaning import land_reader
 from daemon import app
 from daemon.cli import main

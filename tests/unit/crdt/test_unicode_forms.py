@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt import unicode_forms
-from crdt.read_model.words.terms import term_forms
+from crdt.read_model.text_search.terms import term_forms
 from crdt.unicode_forms import normalized
 
 

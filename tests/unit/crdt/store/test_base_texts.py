@@ -7,7 +7,7 @@ import pytest
 from crdt.graph.commands import PutBody, PutNode
 from crdt.read_model.past.node_past import changes_of
 from crdt.read_model.past.thinning import thin
-from crdt.read_model.words.names import mentioning
+from crdt.read_model.text_search.names import mentioning
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.bodies import load_body
 from crdt.store.erasures import ErasureKind

@@ -5,7 +5,7 @@ import unicodedata
 
 import pytest
 
-from crdt.read_model.words.terms import term_forms
+from crdt.read_model.text_search.terms import term_forms
 from daemon.attachments.text_extraction import Extracted, Limits, extract
 from tests.support.daemons.pdfs import pdf, pdf_page
 

@@ -10,8 +10,8 @@ import pytest
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.read_model import origins
 from crdt.read_model.past.node_past import DAY_MS
-from crdt.read_model.words import names
-from crdt.read_model.words.file_texts import unread_files
+from crdt.read_model.text_search import names
+from crdt.read_model.text_search.file_texts import unread_files
 from daemon.owner.upkeep import Upkeep
 from tests.support.replicas.replicas import Device
 

@@ -7,8 +7,8 @@ import msgspec
 
 from crdt.graph.commands import PutEdge, PutNode, PutUnlisted
 from crdt.graph.records import LAND_KEY
+from crdt.graph_layout.plan import Beacon, encode_plan
 from crdt.ids import key_hash
-from crdt.land.plan import Beacon, encode_plan
 from tests.support.replicas.replicas import START_MS
 from tests.unit.crdt.read_model.meaning.test_land_reader import (
     TEXTS,

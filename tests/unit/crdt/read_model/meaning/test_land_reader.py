@@ -6,9 +6,9 @@ from functools import partial
 
 from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode, PutUnlisted
 from crdt.graph.records import LAND_KEY
+from crdt.graph_layout.plan import Spot, encode_name, encode_plan
+from crdt.graph_layout.planning import draw_plan
 from crdt.ids import key_hash
-from crdt.land.plan import Spot, encode_name, encode_plan
-from crdt.land.planning import draw_plan
 from crdt.read_model.meaning import embeddings, queue_pages
 from crdt.read_model.meaning.embeddings import NewVector
 from crdt.read_model.meaning.land_reader import LandReader, write_places

@@ -14,9 +14,13 @@ from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
 from crdt.index.vocabulary import SpelledWord, Vocabulary
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.file_texts import current_file_texts
-from crdt.read_model.words.spellings import spelling_of, spelling_term, spellings_in
-from crdt.read_model.words.terms import has_forms, index_text, indexed_forms
+from crdt.read_model.text_search.file_texts import current_file_texts
+from crdt.read_model.text_search.spellings import (
+    spelling_of,
+    spelling_term,
+    spellings_in,
+)
+from crdt.read_model.text_search.terms import has_forms, index_text, indexed_forms
 from crdt.store.bodies import load_body
 
 ALL_INDEXED: Final = (

@@ -12,7 +12,7 @@ import apsw
 import msgspec
 
 from crdt.graph.records import Node
-from crdt.read_model.words.terms import count_terms
+from crdt.read_model.text_search.terms import count_terms
 
 _CHUNK_CHARACTERS: Final = 4_000
 _HASH: Final = "json_extract(node.metadata, '$.file.hash')"

@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import cache
 from typing import Final
 
-from crdt.read_model.words.conditions import (
+from crdt.read_model.text_search.conditions import (
     And,
     Or,
     RegularExpression,
@@ -18,13 +18,13 @@ from crdt.read_model.words.conditions import (
     Within,
     exact_where_excluded,
 )
-from crdt.read_model.words.excerpts import MatchedPassage, highlight
-from crdt.read_model.words.note_passages import tasks_of
-from crdt.read_model.words.plain_text import lines_around, plain_text
-from crdt.read_model.words.predicates import Predicates, TimeLimit
-from crdt.read_model.words.query_words import Matcher, QueryWord
-from crdt.read_model.words.regular_expressions import compiled
-from crdt.read_model.words.written_texts import SearchedTexts
+from crdt.read_model.text_search.excerpts import MatchedPassage, highlight
+from crdt.read_model.text_search.note_passages import tasks_of
+from crdt.read_model.text_search.plain_text import lines_around, plain_text
+from crdt.read_model.text_search.predicates import Predicates, TimeLimit
+from crdt.read_model.text_search.query_words import Matcher, QueryWord
+from crdt.read_model.text_search.regular_expressions import compiled
+from crdt.read_model.text_search.written_texts import SearchedTexts
 from fractality_client.shapes import MatchLocation
 
 _SECONDS: Final = 1.0

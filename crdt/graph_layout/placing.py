@@ -5,7 +5,7 @@ from typing import Final
 import numpy as np
 import numpy.typing as npt
 
-from crdt.land.layout import Plane
+from crdt.graph_layout.layout import Plane
 
 _SQUARINGS: Final = 6
 """The weight of a beacon is the cosine to the power of 2 ** this. So only the nearest

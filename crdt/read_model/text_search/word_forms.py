@@ -7,9 +7,9 @@ from itertools import islice
 from typing import Final
 
 from crdt.index.vocabulary import Vocabulary
-from crdt.read_model.words.languages import languages_in, stop_words
-from crdt.read_model.words.stem_patterns import forms_of_stem
-from crdt.read_model.words.terms import LONGEST_WORD, has_forms, index_text
+from crdt.read_model.text_search.languages import languages_in, stop_words
+from crdt.read_model.text_search.stem_patterns import forms_of_stem
+from crdt.read_model.text_search.terms import LONGEST_WORD, has_forms, index_text
 
 _COMPOUNDING: Final = {"danish", "dutch", "finnish", "german", "norwegian", "swedish"}
 _LINKING_LETTERS: Final = ("", "s", "n", "en", "es")

@@ -16,7 +16,7 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.read_model.words.conditions import (
+from crdt.read_model.text_search.conditions import (
     PASSAGE_KINDS,
     And,
     Not,
@@ -27,9 +27,9 @@ from crdt.read_model.words.conditions import (
     Text,
     Within,
 )
-from crdt.read_model.words.conditions import SearchCondition as SearchCondition
-from crdt.read_model.words.regular_expressions import translated
-from crdt.read_model.words.terms import term_forms
+from crdt.read_model.text_search.conditions import SearchCondition as SearchCondition
+from crdt.read_model.text_search.regular_expressions import translated
+from crdt.read_model.text_search.terms import term_forms
 from fractality_client.messages import Message
 
 _MAX_TOKENS: Final = 64

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.read_model.words.terms import count_terms, find_terms, term_forms
-from crdt.read_model.words.text_index import replace_texts
+from crdt.read_model.text_search.terms import count_terms, find_terms, term_forms
+from crdt.read_model.text_search.text_index import replace_texts
 from crdt.store.database import Database
 from tests.support.replicas.replicas import STORE_KEY, scratch_folder
 

@@ -8,7 +8,7 @@ import apsw
 
 from crdt.ids import NodeKey
 from crdt.read_model.origins import note_sources, read_item_node
-from crdt.read_model.words.names import labelled_like
+from crdt.read_model.text_search.names import labelled_like
 
 _COMPARED: Final = 20_000
 """A near miss is sought among so many nodes, those that changed last."""

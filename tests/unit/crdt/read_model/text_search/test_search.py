@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.graph.scope import NodeScope
 from crdt.read_model.scoped_reader import ScopedReader
-from crdt.read_model.words.hits import Similarity
-from crdt.read_model.words.languages import are_english
-from crdt.read_model.words.operators import ParsedQuery, parse_query
-from crdt.read_model.words.text_search import CANDIDATES
+from crdt.read_model.text_search.hits import Similarity
+from crdt.read_model.text_search.languages import are_english
+from crdt.read_model.text_search.operators import ParsedQuery, parse_query
+from crdt.read_model.text_search.text_search import CANDIDATES
 from tests.unit.crdt.read_model.test_graph_reader import running
 
 

@@ -16,15 +16,15 @@ from typing import Final, TypeAlias
 import msgspec
 
 from crdt.graph.records import MINOR_TYPES, Node
-from crdt.read_model.words.query_words import (
+from crdt.read_model.text_search.query_words import (
     Matcher,
     QueryWord,
     Terms,
     Variant,
     typed_words,
 )
-from crdt.read_model.words.terms import is_word, term_forms
-from crdt.read_model.words.text_index import NOTE_SUFFIX, file_name
+from crdt.read_model.text_search.terms import is_word, term_forms
+from crdt.read_model.text_search.text_index import NOTE_SUFFIX, file_name
 from crdt.unicode_forms import normalized
 
 _K1: Final = 2.0

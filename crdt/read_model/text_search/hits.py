@@ -13,32 +13,32 @@ from crdt.graph.scope import NodeScope
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.node_lists import ChosenNodes, last_changed
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.excerpts import (
+from crdt.read_model.text_search.excerpts import (
     MatchedPassage,
     file_excerpt,
     highlight,
     note_excerpt,
 )
-from crdt.read_model.words.file_texts import chunk_at
-from crdt.read_model.words.operator_excerpts import OperatorExcerpts
-from crdt.read_model.words.operators import ParsedQuery
-from crdt.read_model.words.predicates import words_of
-from crdt.read_model.words.query_words import any_of, content_words, query_words
-from crdt.read_model.words.relevance import Occurrences, Relevance, Scorer, Tier
-from crdt.read_model.words.terms import count_terms
-from crdt.read_model.words.text_index import (
+from crdt.read_model.text_search.file_texts import chunk_at
+from crdt.read_model.text_search.operator_excerpts import OperatorExcerpts
+from crdt.read_model.text_search.operators import ParsedQuery
+from crdt.read_model.text_search.predicates import words_of
+from crdt.read_model.text_search.query_words import any_of, content_words, query_words
+from crdt.read_model.text_search.relevance import Occurrences, Relevance, Scorer, Tier
+from crdt.read_model.text_search.terms import count_terms
+from crdt.read_model.text_search.text_index import (
     body_of,
     file_name,
     properties,
     update_vocabulary,
 )
-from crdt.read_model.words.text_search import (
+from crdt.read_model.text_search.text_search import (
     CANDIDATES,
     MOST_SCORED,
     TextSearch,
     rarest,
 )
-from crdt.read_model.words.word_forms import WordForms
+from crdt.read_model.text_search.word_forms import WordForms
 
 _LEAST_SCORE: Final = 0.001
 _READ_FOR_HEADINGS: Final = 12

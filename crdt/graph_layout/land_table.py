@@ -14,13 +14,13 @@ from typing import Final, TypeAlias
 import numpy as np
 import numpy.typing as npt
 
+from crdt.graph_layout.layout import Plane
+from crdt.graph_layout.placing import place_between
+from crdt.graph_layout.plan import LAST, LandRegion, Spot
 from crdt.index.adjacency import PRESENT
 from crdt.index.energies import energies
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.quantised_vectors import from_bytes
-from crdt.land.layout import Plane
-from crdt.land.placing import place_between
-from crdt.land.plan import LAST, LandRegion, Spot
 
 HALF_LIGHT_ATP: Final = 5.0
 """A node with this energy shines half as brightly as possible."""

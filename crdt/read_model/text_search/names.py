@@ -7,8 +7,8 @@ import apsw
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.query_words import phrase, typed_words
-from crdt.read_model.words.terms import index_text
+from crdt.read_model.text_search.query_words import phrase, typed_words
+from crdt.read_model.text_search.terms import index_text
 
 _MOST: Final = 200
 _MOST_DELETED: Final = 2_000

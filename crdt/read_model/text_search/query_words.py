@@ -9,13 +9,13 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.read_model.words.spellings import (
+from crdt.read_model.text_search.spellings import (
     parts_at_apostrophes,
     spelling_term,
     spellings_in,
 )
-from crdt.read_model.words.terms import has_forms, is_sign, is_word, term_forms
-from crdt.read_model.words.word_forms import WordForms
+from crdt.read_model.text_search.terms import has_forms, is_sign, is_word, term_forms
+from crdt.read_model.text_search.word_forms import WordForms
 
 MAX_WORDS: Final = 48
 _MAX_TERMS: Final = 64

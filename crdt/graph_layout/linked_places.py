@@ -13,9 +13,9 @@ from typing import Final, TypeAlias
 import numpy as np
 import numpy.typing as npt
 
+from crdt.graph_layout.plan import LAST, MIDDLE, Spot
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.land.plan import LAST, MIDDLE, Spot
 
 _ISLANDS_REACH: Final = 26_000
 _BESIDE: Final = (500, 2_000)

@@ -11,7 +11,7 @@ from decimal import Decimal
 from typing import Any, Final, TypeAlias, TypeVar
 
 from crdt.graph.records import Metadata
-from crdt.read_model.words.conditions import (
+from crdt.read_model.text_search.conditions import (
     And,
     Not,
     Or,
@@ -21,13 +21,13 @@ from crdt.read_model.words.conditions import (
     Text,
     Within,
 )
-from crdt.read_model.words.note_passages import passages_of
-from crdt.read_model.words.query_words import QueryWord, Variant, query_words
-from crdt.read_model.words.regular_expressions import compiled
-from crdt.read_model.words.terms import term_forms
-from crdt.read_model.words.text_index import value_text
-from crdt.read_model.words.word_forms import WordForms
-from crdt.read_model.words.written_texts import SearchedTexts
+from crdt.read_model.text_search.note_passages import passages_of
+from crdt.read_model.text_search.query_words import QueryWord, Variant, query_words
+from crdt.read_model.text_search.regular_expressions import compiled
+from crdt.read_model.text_search.terms import term_forms
+from crdt.read_model.text_search.text_index import value_text
+from crdt.read_model.text_search.word_forms import WordForms
+from crdt.read_model.text_search.written_texts import SearchedTexts
 from crdt.unicode_forms import normalized
 
 _Tested = TypeVar("_Tested")

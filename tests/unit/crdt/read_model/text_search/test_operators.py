@@ -5,12 +5,12 @@ import pytest
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.graph.scope import NodeScope
 from crdt.read_model.scoped_reader import ScopedReader
-from crdt.read_model.words import filters
-from crdt.read_model.words.note_passages import passages_of
-from crdt.read_model.words.operators import parse_query
-from crdt.read_model.words.regular_expressions import compiled, translated
+from crdt.read_model.text_search import filters
+from crdt.read_model.text_search.note_passages import passages_of
+from crdt.read_model.text_search.operators import parse_query
+from crdt.read_model.text_search.regular_expressions import compiled, translated
 from tests.unit.crdt.read_model.test_graph_reader import running
-from tests.unit.crdt.read_model.words.test_search import hits, keys, write
+from tests.unit.crdt.read_model.text_search.test_search import hits, keys, write
 
 
 @pytest.fixture

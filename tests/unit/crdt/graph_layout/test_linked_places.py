@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as some
 
+from crdt.graph_layout.linked_places import places_by_links
+from crdt.graph_layout.plan import Spot
 from crdt.ids import NodeKey, key_hash
 from crdt.index.adjacency import PRESENT, Adjacency
 from crdt.index.graph_index import GHOST, VISIBLE, GraphIndex
-from crdt.land.linked_places import places_by_links
-from crdt.land.plan import Spot
 
 NODES: Final = 12
 Link = tuple[int, int, int]

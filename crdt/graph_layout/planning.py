@@ -7,10 +7,10 @@ import msgspec
 import numpy as np
 import numpy.typing as npt
 
-from crdt.land.land_table import unit_vectors
-from crdt.land.layout import Plane, lay_out
-from crdt.land.placing import place_between
-from crdt.land.plan import (
+from crdt.graph_layout.land_table import unit_vectors
+from crdt.graph_layout.layout import Plane, lay_out
+from crdt.graph_layout.placing import place_between
+from crdt.graph_layout.plan import (
     LAST,
     MAX_BEACONS,
     MIDDLE,

@@ -9,13 +9,13 @@ from crdt.graph.commands import PutBody, PutNode
 from crdt.graph.scope import NodeScope
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.scoped_reader import ScopedReader
-from crdt.read_model.words import text_index
-from crdt.read_model.words.languages import stop_words
+from crdt.read_model.text_search import text_index
+from crdt.read_model.text_search.languages import stop_words
 from crdt.store.database import Database
 from daemon.owner.upkeep import Upkeep
 from tests.support.replicas.replicas import STORE_KEY, Device
 from tests.unit.crdt.read_model.test_graph_reader import running
-from tests.unit.crdt.read_model.words.test_search import keys, write
+from tests.unit.crdt.read_model.text_search.test_search import keys, write
 from tests.unit.crdt.replica.test_erasing import do, erase
 
 PAIRS = {

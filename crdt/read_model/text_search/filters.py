@@ -19,7 +19,7 @@ from crdt.index.vocabulary import Vocabulary
 from crdt.read_model.node_lists import ChosenNodes
 from crdt.read_model.origins import read_paths
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.conditions import (
+from crdt.read_model.text_search.conditions import (
     And,
     Not,
     Or,
@@ -31,14 +31,19 @@ from crdt.read_model.words.conditions import (
     Within,
     exact_where_excluded,
 )
-from crdt.read_model.words.operators import CASE_OPERATORS
-from crdt.read_model.words.predicates import Predicates, TimeLimit, is_literal, words_of
-from crdt.read_model.words.query_words import QueryWord, phrase, query_words
-from crdt.read_model.words.terms import term_forms
-from crdt.read_model.words.text_index import update_vocabulary
-from crdt.read_model.words.text_search import TextSearch
-from crdt.read_model.words.word_forms import WordForms
-from crdt.read_model.words.written_texts import WrittenTexts
+from crdt.read_model.text_search.operators import CASE_OPERATORS
+from crdt.read_model.text_search.predicates import (
+    Predicates,
+    TimeLimit,
+    is_literal,
+    words_of,
+)
+from crdt.read_model.text_search.query_words import QueryWord, phrase, query_words
+from crdt.read_model.text_search.terms import term_forms
+from crdt.read_model.text_search.text_index import update_vocabulary
+from crdt.read_model.text_search.text_search import TextSearch
+from crdt.read_model.text_search.word_forms import WordForms
+from crdt.read_model.text_search.written_texts import WrittenTexts
 from crdt.unicode_forms import normalized
 
 MAX_SECONDS: float = 4.0

@@ -7,9 +7,13 @@ from typing import Final, Literal, TypeAlias
 
 import msgspec
 
-from crdt.read_model.words.plain_text import lines_around, plain_text, without_pictures
-from crdt.read_model.words.query_words import Matcher
-from crdt.read_model.words.terms import count_terms, find_terms
+from crdt.read_model.text_search.plain_text import (
+    lines_around,
+    plain_text,
+    without_pictures,
+)
+from crdt.read_model.text_search.query_words import Matcher
+from crdt.read_model.text_search.terms import count_terms, find_terms
 from crdt.unicode_forms import normalized
 from fractality_client.shapes import MatchLocation
 

@@ -9,8 +9,13 @@ import apsw
 
 from crdt.graph.origin import shown_metadata
 from crdt.graph.records import Metadata, Node
-from crdt.read_model.words.terms import term_forms
-from crdt.read_model.words.text_index import NOTE_SUFFIX, body_of, file_name, value_text
+from crdt.read_model.text_search.terms import term_forms
+from crdt.read_model.text_search.text_index import (
+    NOTE_SUFFIX,
+    body_of,
+    file_name,
+    value_text,
+)
 
 
 class SearchedTexts:

@@ -12,9 +12,15 @@ import apsw
 
 from crdt.graph.scope import NodeScope
 from crdt.read_model.node_lists import IS_WRITTEN, scope_conditions
-from crdt.read_model.words.query_words import QueryWord, Terms, Variant, any_of, phrase
-from crdt.read_model.words.relevance import Occurrences
-from crdt.read_model.words.terms import is_word
+from crdt.read_model.text_search.query_words import (
+    QueryWord,
+    Terms,
+    Variant,
+    any_of,
+    phrase,
+)
+from crdt.read_model.text_search.relevance import Occurrences
+from crdt.read_model.text_search.terms import is_word
 
 CANDIDATES: Final = 60
 """How many nodes each kind of match contributes to the ranking."""

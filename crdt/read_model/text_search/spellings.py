@@ -9,7 +9,7 @@ import re
 import unicodedata
 from typing import Final
 
-from crdt.read_model.words.terms import LONGEST_WORD, index_text
+from crdt.read_model.text_search.terms import LONGEST_WORD, index_text
 from crdt.unicode_forms import normalized
 
 _PREFIX: Final = "\ue000w"
