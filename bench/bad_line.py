@@ -26,7 +26,7 @@ from typing import Final
 from bench.devices import has_file, in_step, wait_until
 from bench.process import PROGRAM, DaemonProcess
 from bench.report import Figure, print_table
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 DELAY_SECONDS: Final = 0.025
 """Of each packet, so that the way there and back takes twice as long."""

@@ -16,7 +16,7 @@ from crdt.index.traversal import nearby
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.saved_index import load_index
 from crdt.store.database import Database
-from daemon.home.setup import initialise, open_key
+from daemon.core.home.setup import initialise, open_key
 
 Item = TypeVar("Item")
 

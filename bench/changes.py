@@ -14,7 +14,7 @@ from typing import Final
 from bench.generator import batch_lines
 from bench.process import DaemonProcess
 from bench.report import Figure, machine, print_table, spread
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _POLLS: Final = 500
 _PAGE: Final = 1_000

@@ -28,7 +28,7 @@ from crdt.store.circles.circles import read_circles
 from crdt.store.database import Connection, Database, store_errors
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 
 Found = TypeVar("Found")
 

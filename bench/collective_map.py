@@ -30,7 +30,7 @@ from bench.running_relay import (
 )
 from crdt.circle_records.items import ItemKind
 from crdt.index.quantised_vectors import Vectors
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from relay.collective.reading import read_highlights
 
 _HOLDERS: Final = 5

@@ -18,7 +18,7 @@ from consensus.rule.result import Result
 from crdt.ids import CircleId
 from crdt.index.quantised_vectors import quantise
 from daemon.circles.consensus.engine import CircleConsensus, ConsensusInputs
-from daemon.event_loop import forget_stalls, longest_stall_seconds, run_measured
+from daemon.core.event_loop import forget_stalls, longest_stall_seconds, run_measured
 
 LARGEST: Final = 100_000
 DIMENSION: Final = Preset.STRICT.value.dimension

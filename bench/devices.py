@@ -15,7 +15,7 @@ from typing import Any, Final
 from bench.generator import Vocabulary, batch_lines, key, node_lines
 from bench.process import DaemonProcess
 from bench.report import Figure, spread
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _EDITS: Final = 200
 _EDITS_A_SECOND: Final = 20

@@ -14,7 +14,7 @@ from bench.devices import wait_until
 from bench.generator import Vocabulary
 from bench.process import DaemonProcess, resident_megabytes
 from bench.report import Figure, machine, print_table
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.support.daemons import later
 from tests.support.daemons.daemons import Api
 

@@ -14,7 +14,7 @@ from bench.guest_crowd import Crowd
 from bench.process import PROGRAM, DaemonProcess
 from bench.running_relay import RunningRelay, running_relay
 from consensus.guests.access import PAGE_PATH
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from transport.relay.guest_messages import MAX_PROPOSALS
 
 

@@ -13,7 +13,7 @@ from typing import Final
 from bench.generator import Vocabulary
 from bench.process import PROGRAM, DaemonProcess
 from bench.report import Figure
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 NOTES: Final = 6_500
 LINKS: Final = 38_000

@@ -30,7 +30,7 @@ from crdt.ids import DeviceId
 from crdt.roster.circle_roster import ReadingRelay
 from daemon.circles.members.open_sharing import PACE, OpenSharing, SharingDeps
 from daemon.circles.records.changes import RecordsChange
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from relay.collective.collective_map import map_code
 from relay.open_circles.change_tables import CircleRevision
 from relay.open_circles.held_circle import HeldCircle

@@ -27,7 +27,7 @@ from bench.page_note import measure_note
 from bench.page_search import measure_search
 from bench.process import DaemonProcess
 from bench.report import Figure, machine, spread
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.support.daemons.browser import chromium, open_view, signed_in
 from tests.support.daemons.daemons import Api
 

@@ -17,7 +17,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from bench.process import DaemonProcess
 from bench.report import Figure, machine, spread
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.support.daemons.browser import chromium, signed_in
 from tests.support.daemons.daemons import Api, node_path
 

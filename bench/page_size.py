@@ -16,7 +16,7 @@ from unittest.mock import patch
 from bench.generator import Vocabulary, batch_lines, key
 from bench.process import DaemonProcess
 from bench.report import Figure, machine
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _PAGE_BYTES: Final = 1024, 4096
 _WRITES: Final = 600

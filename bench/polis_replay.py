@@ -20,7 +20,7 @@ from bench.process import DaemonProcess
 from bench.public_data import POLIS_VOTES
 from bench.resonance import published
 from daemon.cli.circle_report import markdown_of
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _AUTHORS: Final = 4
 _PATIENCE_SECONDS: Final = 600

@@ -41,7 +41,7 @@ from consensus.embedding.worker_messages import MAX_TEXTS
 from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.index.sign_index import SignIndex
 from crdt.read_model.meaning.ranking import CANDIDATES
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 QUESTIONS: Final = (
     "people sleeping in the streets",

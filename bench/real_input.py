@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from bench.process import DaemonProcess
 from bench.public_data import FOAM_NOTES, POLIS_COMMENTS, DataParser
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from daemon.packing.folder import find_notes
 
 _LABEL_CHARACTERS: Final = 1000

@@ -23,7 +23,7 @@ from crdt.keys.space_keys import new_space_keys
 from crdt.roster.authoring import found_space
 from crdt.roster.roster import Roster
 from crdt.roster.statement import read_statement
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from relay.server.relay_home import RelayHome
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress, parse_relay_invitation

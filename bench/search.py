@@ -25,7 +25,7 @@ import apsw
 from bench.process import PROGRAM, DaemonProcess
 from bench.vault_queries import KINDS, Query, Vault, name_of, terms
 from consensus.embedding.model_folder import find_model
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _DEPTH: Final = 10
 

@@ -19,7 +19,7 @@ from bench.devices import in_step, live_edits, pair, wait_until
 from bench.generator import Vocabulary, node_lines
 from bench.process import DaemonProcess, resident_megabytes
 from bench.report import Figure, machine, spread
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _SPACES: Final = 5
 _NOTES: Final = 300

@@ -23,7 +23,7 @@ from bench.report import machine
 from bench.resonance import embed, published, read_rows
 from consensus.embedding.model_folder import find_model, folder_tag
 from crdt.index.quantised_vectors import quantise
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 PERSONS: Final = 12
 OFFLINE: Final = 4

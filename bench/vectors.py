@@ -24,7 +24,7 @@ from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.read_model.saved_index import load_index
 from crdt.store.database import Database
-from daemon.home.setup import open_key
+from daemon.core.home.setup import open_key
 
 _DOCUMENTS: Final = Path(__file__).parents[1]
 _SENTENCE: Final = re.compile(r"[A-Z][^.!?|`]{30,200}[.!?]")

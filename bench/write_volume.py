@@ -18,7 +18,7 @@ from bench.devices import in_step, pair, wait_until
 from bench.generator import Vocabulary, batch_lines, key
 from bench.process import DaemonProcess
 from bench.report import Figure, machine, print_table
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 
 _NODES: Final = 2_000
 _EDITS: Final = 300

@@ -27,13 +27,14 @@ from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import Service
 from daemon.api.status_notes import keep_status_notes
-from daemon.clocks import Clocks
-from daemon.event_loop import forget_stalls, run_measured
-from daemon.home.config import Config, load_config
-from daemon.home.home import RunRecord, has_store, locked, run_record_kept
-from daemon.home.home_exchange import install_joined_device
-from daemon.home.setup import open_key
-from daemon.home.upgrade import announce_in_terminal, upgrade_home
+from daemon.core.clocks import Clocks
+from daemon.core.event_loop import forget_stalls, run_measured
+from daemon.core.home.config import Config, load_config
+from daemon.core.home.home import RunRecord, has_store, locked, run_record_kept
+from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.setup import open_key
+from daemon.core.home.upgrade import announce_in_terminal, upgrade_home
+from daemon.core.version import VERSION
 from daemon.meaning.model_offer import offer_model
 from daemon.operations.watchdog import loop_watched
 from daemon.services.desktop_notice import announce_questions
@@ -50,7 +51,6 @@ from daemon.services.notify import (
     watchdog_interval,
 )
 from daemon.setup_server import FirstRunEnd, make_device
-from daemon.version import VERSION
 from daemon.wiring.service import open_daemon
 from daemon.wiring.store import DaemonStart
 from fractality_client import platform

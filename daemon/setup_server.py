@@ -28,23 +28,23 @@ from daemon.api.page import SITE
 from daemon.api.routes import ROUTES_WITHOUT_DEVICE
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import ServedHome
-from daemon.event_loop import run_measured
-from daemon.first_run.first_run import FirstRun, SetupState
-from daemon.home.config import Config
-from daemon.home.home import (
+from daemon.core.event_loop import run_measured
+from daemon.core.home.config import Config
+from daemon.core.home.home import (
     OPEN_NAME,
     RunRecord,
     home_token_check,
     make_private,
     run_record_kept,
 )
-from daemon.home.setup import AskPassphrase, initialise, open_key
-from daemon.home.words import words_shown
-from daemon.metrics import Metrics
+from daemon.core.home.setup import AskPassphrase, initialise, open_key
+from daemon.core.home.words import words_shown
+from daemon.core.metrics import Metrics
+from daemon.core.terminal import lines_heard
+from daemon.first_run.first_run import FirstRun, SetupState
 from daemon.operations.browser import open_address
 from daemon.pairing.nearby import nearby_deps
 from daemon.services.notify import is_service
-from daemon.terminal import lines_heard
 from fractality_client import platform
 
 _INVITATION: Final = (

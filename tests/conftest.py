@@ -19,7 +19,7 @@ from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
-from daemon.event_loop import MeasuredLoop
+from daemon.core.event_loop import MeasuredLoop
 from tests.support.runs.rewriting import rewrite_own_share
 from tests.support.runs.selection import FIRST, NEEDS_SETUP, NOT_QUICK, SLOW, Listed
 

@@ -31,7 +31,7 @@ from daemon.access.browsers import Browsers, SignedIn
 from daemon.access.phones import Phones
 from daemon.access.programs import Programs
 from daemon.access.tickets import AccessTickets
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
 Holder: TypeAlias = BrowserSession | Phone | Program

@@ -35,9 +35,9 @@ from crdt.read_model.scoped_reader import ScopedReader
 from crdt.replica.commands.outcome import Outcome
 from daemon.access.programs import NotGrantedError
 from daemon.attachments.granted_files import GrantedFiles
+from daemon.core.writer.event_log import EventLog, EventsLost, Numbered
+from daemon.core.writer.owner import Owner
 from daemon.meaning.meaning import EmbeddedQuestion, Meaning
-from daemon.owner.event_log import EventLog, EventsLost, Numbered
-from daemon.owner.owner import Owner
 from fractality_client.messages import Message
 
 _OF_NODES: Final = frozenset({"node.changed", "node.deleted", "pulse", "edit.lost"})

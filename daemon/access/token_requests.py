@@ -15,7 +15,7 @@ from crdt.confidential import Confidential
 from crdt.errors import NotFoundError, RefusedError
 from crdt.graph.scope import NodeScope
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
-from daemon.home.public_url import host_name
+from daemon.core.home.public_url import host_name
 from fractality_client.messages import Message
 
 REQUEST_MS: Final = 5 * 60 * 1000

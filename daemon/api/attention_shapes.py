@@ -2,7 +2,7 @@
 
 import msgspec
 
-from daemon.home.space_commands import with_space
+from daemon.core.home.space_commands import with_space
 from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
 from fractality_client.shapes import WithMessages
 

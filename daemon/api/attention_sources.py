@@ -5,8 +5,8 @@ from typing import Final
 
 from crdt.graph.origin import item_in
 from daemon.api.service import Service
+from daemon.core.home.paused_parts import paused_part
 from daemon.devices.status import Removed, SyncPaused, explain
-from daemon.home.paused_parts import paused_part
 from daemon.notes_folders.report import UNWATCHED, NotesFolderReport
 from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
 from daemon.operations.backups import OLD_DAYS, backup_age

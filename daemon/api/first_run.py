@@ -21,6 +21,8 @@ from daemon.api.devices.pairing import MAX_WAIT_SECONDS
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
+from daemon.core.home.paused_parts import PausedPart
+from daemon.core.home.setup import InitResult, machine_name
 from daemon.first_run.first_run import (
     HAS_DEVICE,
     DeviceWishes,
@@ -30,8 +32,6 @@ from daemon.first_run.first_run import (
 )
 from daemon.first_run.restored_files import FoundAttachments
 from daemon.first_run.restored_spaces import RestoredSpace
-from daemon.home.paused_parts import PausedPart
-from daemon.home.setup import InitResult, machine_name
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.joining_home import JoinResult

@@ -9,7 +9,7 @@ from aiohttp import web
 from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.home.config import write_model
+from daemon.core.home.config import write_model
 from daemon.meaning.model_downloads import ModelState
 
 

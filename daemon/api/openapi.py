@@ -14,7 +14,7 @@ from daemon.api import openapi_texts as texts
 from daemon.api.field_docs import field_docs, structs_in
 from daemon.api.problems import CONTENT_TYPE, Problem
 from daemon.api.routing import Call, Route, route
-from daemon.owner.event_log import EventsLost
+from daemon.core.writer.event_log import EventsLost
 from fractality_client.events import Event
 
 _REFERENCE: Final = "#/components/schemas/{name}"

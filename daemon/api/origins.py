@@ -17,7 +17,7 @@ from crdt.store.programs import Program
 from daemon.access.access import Holder
 from daemon.api.problems import ProblemError
 from daemon.api.service import Service
-from daemon.home.public_url import LOOPBACK_NAMES, host_name
+from daemon.core.home.public_url import LOOPBACK_NAMES, host_name
 from fractality_client.messages import Message
 
 _OPEN_PATHS: Final = frozenset(

@@ -68,7 +68,7 @@ def missing_page(site: Path = SITE) -> str | None:
     """Return why there is no page and what to do, None if there is one."""
     if (site / "index.html").is_file():
         return None
-    from daemon.installation import install_command
+    from daemon.core.installation import install_command
 
     return (
         "This installation has no page for the browser: it was not built. Everything"

@@ -17,7 +17,7 @@ from daemon.api import shapes
 from daemon.api.attention import attention_documents
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
-from daemon.home.space_commands import with_space
+from daemon.core.home.space_commands import with_space
 from daemon.notes_folders.disk.errors import MISSING_DISK
 from daemon.notes_folders.report import report_of, stopping_trouble
 from daemon.sources.foreign_files import ODD_NAME, shown_name

@@ -26,8 +26,8 @@ from crdt.errors import (
 )
 from crdt.replica.commands.preconditions import PreconditionError
 from daemon.access.programs import NotGrantedError
-from daemon.faults import NotJsonError
-from daemon.home.space_commands import with_space
+from daemon.core.faults import NotJsonError
+from daemon.core.home.space_commands import with_space
 from daemon.sources.importing import UnclearSourceError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import CodedMessage

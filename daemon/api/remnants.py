@@ -15,8 +15,8 @@ from crdt.store.erasures import ErasedRange, read_erased
 from crdt.store.sources.note_rules import read_note_rules
 from crdt.vectors import covers
 from daemon.api.service import Service
-from daemon.home.home import BEFORE_UPGRADE_NAME
-from daemon.home.home_exchange import former_stores
+from daemon.core.home.home import BEFORE_UPGRADE_NAME
+from daemon.core.home.home_exchange import former_stores
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import scheduled_backups
 from fractality_client.messages import Message

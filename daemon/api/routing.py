@@ -29,8 +29,8 @@ from daemon.api.page import refusal_page
 from daemon.api.problems import NAMED_SPACE, ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
-from daemon.faults import decoding_fault, places
-from daemon.home.space_commands import with_space
+from daemon.core.faults import decoding_fault, places
+from daemon.core.home.space_commands import with_space
 from fractality_client.messages import Message, message_enc_hook
 
 logger = logging.getLogger(__name__)

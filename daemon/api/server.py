@@ -17,7 +17,7 @@ from daemon.api.origins import add_cors_headers
 from daemon.api.page import add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
-from daemon.faults import places
+from daemon.core.faults import places
 from fractality_client import platform
 from transport.lifetime import RunningPart
 

@@ -19,7 +19,6 @@ from crdt.read_model.changes import read_node_events
 from crdt.store.database import CIPHER
 from crdt.store.programs import Program
 from crdt.store.sources.note_rules import is_upgraded
-from daemon import metrics
 from daemon.api.attention import attention_documents
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.circles.circles import circle_documents
@@ -32,14 +31,15 @@ from daemon.api.problems import NAMED_SPACE, ProblemError
 from daemon.api.remnants import trash_notice
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import watch_connection
+from daemon.core import metrics
+from daemon.core.event_loop import longest_stall_seconds
+from daemon.core.home.config import ConfigError
+from daemon.core.home.paused_parts import PausedPart, paused_part
+from daemon.core.version import VERSION
+from daemon.core.writer.event_log import EventsLost, Numbered
 from daemon.devices.report import DeviceReport
-from daemon.event_loop import longest_stall_seconds
-from daemon.home.config import ConfigError
-from daemon.home.paused_parts import PausedPart, paused_part
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import backed_up_ms
-from daemon.owner.event_log import EventsLost, Numbered
-from daemon.version import VERSION
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages

@@ -12,7 +12,7 @@ from crdt.graph.origin import origin_of
 from daemon.api.attention import owner_attention
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.service import Service
-from daemon.faults import logged
+from daemon.core.faults import logged
 
 if TYPE_CHECKING:
     from daemon.notes_folders.status_note import ListedConflict

@@ -45,10 +45,10 @@ from daemon.attachments.file_store import HeldFile
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.references import References, read_changed, read_files
 from daemon.attachments.unneeded_files import superfluous_files, unneeded
-from daemon.clocks import Clocks
-from daemon.faults import logged
-from daemon.home.home_exchange import waiting_stores
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.home.home_exchange import waiting_stores
+from daemon.core.writer.owner import Owner
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 from transport.file_sync.piece_tree import PIECE_BYTES

@@ -35,7 +35,7 @@ from crdt.errors import (
 )
 from crdt.keys.crypto import Randomness, derive
 from daemon.attachments.sealed_file import SALT_BYTES, SealedFile, piece_hash
-from daemon.home.home import FILES_NAME, FORMER_NAME
+from daemon.core.home.home import FILES_NAME, FORMER_NAME
 from daemon.interchange.chunks import ByteReader
 from fractality_client import platform
 from fractality_client.messages import Message

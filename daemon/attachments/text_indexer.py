@@ -16,8 +16,8 @@ from crdt.store.database import Connection
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import hash_of
 from daemon.attachments.text_extraction import Limits, TextFormat, extract, kind_of
-from daemon.faults import logged
-from daemon.owner.owner import Owner
+from daemon.core.faults import logged
+from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
 

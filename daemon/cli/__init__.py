@@ -9,7 +9,7 @@ import io
 import os
 import sys
 
-from daemon.memory import uncollected
+from daemon.core.memory import uncollected
 from fractality_client import platform
 
 with uncollected():  # nothing of this is garbage, so each command starts sooner

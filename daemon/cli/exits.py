@@ -30,7 +30,7 @@ from crdt.errors import (
     WrongKeyError,
 )
 from daemon.client import DaemonAbsentError, Document, ProblemError, TokenError
-from daemon.home.machine_home import SYSTEM_HOME
+from daemon.core.home.machine_home import SYSTEM_HOME
 from fractality_client import platform
 from fractality_client.spaces import AmbiguousSpaceError, UnknownSpaceError
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from daemon.cli.output import Column, print_table
 from daemon.client import Client, Document, ProblemError
-from daemon.shown_numbers import MAX_NUMBERED
+from daemon.core.shown_numbers import MAX_NUMBERED
 from fractality_client import platform
 
 _NUMBERS: Final = "/v1/numbers"

@@ -20,7 +20,7 @@ from daemon.cli.session import SUGGESTIONS, Session, default_home
 from daemon.cli.space_option import take_space
 from daemon.cli.text import safe_line
 from daemon.client import ProblemError
-from daemon.home.machine_home import give_back
+from daemon.core.home.machine_home import give_back
 from fractality_client import platform
 
 SECTIONS: Final = {

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 from daemon.cli.text import safe_line
 from daemon.client import Client, connect
 from daemon.client import default_home as default_home
-from daemon.home.machine_home import give_back
-from daemon.home.space_commands import with_space
-from daemon.home.space_folders import space_folders
+from daemon.core.home.machine_home import give_back
+from daemon.core.home.space_commands import with_space
+from daemon.core.home.space_folders import space_folders
 from fractality_client import platform
 from fractality_client.spaces import shared_space_id, spaces_of_home
 

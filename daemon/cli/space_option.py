@@ -9,7 +9,7 @@ from typing import Final
 
 import click
 
-from daemon.home.space_commands import works_in_a_space
+from daemon.core.home.space_commands import works_in_a_space
 
 OPTION: Final = "--space"
 _INSTEAD: Final = {

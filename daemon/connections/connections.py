@@ -15,7 +15,7 @@ from typing import TypeAlias, assert_never
 
 from crdt.ids import DeviceId
 from daemon.connections.calling import Reached
-from daemon.faults import places
+from daemon.core.faults import places
 from transport.addresses import Address
 from transport.dialing.policy import (
     AbandonDial,

@@ -7,11 +7,11 @@ from typing import Final
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
-from daemon.clocks import Clocks
 from daemon.connections.answering import attendee_of
 from daemon.connections.calling import Dialler, ForwardOffer, Introducing
 from daemon.connections.connections import Caller, Connections, Converse
 from daemon.connections.meetings import Meetings
+from daemon.core.clocks import Clocks
 from transport.dialing.policy import DialPolicy
 from transport.lifetime import RunningPart
 from transport.links.ice_servers import IceServers

@@ -26,7 +26,7 @@ from crdt.envelopes.sealed_record import SALT_BYTES
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from crdt.keys.space_keys import SpaceKeys
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.devices.sessions import Sessions, TellDeviceEvent
 from daemon.devices.space_view import SpaceView
 from daemon.store_and_forward.visits import Visits

@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from crdt.ids import DeviceId
-from daemon.clocks import Clocks
 from daemon.connections.connections import Connections
 from daemon.connections.outer_address import OuterAddress
+from daemon.core.clocks import Clocks
 from daemon.devices.relays import relay_address
 from daemon.devices.space_view import SpaceView
 from transport.addresses import Address

@@ -7,7 +7,7 @@ from typing import Final
 
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.devices.space_view import SpaceView
 from transport.links.forwarding import (
     ID_BYTES,

@@ -29,7 +29,6 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, decode_statement, statement_hash
 from crdt.roster.statement_kinds import Enrol
-from daemon.clocks import Clocks
 from daemon.connections.shown_statements import (
     COMPLAINT,
     MAX_HASHES,
@@ -39,7 +38,8 @@ from daemon.connections.shown_statements import (
     fitting,
     lacking,
 )
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.writer.owner import Owner
 from transport.dialing.endpoint import network_of
 from transport.rate_limit import TokenBuckets
 

@@ -32,11 +32,13 @@ from crdt.store.settings import (
     write_pause,
     write_peer_notes,
 )
-from daemon.clocks import Clocks
 from daemon.connections.calling import ENROL, SIGNAL, Reached
 from daemon.connections.connector import Connector
 from daemon.connections.mesh_listener import MeshListener
 from daemon.connections.outer_address import OuterAddress
+from daemon.core.clocks import Clocks
+from daemon.core.version import VERSION
+from daemon.core.writer.owner import Owner
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.confirmations import Confirmations
 from daemon.devices.device_addresses import DeviceAddresses
@@ -48,8 +50,6 @@ from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, StartState
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
-from daemon.owner.owner import Owner
-from daemon.version import VERSION
 from transport.addresses import Address, parse_address
 from transport.dialing.address_book import AddressBook
 from transport.dialing.endpoint import Handler

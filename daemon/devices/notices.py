@@ -16,8 +16,8 @@ from crdt.errors import StoreError
 from crdt.graph.events import Event
 from crdt.ids import DeviceId, format_id
 from crdt.replica.replica import Replica
+from daemon.core.writer.owner import Owner
 from daemon.devices.overview import Overview
-from daemon.owner.owner import Owner
 
 _EACH_SECONDS: Final = 0.5
 MAX_WAITING: Final = 256

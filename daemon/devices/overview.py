@@ -14,6 +14,9 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
 from crdt.vectors import count_missing, merged
+from daemon.core.home.upgrade import steps_left
+from daemon.core.version import VERSION
+from daemon.core.writer.owner import Owner
 from daemon.devices.mesh import Mesh
 from daemon.devices.obstacles import Surroundings, apart
 from daemon.devices.peer_record import ByRelays
@@ -27,9 +30,6 @@ from daemon.devices.report import (
 )
 from daemon.devices.roster_upkeep import found_roster, remove_device, rename_device
 from daemon.devices.status import PeerStatus, SpaceState, Unlinked, explain, space_state
-from daemon.home.upgrade import steps_left
-from daemon.owner.owner import Owner
-from daemon.version import VERSION
 from fractality_client.messages import Message, join_messages
 from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
 from transport.discovery.local_addresses import is_any_nearby

@@ -23,8 +23,8 @@ from crdt.store.settings import (
     write_relay_progress,
 )
 from crdt.vectors import VersionVector, covers, merged
+from daemon.core.writer.owner import Owner
 from daemon.devices.space_view import SpaceView
-from daemon.owner.owner import Owner
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)

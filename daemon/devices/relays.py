@@ -26,12 +26,12 @@ from crdt.roster.authoring import add
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member, Role
 from crdt.roster.statement import Applicant
-from daemon.clocks import Clocks
 from daemon.connections.calling import Reached
+from daemon.core.clocks import Clocks
+from daemon.core.home.upgrade import check_enrolled
+from daemon.core.writer.owner import Owner
 from daemon.devices.roster_upkeep import remove_device, rename_device
 from daemon.devices.sync_port import STATEMENTS_AT_ONCE
-from daemon.home.upgrade import check_enrolled
-from daemon.owner.owner import Owner
 from daemon.store_and_forward.statements import ask_statements
 from fractality_client.messages import Message
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure

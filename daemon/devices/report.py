@@ -8,7 +8,7 @@ import msgspec
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.roster.roster import Role
-from daemon.version import VERSION
+from daemon.core.version import VERSION
 
 ReportedLinkKind: TypeAlias = Literal["webrtc", "relay", "tcp"]
 

@@ -12,7 +12,7 @@ from crdt.replica.results import Committed
 from crdt.roster.membership import RosterChange
 from crdt.store.text_versions import LIVE_MS
 from crdt.vectors import covers
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.devices.space_view import SpaceView
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from transport.link import Link, LinkClosedError, LinkEnd

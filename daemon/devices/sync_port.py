@@ -21,9 +21,9 @@ from crdt.replica.checkpoint_reader import InstalledPart
 from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from crdt.vectors import MAX_SEQUENCE, VersionVector
+from daemon.core.memory import uncollected
+from daemon.core.writer.owner import Owner
 from daemon.devices.checkpoint_spool import CheckpointSpool
-from daemon.memory import uncollected
-from daemon.owner.owner import Owner
 from transport.space_sync.actions import (
     Checkpoint,
     CheckpointProgress,

@@ -29,18 +29,18 @@ from crdt.store.key_sources import (
     has_store_key,
     key_source_choices,
 )
-from daemon.first_run.given_backup import GivenBackup
-from daemon.first_run.restored_files import FoundAttachments
-from daemon.first_run.restored_spaces import RestoredSpace
-from daemon.first_run.restoring import restore_backup
-from daemon.first_run.shown_words import ShownWords
-from daemon.home.home import has_store, locked
-from daemon.home.setup import (
+from daemon.core.home.home import has_store, locked
+from daemon.core.home.setup import (
     AskPassphrase,
     InitResult,
     initialise,
     new_words,
 )
+from daemon.first_run.given_backup import GivenBackup
+from daemon.first_run.restored_files import FoundAttachments
+from daemon.first_run.restored_spaces import RestoredSpace
+from daemon.first_run.restoring import restore_backup
+from daemon.first_run.shown_words import ShownWords
 from daemon.pairing.afar import InviterPlace, TypedPlace
 from daemon.pairing.joining import JoinDeps, PostToInviter
 from daemon.pairing.joining_home import JoinResult, join_home
@@ -236,7 +236,7 @@ class FirstRun:
     ) -> tuple[InitResult, FoundAttachments, list[RestoredSpace]]:
         """Make a new device from the backup at a path, or from the one that was sent.
 
-        Raises what `daemon.home.setup.restore` raises.
+        Raises what `daemon.core.home.setup.restore` raises.
         """
         self._check_empty()
         return await self._make(

@@ -9,7 +9,7 @@ from secrets import token_hex
 from typing import IO, Final
 
 from crdt.errors import DiskFullError, InvalidError
-from daemon.home.home import GIVEN_BACKUP_NAME
+from daemon.core.home.home import GIVEN_BACKUP_NAME
 from fractality_client import platform
 from fractality_client.messages import Message
 

@@ -24,8 +24,8 @@ from daemon.attachments.described import described_file, hash_of
 from daemon.attachments.editor_files import decode_editor_files
 from daemon.attachments.file_store import FileStore
 from daemon.attachments.sealed_file import verified_chunks
-from daemon.home.backup_archive import BackupArchive
-from daemon.home.home import FILES_NAME
+from daemon.core.home.backup_archive import BackupArchive
+from daemon.core.home.home import FILES_NAME
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from fractality_client import platform
 from transport.file_sync.frames import FileHash

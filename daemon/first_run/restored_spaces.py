@@ -23,16 +23,16 @@ from crdt.replica.backup import NOT_A_BACKUP, WRONG_PHRASE, open_backup
 from crdt.roster.member_requests import sibling_identity
 from crdt.store.database import Connection, integrity_faults, store_errors
 from crdt.store.space_state import write_sponsor
+from daemon.core.home import setup
+from daemon.core.home.backup_archive import BackupArchive
+from daemon.core.home.home import BACKUP_NAME, make_private
+from daemon.core.home.paused_parts import PausedPart
+from daemon.core.home.space_folders import SPACES_NAME
 from daemon.first_run.restored_files import (
     FoundAttachments,
     folders_beside,
     take_attachments,
 )
-from daemon.home import setup
-from daemon.home.backup_archive import BackupArchive
-from daemon.home.home import BACKUP_NAME, make_private
-from daemon.home.paused_parts import PausedPart
-from daemon.home.space_folders import SPACES_NAME
 from fractality_client import platform
 from fractality_client.messages import Message
 

@@ -21,6 +21,16 @@ from crdt.store.settings import (
     write_schedule,
 )
 from daemon.attachments.file_store import disk_errors
+from daemon.core.home import setup
+from daemon.core.home.backup_archive import ArchiveContents, BackupArchive, open_archive
+from daemon.core.home.home import (
+    FILES_NAME,
+    has_store,
+    locked,
+    make_private,
+    unfinished_folder,
+)
+from daemon.core.home.space_folders import SPACES_NAME
 from daemon.first_run.restored_files import (
     SCHEDULED_NAME,
     FoundAttachments,
@@ -33,16 +43,6 @@ from daemon.first_run.restored_spaces import (
     SpaceRestorer,
     unpacked,
 )
-from daemon.home import setup
-from daemon.home.backup_archive import ArchiveContents, BackupArchive, open_archive
-from daemon.home.home import (
-    FILES_NAME,
-    has_store,
-    locked,
-    make_private,
-    unfinished_folder,
-)
-from daemon.home.space_folders import SPACES_NAME
 from fractality_client.messages import Message
 
 _NO_DEVICE: Final = Message(

@@ -35,7 +35,7 @@ from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
 from crdt.replica.commands.outcome import Outcome
 from crdt.yjs.client_aliases import alias, large_clients, reads_alike
 from crdt.yjs.update import EMPTY_UPDATE
-from daemon.faults import places
+from daemon.core.faults import places
 from daemon.live.aliases import hide_clients
 from daemon.live.awareness import Awareness, AwarenessSource
 from daemon.live.editor import (

@@ -42,13 +42,13 @@ from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Connection
+from daemon.core.writer.owner import Owner
 from daemon.meaning import power
 from daemon.meaning.power import PowerSource
 from daemon.meaning.progress import TimeLeft
 from daemon.meaning.recent_edits import RecentEdits
 from daemon.meaning.text_batches import TextBatches
 from daemon.meaning.vector_sharing import VectorSharing
-from daemon.owner.owner import Owner
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import first_answer, wait_at_most
 

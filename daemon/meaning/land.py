@@ -24,8 +24,8 @@ from crdt.graph_layout.plan import LandPlan, LandRegion, Spot, encode_name, enco
 from crdt.graph_layout.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
 from crdt.replica.results import Committed
+from daemon.core.writer.owner import Owner
 from daemon.meaning.meaning import EmbeddedQuestion
-from daemon.owner.owner import Owner
 from fractality_client import platform
 from fractality_client.messages import Message
 from transport.lifetime import RunningPart, run_apart

@@ -31,12 +31,12 @@ from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import SimilarNode, VectorSearch
 from crdt.replica.results import Committed
+from daemon.core.serial_tasks import SerialTasks, serial
+from daemon.core.writer.owner import Owner
 from daemon.meaning.embedding_queue import EmbeddingQueue, QueueDeps, WaitsFor
 from daemon.meaning.power import PowerSource
 from daemon.meaning.progress import fraction_done
 from daemon.meaning.vector_sharing import VectorSharing
-from daemon.owner.owner import Owner
-from daemon.serial_tasks import SerialTasks, serial
 from fractality_client.messages import Message
 from transport.lifetime import RunningPart
 

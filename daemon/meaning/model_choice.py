@@ -7,7 +7,7 @@ import msgspec
 
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import ENGLISH
-from daemon.home.config import Config, ConfigError
+from daemon.core.home.config import Config, ConfigError
 from daemon.meaning.meaning import TURNED_OFF, Meaning, not_installed
 
 

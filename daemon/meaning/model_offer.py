@@ -12,9 +12,9 @@ import sys
 from contextlib import suppress
 from typing import Final
 
+from daemon.core.terminal import lines_heard
 from daemon.meaning.meaning import not_installed
 from daemon.meaning.model_downloads import ModelDownloads, ModelState
-from daemon.terminal import lines_heard
 from fractality_client import platform
 
 logger = logging.getLogger(__name__)

@@ -11,7 +11,7 @@ import msgspec
 from crdt.ids import has_control_characters
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.notes_folders.cycle import CycleDeps, FolderCycle
 from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.graph.folder_graph import FolderGraph

@@ -34,13 +34,13 @@ from crdt.store.sources.notes_folders import (
     write_notes_folder,
 )
 from daemon.attachments.in_threads import AttachmentsInThreads
-from daemon.clocks import Clocks
-from daemon.home.space_folders import home_of
+from daemon.core.clocks import Clocks
+from daemon.core.home.space_folders import home_of
+from daemon.core.writer.owner import Owner
 from daemon.interchange.folder_marker import has_marker
 from daemon.notes_folders.disk.marker_stamp import MarkerStamp
 from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
-from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport
 from fractality_client.messages import Message
 from fractality_client.platform import quote

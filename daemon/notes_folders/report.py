@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.home.paused_parts import paused_part
+from daemon.core.home.paused_parts import paused_part
 from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.disk.errors import ERASED

@@ -16,7 +16,7 @@ import msgspec
 
 from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
-from daemon.faults import logged
+from daemon.core.faults import logged
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.cycle import FolderCycle
 from daemon.notes_folders.note_paths import is_any_below

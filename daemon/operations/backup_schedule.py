@@ -9,9 +9,9 @@ from pathlib import Path
 from crdt.errors import InvalidError, StoreError
 from crdt.replica.replica import Replica
 from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
-from daemon.home.space_folders import home_of
+from daemon.core.home.space_folders import home_of
+from daemon.core.writer.owner import Owner
 from daemon.operations.backups import ScheduledBackups
-from daemon.owner.owner import Owner
 from fractality_client.messages import Message
 
 

@@ -17,7 +17,7 @@ from crdt.keys.backup_keys import SpaceBackupKey, seal_backup_key
 from crdt.keys.crypto import KEY_BYTES
 from crdt.roster.escrow import recovery_key_of
 from crdt.store.settings import is_of_shared_space, note_shared_space
-from daemon.home.backup_archive import (
+from daemon.core.home.backup_archive import (
     END_OF_TAR,
     ArchiveContents,
     attachment_chunks,
@@ -25,13 +25,13 @@ from daemon.home.backup_archive import (
     member_chunks,
     store_member,
 )
-from daemon.home.home import BACKUP_NAME
-from daemon.home.space_folders import home_of
+from daemon.core.home.home import BACKUP_NAME
+from daemon.core.home.space_folders import home_of
 from fractality_client import platform
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.replica.replica import Replica
-    from daemon.owner.owner import Owner
+    from daemon.core.writer.owner import Owner
 
 _CHUNK_BYTES: Final = 256 * 1024
 

@@ -24,7 +24,7 @@ import msgspec
 from crdt.errors import FractalityError, StoreError
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
-from daemon.home.home import BACKED_UP_NAME, FILES_NAME
+from daemon.core.home.home import BACKED_UP_NAME, FILES_NAME
 from daemon.operations.backup_writer import BackupWriter, MadeBackup
 from daemon.operations.finding import CheckFailedError
 from fractality_client import platform

@@ -20,8 +20,8 @@ from crdt.errors import ConflictError, NotFoundError, StoreInUseError
 from crdt.store.database import Database, verify_store
 from crdt.store.key_sources import AskPassphrase, StoreKey
 from daemon.client import DaemonAbsentError, connect
-from daemon.home.config import Config, load_config
-from daemon.home.home import (
+from daemon.core.home.config import Config, load_config
+from daemon.core.home.home import (
     CONFIG_NAME,
     FILES_NAME,
     FORMER_NAME,
@@ -30,11 +30,11 @@ from daemon.home.home import (
     locked,
     read_token,
 )
-from daemon.home.home_exchange import install_joined_device
-from daemon.home.machine_home import SYSTEM_HOME
-from daemon.home.setup import load_secrets, open_key
-from daemon.home.upgrade import upgrade_home
-from daemon.installation import install_command
+from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.machine_home import SYSTEM_HOME
+from daemon.core.home.setup import load_secrets, open_key
+from daemon.core.home.upgrade import upgrade_home
+from daemon.core.installation import install_command
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
 from daemon.operations.space_examination import examine_spaces, stored_spaces

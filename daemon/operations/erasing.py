@@ -16,8 +16,8 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.erasures import ErasureKind, read_erased_files
 from crdt.store.sources.note_rules import read_note_rules
-from daemon.faults import logged
-from daemon.owner.owner import Owner
+from daemon.core.faults import logged
+from daemon.core.writer.owner import Owner
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 

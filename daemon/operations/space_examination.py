@@ -15,10 +15,10 @@ from crdt.store.database import (
     store_errors,
     verify_store,
 )
-from daemon.home.home import has_store
-from daemon.home.setup import load_secrets
-from daemon.home.space_commands import with_space
-from daemon.home.space_folders import space_folders
+from daemon.core.home.home import has_store
+from daemon.core.home.setup import load_secrets
+from daemon.core.home.space_commands import with_space
+from daemon.core.home.space_folders import space_folders
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding
 from daemon.operations.store_examination import RESTORE, examine_file

@@ -26,10 +26,10 @@ from crdt.store.database import (
 )
 from crdt.store.key_sources import KEY_FILE_NAME, KeySource, StoreKey
 from crdt.store.settings import read_carried
-from daemon.home.home import has_store
-from daemon.home.home_exchange import former_stores, waiting_stores
-from daemon.home.setup import load_secrets
-from daemon.home.upgrade import announcement
+from daemon.core.home.home import has_store
+from daemon.core.home.home_exchange import former_stores, waiting_stores
+from daemon.core.home.setup import load_secrets
+from daemon.core.home.upgrade import announcement
 from daemon.operations.finding import CheckFailedError, Finding, check
 
 RESTORE: Final = (

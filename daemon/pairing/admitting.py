@@ -17,9 +17,9 @@ from crdt.roster.roster import Role
 from crdt.roster.statement import Applicant
 from crdt.store.sources.note_rules import write_version
 from crdt.vectors import EMPTY_CHAIN
-from daemon.home.upgrade import check_enrolled
-from daemon.owner.owner import Owner
-from daemon.version import VERSION
+from daemon.core.home.upgrade import check_enrolled
+from daemon.core.version import VERSION
+from daemon.core.writer.owner import Owner
 from transport.pairing.messages import DeviceProvisioning, Newcomer, Proposal
 
 

@@ -3,7 +3,7 @@
 The store of the former device lies aside in the home. It waits until this device is in
 step with another one. After that it stays for a month, in case that something is
 missed, and is then deleted. A store that cannot be read is tried again, and stays.
-Notes folders resume when all is carried over: see `daemon.home.device_setup`.
+Notes folders resume when all is carried over: see `daemon.core.home.device_setup`.
 """
 
 import asyncio
@@ -23,12 +23,12 @@ from crdt.replica.replica import Replica
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from crdt.store.sources.waiting_folders import read_waiting_folders
-from daemon.clocks import Clocks
-from daemon.faults import places
-from daemon.home.device_setup import resume_folders
-from daemon.home.home_exchange import former_stores
-from daemon.home.setup import load_secrets
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.faults import places
+from daemon.core.home.device_setup import resume_folders
+from daemon.core.home.home_exchange import former_stores
+from daemon.core.home.setup import load_secrets
+from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
 

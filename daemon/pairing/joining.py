@@ -21,6 +21,7 @@ from crdt.errors import (
     PeerError,
 )
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
+from daemon.core.version import VERSION
 from daemon.pairing.afar import (
     HANDLER_NAME,
     InviterAtRelay,
@@ -28,7 +29,6 @@ from daemon.pairing.afar import (
     TypedPlace,
     post_to_inviter,
 )
-from daemon.version import VERSION
 from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError

@@ -21,15 +21,15 @@ from crdt.roster.roster import Role
 from crdt.store.database import Database
 from crdt.store.key_sources import KeySource, StoreKey, discard_store_key, has_store_key
 from crdt.store.settings import read_carried, read_files_key
-from daemon.home.device_setup import among, not_kept, read_setup
-from daemon.home.home import (
+from daemon.core.home.device_setup import among, not_kept, read_setup
+from daemon.core.home.home import (
     LOCK_NAME,
     has_store,
     locked,
     make_private,
     unfinished_folder,
 )
-from daemon.home.home_exchange import (
+from daemon.core.home.home_exchange import (
     FormerStore,
     NewDevice,
     has_joined_device,
@@ -37,7 +37,7 @@ from daemon.home.home_exchange import (
     mark_joined,
     write_device,
 )
-from daemon.home.setup import (
+from daemon.core.home.setup import (
     AskPassphrase,
     Secrets,
     choose_model,
@@ -47,8 +47,8 @@ from daemon.home.setup import (
     open_key,
     refuse_existing,
 )
-from daemon.home.upgrade import upgrade_home
-from daemon.owner.owner import Owner
+from daemon.core.home.upgrade import upgrade_home
+from daemon.core.writer.owner import Owner
 from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import JoinDeps, JoiningDevice, as_own_device, join
 from fractality_client.messages import Message

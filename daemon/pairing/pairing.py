@@ -21,7 +21,7 @@ from crdt.errors import ConflictError, FractalityError, PeerError, RefusedError
 from crdt.ids import format_id
 from crdt.keys.crypto import device_id
 from crdt.roster.roster import Role
-from daemon.faults import places
+from daemon.core.faults import places
 from daemon.pairing.afar import WaitingAtRelays
 from fractality_client.messages import Message
 from transport.dialing.endpoint import network_of

@@ -23,10 +23,10 @@ from crdt.keys.crypto import KEY_BYTES
 from crdt.store.phones import Phone
 from daemon.access.access import Access
 from daemon.access.browsers import browser_name
-from daemon.clocks import Clocks
 from daemon.connections.mesh_listener import MeshListener
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
 from daemon.devices.mesh import Mesh
-from daemon.faults import logged
 from daemon.phones.app_hosts import apps_at
 from daemon.phones.invitation import LIFE_MS, PhoneInvitation
 from daemon.store_and_forward.box_client import reaching_as

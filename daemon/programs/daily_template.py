@@ -5,7 +5,7 @@ from datetime import date, datetime
 from functools import partial
 from typing import Any, Final
 
-from daemon.date_formats import ISO_DAY, formatted
+from daemon.core.date_formats import ISO_DAY, formatted
 from daemon.programs.lookup import ChoiceNeededError
 from fractality_client.connection import ProblemError
 from fractality_client.graph_client import GraphClient

@@ -13,15 +13,15 @@ from crdt.keys.phrase import is_marked_as_shared, parse_phrase
 from crdt.roster.membership import Membership
 from crdt.roster.recovery import recover
 from crdt.store.key_sources import KeySource
-from daemon.home.home import locked, make_private, unfinished_folder
-from daemon.home.home_exchange import (
+from daemon.core.home.home import locked, make_private, unfinished_folder
+from daemon.core.home.home_exchange import (
     NewDevice,
     install_joined_device,
     mark_joined,
     write_device,
 )
-from daemon.home.paused_parts import paused_part
-from daemon.home.setup import (
+from daemon.core.home.paused_parts import paused_part
+from daemon.core.home.setup import (
     AskPassphrase,
     InitResult,
     Secrets,

@@ -17,7 +17,7 @@ from typing import Final
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from daemon.client import default_home
-from daemon.home.home import has_store
+from daemon.core.home.home import has_store
 from daemon.services.launchd import Launchd
 from daemon.services.login_start import LoginStart
 from daemon.services.manager import Scope, ServiceError, ServiceManager

@@ -22,7 +22,7 @@ from typing import Final
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
-from daemon.home.home import has_store
+from daemon.core.home.home import has_store
 from daemon.services.manager import MAX_SECONDS, ServiceError, ServiceState, wait_until
 from daemon.services.notify import READY, SUPERVISOR_MARK, SUPERVISOR_VARIABLE
 from fractality_client import platform

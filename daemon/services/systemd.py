@@ -16,8 +16,8 @@ import msgspec
 
 import crdt
 from crdt.errors import InvalidError
-from daemon.home.config import load_config
-from daemon.home.machine_home import SYSTEM_HOME
+from daemon.core.home.config import load_config
+from daemon.core.home.machine_home import SYSTEM_HOME
 from daemon.services.manager import (
     Scope,
     ServiceError,

@@ -12,9 +12,9 @@ import msgspec
 from crdt.envelopes.confirmation import Confirmation, digest_tag
 from crdt.ids import DeviceId
 from crdt.vectors import VersionVector, merged
+from daemon.core.writer.owner import Owner
 from daemon.devices.mesh import Mesh
 from daemon.devices.sync_port import ReplicaOfPeer
-from daemon.owner.owner import Owner
 from daemon.shared_folders.exchange import LocalState
 from transport.folder_sync.sealed_file import bundles
 from transport.folder_sync.writing import ErasedFiles

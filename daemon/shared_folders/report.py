@@ -7,7 +7,7 @@ import msgspec
 
 from crdt.store.settings import SharedFolder
 from crdt.vectors import VersionVector
-from daemon.home.paused_parts import paused_part
+from daemon.core.home.paused_parts import paused_part
 from daemon.shared_folders.exchange import FolderStanding
 from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from fractality_client.messages import Message

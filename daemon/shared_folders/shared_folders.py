@@ -18,12 +18,12 @@ from crdt.errors import ConflictError, NotFoundError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder, read_folders, write_folders
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.home.space_folders import home_of
+from daemon.core.home.upgrade import check_enrolled
+from daemon.core.writer.owner import Owner
 from daemon.devices.mesh import Mesh
-from daemon.faults import logged
-from daemon.home.space_folders import home_of
-from daemon.home.upgrade import check_enrolled
-from daemon.owner.owner import Owner
 from daemon.shared_folders.exchange import FolderExchange, FolderStanding
 from daemon.shared_folders.mesh_port import MeshPort, erased_files
 from daemon.shared_folders.report import (

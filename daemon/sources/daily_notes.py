@@ -21,7 +21,7 @@ from crdt.read_model.days import read_last_note, read_likely_template, read_note
 from crdt.read_model.graph_view import GraphView, any_node, visible_node
 from crdt.read_model.origins import read_files, read_source_nodes
 from crdt.replica.replica import Replica
-from daemon.date_formats import ISO_DAY, numeric_date
+from daemon.core.date_formats import ISO_DAY, numeric_date
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.sources.arranging.file_names import inner_path, name_fault

@@ -26,7 +26,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.limits import is_metadata_name
 from crdt.replica.replica import Replica
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:

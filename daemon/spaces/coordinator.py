@@ -19,7 +19,7 @@ from crdt.graph.records import LAND_KEY, UNLISTED
 from crdt.replica.results import Committed
 from crdt.store.space_state import read_local_spaces
 from daemon.connections.mesh_listener import MeshListener
-from daemon.faults import logged
+from daemon.core.faults import logged
 from daemon.operations.attention import Attention
 from daemon.spaces.following import (
     follow_space,

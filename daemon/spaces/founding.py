@@ -10,8 +10,8 @@ from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES, check_name, new_identity
 from crdt.keys.phrase import ENTROPY_BYTES, marked_as_shared, new_phrase
 from crdt.keys.space_keys import new_space_keys
 from crdt.roster.member_names import check_member, name_of_device
-from daemon.home.home_exchange import NewDevice
-from daemon.home.setup import Secrets
+from daemon.core.home.home_exchange import NewDevice
+from daemon.core.home.setup import Secrets
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.installing import install_device
 from daemon.spaces.open_space import RunningSpace

@@ -18,9 +18,9 @@ from crdt.roster.membership import Membership
 from crdt.roster.statement import decode_statement
 from crdt.roster.statement_kinds import Role
 from crdt.store.database import Database, store_errors
-from daemon.home.home import locked
-from daemon.home.home_exchange import NewDevice, write_contacts, write_device
-from daemon.home.setup import Secrets, load_secrets
+from daemon.core.home.home import locked
+from daemon.core.home.home_exchange import NewDevice, write_contacts, write_device
+from daemon.core.home.setup import Secrets, load_secrets
 from daemon.spaces.open_space import RunningSpace
 from daemon.spaces.spaces import SharedSpace, SharedSpaces
 from fractality_client.messages import Message

@@ -14,7 +14,7 @@ from crdt.errors import ConflictError, FractalityError
 from crdt.ids import format_id
 from crdt.roster.member_names import name_of_device
 from crdt.roster.statement_kinds import Role
-from daemon.home.home_exchange import write_device
+from daemon.core.home.home_exchange import write_device
 from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import (
     JoinDeps,

@@ -21,9 +21,9 @@ from crdt.roster.member_names import name_of_device
 from crdt.roster.member_requests import next_identity
 from crdt.roster.membership import Membership
 from crdt.store.space_state import read_sponsor, write_sponsor
-from daemon.clocks import Clocks
 from daemon.connections.calling import ENROL
 from daemon.connections.mesh_listener import MeshListener
+from daemon.core.clocks import Clocks
 from daemon.devices.introduction import Introductions
 from daemon.spaces.installing import device_with, install_device
 from daemon.spaces.open_space import (

@@ -22,7 +22,7 @@ from crdt.roster.membership import Membership, RosterChange
 from crdt.roster.statement_kinds import Role
 from crdt.store.space_state import read_sponsor
 from crdt.vectors import EMPTY_CHAIN
-from daemon.home.home_exchange import NewDevice
+from daemon.core.home.home_exchange import NewDevice
 from daemon.spaces.installing import device_with
 from daemon.spaces.members import member_for_admin
 from daemon.spaces.open_space import (

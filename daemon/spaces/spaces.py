@@ -29,9 +29,9 @@ from crdt.errors import (
     StoreError,
     WrongKeyError,
 )
-from daemon.faults import logged
-from daemon.home.home import make_private
-from daemon.home.space_folders import SPACES_NAME, space_folders
+from daemon.core.faults import logged
+from daemon.core.home.home import make_private
+from daemon.core.home.space_folders import SPACES_NAME, space_folders
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 from transport.lifetime import RunningPart

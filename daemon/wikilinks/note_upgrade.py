@@ -19,10 +19,10 @@ from crdt.read_model.text_search.text_index import index_again
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.sources.note_rules import NoteRules, is_upgraded
-from daemon.clocks import Clocks
 from daemon.connections.mesh_listener import MeshListener
-from daemon.faults import logged
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.writer.owner import Owner
 from daemon.sources.linking import upgrade
 from transport.lifetime import RunningPart, run_apart
 from transport.space_sync.frames import ProgramVersion, SideFrame

@@ -18,7 +18,7 @@ from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.graph.tree_edits import AddTopic, RenameTopic
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 from daemon.wikilinks.wikilinks import Wikilinks
 
 if TYPE_CHECKING:

@@ -21,9 +21,9 @@ from crdt.read_model.rows import read_edges, read_node
 from crdt.read_model.text_search.names import awaited_names, labels_with_links
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
-from daemon.clocks import Clocks
-from daemon.faults import logged
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.writer.owner import Owner
 from daemon.wikilinks.note_upgrade import NoteUpgrade
 from transport.lifetime import RunningPart, run_apart
 

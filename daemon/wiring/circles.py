@@ -18,10 +18,10 @@ from daemon.circles.publishing.note_posting import NamesReader, NotePosting
 from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.circles.records.store import OwnerStore
+from daemon.core.writer.graph import Graph
 from daemon.devices.mesh import Mesh
 from daemon.meaning.circle_models import CircleModels
 from daemon.meaning.meaning import Meaning
-from daemon.owner.graph import Graph
 from daemon.pairing.nearby import own_addresses
 from daemon.store_and_forward.box_client import meet_at_box, reaching_as
 from daemon.wiring.graph import make_embedder

@@ -17,12 +17,12 @@ from daemon.attachments.file_store import FileStore
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.text_indexer import TextIndexer
+from daemon.core.home.config import change_settings
 from daemon.devices.mesh import Mesh
 from daemon.devices.presences import (
     Presences,
     presence_frame,
 )
-from daemon.home.config import change_settings
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore

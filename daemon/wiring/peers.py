@@ -17,12 +17,12 @@ from daemon.circles.members.circles import Circles
 from daemon.connections.answering import link_stream
 from daemon.connections.outer_address import OuterAddress, OuterWish
 from daemon.connections.peer_port import PortHandlers
+from daemon.core.home.config import change_settings
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
 from daemon.devices.overview import Overview
 from daemon.devices.space_view import read_start_state
-from daemon.home.config import change_settings
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.pairing.admitting import RosterAdmission
 from daemon.pairing.afar import HANDLER_NAME, WaitingAtRelays

@@ -18,21 +18,21 @@ from daemon.access.token_requests import TokenRequests
 from daemon.api.openapi import openapi_document
 from daemon.api.routes import ROUTES
 from daemon.api.service import Service
+from daemon.core.home.config import Config, load_config
+from daemon.core.home.home import has_store, home_token_check, locked
+from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.upgrade import upgrade_home
+from daemon.core.version import VERSION
+from daemon.core.writer.owner import Owner
 from daemon.devices.notices import Notices
-from daemon.home.config import Config, load_config
-from daemon.home.home import has_store, home_token_check, locked
-from daemon.home.home_exchange import install_joined_device
-from daemon.home.upgrade import upgrade_home
 from daemon.meaning.model_choice import ModelChoice
 from daemon.meaning.model_downloads import ModelDownloads
 from daemon.notes_folders.notes_folders import NotesFolders
-from daemon.owner.owner import Owner
 from daemon.pairing.nearby import nearby_deps
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.recovering import StatementExchange
 from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
-from daemon.version import VERSION
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
     make_backup_schedule,

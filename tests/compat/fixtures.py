@@ -7,7 +7,7 @@ from pathlib import Path
 
 from crdt.index.graph_index import TRASHED
 from crdt.store.database import DATABASE_NAME, connect
-from daemon.home.setup import open_key
+from daemon.core.home.setup import open_key
 
 FIXTURES = Path(__file__).parents[1] / "vectors" / "releases"
 NOT_COPIED = shutil.ignore_patterns(".gitignore", "lock", "run.json", "*-shm")

@@ -9,7 +9,7 @@ import shutil
 from contextlib import closing
 
 from crdt.store.database import DATABASE_NAME, connect
-from daemon.home.setup import open_key
+from daemon.core.home.setup import open_key
 from tests.compat.fixtures import NOT_COPIED
 from tests.compat.programs import WITH_MODEL, ask, read, write
 from tests.compat.test_note_rules import rest

@@ -10,7 +10,7 @@ from crdt.roster.circle_roster import decode_founding
 from crdt.store.circles.circles import read_circles
 from crdt.store.database import Database
 from daemon.circles.records.opening import open_circle
-from daemon.home.setup import load_secrets, open_key
+from daemon.core.home.setup import load_secrets, open_key
 from tests.compat.programs import RELEASE_0_7, TODAY, WITH_MODEL, ask, released
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.records import DirectStore, Writer

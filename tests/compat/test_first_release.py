@@ -11,9 +11,9 @@ from itertools import count
 import pytest
 
 from crdt.store.database import connect, is_outdated
-from daemon.home.home_exchange import install_joined_device
-from daemon.home.setup import open_key
-from daemon.home.upgrade import upgrade_home
+from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.setup import open_key
+from daemon.core.home.upgrade import upgrade_home
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
 from tests.compat.programs import TODAY, ask, read, write
 from tests.support.daemons.daemons import (

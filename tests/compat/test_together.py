@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from daemon.version import VERSION
+from daemon.core.version import VERSION
 from tests.compat.fixtures import FIXTURES, copied, graph
 from tests.compat.programs import (
     LAST_RELEASE,

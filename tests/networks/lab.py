@@ -14,7 +14,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Final
 
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.networks.machines import PEER_PORT, Device, Machine
 from tests.networks.routers import INTERNET, Nat, Router
 from tests.support.daemons.daemons import environment, node_path, wait_until

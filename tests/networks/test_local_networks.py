@@ -7,7 +7,7 @@ from ipaddress import ip_address
 
 import pytest
 
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.networks.lab import Lab, pair, wait_for_edit, wait_for_link
 from tests.networks.machines import Machine
 from tests.support.daemons.daemons import wait_until

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.networks.lab import (
     PUBLIC,
     Lab,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from daemon.home.setup import initialise
+from daemon.core.home.setup import initialise
 from tests.networks.lab import Lab, add_relay
 from tests.networks.machines import Device
 from tests.support.daemons.daemons import node_path, wait_until

@@ -23,7 +23,7 @@ from crdt.graph.commands import (
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
 from crdt.store.key_sources import find_store_key
-from daemon.home.setup import load_secrets
+from daemon.core.home.setup import load_secrets
 from tests.page.thoughts import THOUGHTS
 from tests.support.daemons.daemons import make_home
 

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 import pytest
 
-from daemon.owner.bulk import MAX_LINE_BYTES
+from daemon.core.writer.bulk import MAX_LINE_BYTES
 from tests.support.daemons.daemons import Api, node_path, serving, wait_until
 
 DONE: Final = {"done": True, "applied": 0, "failed": 0}

@@ -10,7 +10,7 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Final
 
-from daemon.owner.event_log import CAPACITY
+from daemon.core.writer.event_log import CAPACITY
 from tests.support.daemons.daemons import Api, Daemon, node_path, serving
 from tests.support.daemons.watching import Watcher, document, number, watching
 

@@ -11,7 +11,7 @@ from crdt.graph.digest import format_digest
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database
 from crdt.store.key_sources import find_store_key
-from daemon.home.setup import load_secrets
+from daemon.core.home.setup import load_secrets
 from tests.support.daemons.crashing import Torment, recount
 from tests.support.daemons.daemons import make_home
 

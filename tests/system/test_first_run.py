@@ -14,7 +14,7 @@ from typing import Final
 
 import pytest
 
-from daemon.home.home import has_store
+from daemon.core.home.home import has_store
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (
     PROGRAM,

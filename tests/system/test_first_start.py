@@ -5,7 +5,7 @@ import re
 import subprocess
 from pathlib import Path
 
-from daemon.home.home import has_store
+from daemon.core.home.home import has_store
 from tests.support.daemons.daemons import PROGRAM, environment
 
 

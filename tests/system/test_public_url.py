@@ -2,7 +2,7 @@
 
 import pytest
 
-from daemon.home.config import ConfigError, load_config
+from daemon.core.home.config import ConfigError, load_config
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import make_home, serving
 

@@ -8,8 +8,8 @@ from crdt.keys.phrase import parse_phrase
 from crdt.replica.backup import open_backup
 from crdt.store.database import Database
 from daemon.api.routes import ROUTES
-from daemon.home.setup import new_device, open_key
-from daemon.home.words import are_words_of
+from daemon.core.home.setup import new_device, open_key
+from daemon.core.home.words import are_words_of
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import serving, wait_until
 from tests.support.daemons.device_groups import QUIET, peer_port

@@ -8,7 +8,7 @@ import asyncpg
 
 from crdt.store.database import Database
 from crdt.store.key_sources import find_store_key
-from daemon.home.setup import load_secrets
+from daemon.core.home.setup import load_secrets
 from tests.support.daemons.daemons import (
     Daemon,
     environment,

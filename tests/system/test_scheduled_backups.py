@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from daemon.home.home import has_store
-from daemon.home.setup import restore
+from daemon.core.home.home import has_store
+from daemon.core.home.setup import restore
 from tests.support.daemons.daemons import make_home, serving, wait_until
 
 

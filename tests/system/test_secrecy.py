@@ -13,7 +13,7 @@ import pytest
 from crdt.keys.phrase import parse_phrase
 from crdt.store.database import Database
 from crdt.store.key_sources import find_store_key
-from daemon.home.setup import load_secrets
+from daemon.core.home.setup import load_secrets
 from tests.support.daemons.daemons import Api, Daemon, environment, make_home, node_path
 from tests.support.daemons.secrecy import Lookout, forms
 

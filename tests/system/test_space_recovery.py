@@ -10,8 +10,8 @@ from crdt.errors import WrongKeyError
 from crdt.replica.backup import verify_seal
 from crdt.store.database import DATABASE_NAME, connect
 from crdt.store.space_state import read_local_spaces, read_sponsor
-from daemon.home.backup_archive import open_archive
-from daemon.home.setup import open_key
+from daemon.core.home.backup_archive import open_archive
+from daemon.core.home.setup import open_key
 from fractality_client import open_graph
 from fractality_client.spaces import folder_of_space
 from tests.support.daemons.command_line import CommandLine

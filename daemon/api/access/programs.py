@@ -18,9 +18,9 @@ from crdt.store.programs import Program, ProgramUse, read_uses
 from daemon.api.graph.vaults import tree_path
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
-from daemon.home.home import forget_program_token, keep_program_token
-from daemon.home.space_folders import home_of
-from daemon.installation import install_command, program_path
+from daemon.core.home.home import forget_program_token, keep_program_token
+from daemon.core.home.space_folders import home_of
+from daemon.core.installation import install_command, program_path
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 

@@ -22,7 +22,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.guests import GuestRound
-from daemon.record_lines import record_lines
+from daemon.core.record_lines import record_lines
 from transport.relay.guest_messages import MAX_PROPOSALS
 
 _ZIP: Final = "application/zip"

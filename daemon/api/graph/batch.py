@@ -17,7 +17,7 @@ from daemon.api import shapes
 from daemon.api.problems import Problem, ProblemError, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.service import Service
-from daemon.owner.bulk import (
+from daemon.core.writer.bulk import (
     GROUP_BYTES,
     LONE_GROUP_BYTES,
     MAX_GROUP_LINES,
@@ -26,7 +26,7 @@ from daemon.owner.bulk import (
     apply_lines,
     written_keys,
 )
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 from fractality_client.messages import Message, message_enc_hook
 
 NDJSON: Final = "application/x-ndjson"

@@ -10,7 +10,7 @@ from crdt.errors import NotFoundError
 from crdt.ids import MAX_KEY_BYTES
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
-from daemon.shown_numbers import MAX_NUMBERED
+from daemon.core.shown_numbers import MAX_NUMBERED
 from fractality_client.messages import Message
 
 Terminal = Annotated[str, msgspec.Meta(min_length=1, max_length=64)]

@@ -29,8 +29,8 @@ from consensus.rule.resonance import Resonance
 from consensus.rule.result import ConsensusNode, Result
 from crdt.errors import FractalityError
 from crdt.ids import CircleId
-from daemon.memory import uncollected
-from daemon.single_flight import SingleFlight
+from daemon.core.memory import uncollected
+from daemon.core.single_flight import SingleFlight
 from fractality_client import platform
 from transport.lifetime import RunningPart
 

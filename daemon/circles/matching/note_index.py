@@ -23,7 +23,7 @@ from daemon.circles.publishing.note_excerpts import (
     excerpt_of,
     says_nothing,
 )
-from daemon.owner.graph import Graph
+from daemon.core.writer.graph import Graph
 
 MOST_NOTES: Final = 20_000
 """So many of the most recently changed notes are compared."""

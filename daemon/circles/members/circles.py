@@ -49,7 +49,7 @@ from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
 from daemon.connections.calling import ENROL, SIGNAL
 from daemon.connections.mesh_listener import MeshListener
-from daemon.faults import places
+from daemon.core.faults import places
 from fractality_client.messages import Message
 from transport.dialing.endpoint import Handler
 from transport.lifetime import RunningPart, ended_with

@@ -31,7 +31,7 @@ from daemon.circles.members.visit_pace import VisitPace
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure

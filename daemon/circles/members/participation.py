@@ -46,7 +46,7 @@ from daemon.circles.members.sessions import CircleSessions
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from daemon.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, ModerationState, SetSummary

@@ -13,7 +13,7 @@ from crdt.circle_records.items import ItemKind, ItemName
 from crdt.errors import DiskFullError, StoreError
 from crdt.ids import CircleId, DeviceId
 from daemon.circles.members.status import SessionHealth
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from transport.circle_sync.actions import (
     CircleEnd,
     CircleNews,

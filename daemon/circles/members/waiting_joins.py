@@ -24,7 +24,7 @@ from daemon.circles.members.joining import (
     NotAdmittedError,
 )
 from daemon.circles.records.store import CircleStore
-from daemon.faults import places
+from daemon.core.faults import places
 from daemon.store_and_forward.box_client import BoxClient, ReachBox, entered
 from daemon.store_and_forward.visits import Visits
 from fractality_client.messages import message_of

@@ -40,8 +40,8 @@ from daemon.circles.publishing.placement import PlacedNode, Placement
 from daemon.circles.publishing.reporting import Reporting
 from daemon.circles.publishing.successors import successors_of
 from daemon.circles.publishing.voting import VotesOfResult, Voting, cast
+from daemon.core.writer.graph import Graph
 from daemon.meaning.meaning import Embedding
-from daemon.owner.graph import Graph
 from fractality_client.messages import Message
 
 _LEAST_PREFIX: Final = 8

@@ -23,7 +23,7 @@ from crdt.store.database import Connection
 from daemon.circles.publishing.heading_references import NOTE_BYTES, note_of_heading
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
-from daemon.owner.graph import Graph
+from daemon.core.writer.graph import Graph
 
 MOST_NODES: Final = 200_000
 """How many nodes are tried for a reference; this takes about a second."""

@@ -24,7 +24,7 @@ from crdt.replica.replica import Replica
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.bridge import Bridge
 from daemon.circles.publishing.kept_nodes import FADED, ConsensusSummary
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
 

@@ -18,8 +18,8 @@ from crdt.errors import FractalityError, NotFoundError
 from crdt.graph.events import Event
 from crdt.ids import CircleId
 from daemon.circles.publishing.thinking import Considered
+from daemon.core.writer.owner import Owner
 from daemon.meaning.meaning import Meaning
-from daemon.owner.owner import Owner
 from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)

@@ -26,7 +26,7 @@ from crdt.store.circles.circles import (
 from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 
 
 async def begin_circle(

@@ -75,8 +75,8 @@ from daemon.circles.records.changes import KeepResult, RecordsChange, entered
 from daemon.circles.records.deciding import signed_decisions
 from daemon.circles.records.excerpts import ExcerptDraft, StoredExcerpts
 from daemon.circles.records.store import CircleStore
-from daemon.clocks import Clocks
-from daemon.serial_tasks import SerialTasks, serial
+from daemon.core.clocks import Clocks
+from daemon.core.serial_tasks import SerialTasks, serial
 from fractality_client.messages import Message
 from transport.rate_limit import TokenBuckets
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Protocol, TypeVar
 
 from crdt.store.database import Connection
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 
 Found = TypeVar("Found")
 

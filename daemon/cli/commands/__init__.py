@@ -1,5 +1,5 @@
 """The commands, one file per purpose. Each calls the API and prints the answer.
 
-Code that works on the home folder itself belongs in `daemon.home`, not here.
+Code that works on the home folder itself belongs in `daemon.core.home`, not here.
 Read first: `thoughts.writing`.
 """

@@ -127,8 +127,8 @@ def restore(
     Sync, folders and daily backups start paused; the command prints how to resume them.
     The recovery phrase is read from standard input.
     """
+    from daemon.core.home.setup import refuse_existing as refuse_device
     from daemon.first_run.restoring import restore_backup
-    from daemon.home.setup import refuse_existing as refuse_device
 
     if is_check:
         _check(session, file)

@@ -64,7 +64,7 @@ def demo(session: Session, *, keep: bool, opens: bool = False) -> None:
 
 def _show(address: str, town: "Town") -> None:
     """Open the web app; unless the daemons are kept, wait for Ctrl-C."""
-    from daemon.home.home import OPEN_NAME
+    from daemon.core.home.home import OPEN_NAME
     from daemon.operations.browser import open_address
 
     open_address(address, town.devices[0].home / OPEN_NAME)

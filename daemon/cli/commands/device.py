@@ -28,14 +28,14 @@ from daemon.cli.session import Session, default_home, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import connect
-from daemon.home.machine_home import SYSTEM_HOME, give_back
-from daemon.home.space_folders import space_folders
+from daemon.core.home.machine_home import SYSTEM_HOME, give_back
+from daemon.core.home.space_folders import space_folders
 from daemon.operations.finding import Finding
 from fractality_client.spaces import spaces_of_home
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
-    from daemon.home.setup import InitResult
+    from daemon.core.home.setup import InitResult
     from daemon.services.manager import Scope
 
 
@@ -79,7 +79,7 @@ def init(
     data: recovery also needs another of your devices, a relay, a transfer folder or a
     backup.
     """
-    from daemon.home.setup import initialise
+    from daemon.core.home.setup import initialise
 
     made = initialise(session.home, name, key_source, ask_new_passphrase)
     if session.as_json:
@@ -119,7 +119,7 @@ def print_made(session: Session, made: "InitResult") -> None:
 
 
 def _print_words(words: str) -> None:
-    from daemon.home.words import words_shown
+    from daemon.core.home.words import words_shown
 
     click.echo(words_shown(words))
 
@@ -146,7 +146,7 @@ def check_words(
     The phrase is read from standard input. If you put it off at the first start,
     --show prints it until --check confirms it. Then it cannot be shown again.
     """
-    from daemon.home.words import WORDS_PURPOSE, are_words_of, words_grid
+    from daemon.core.home.words import WORDS_PURPOSE, are_words_of, words_grid
 
     if session.space is not None and not is_check:
         raise click.UsageError("With --space, 'words' needs --check.")
@@ -199,7 +199,7 @@ def passphrase(session: Session) -> None:
     Stop the daemon first. Afterwards it asks for the passphrase at each start, so run
     it in a terminal, not as a service. Backups still open with your recovery phrase.
     """
-    from daemon.home.setup import change_passphrase
+    from daemon.core.home.setup import change_passphrase
 
     change_passphrase(session.home, ask_present_passphrase, ask_new_passphrase)
     if session.as_json:
@@ -244,7 +244,7 @@ def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
 
     Port 0 selects any free port. The file run.json in the home lists the ports in use.
     """
-    from daemon.memory import uncollected
+    from daemon.core.memory import uncollected
 
     with uncollected():  # Garbage collection would take a fifth of the start.
         from daemon import app
@@ -283,8 +283,8 @@ def recover(
     The recovery phrase (24 words) is read from standard input.
     """
     from crdt.ids import SpaceId, parse_id
-    from daemon.event_loop import run_measured
-    from daemon.home.setup import refuse_existing
+    from daemon.core.event_loop import run_measured
+    from daemon.core.home.setup import refuse_existing
     from daemon.recovery.places import source_at
     from daemon.recovery.recovering_home import recover_home
 

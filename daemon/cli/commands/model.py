@@ -33,7 +33,7 @@ def model(session: Session, *, name: str | None, download: bool) -> None:
     until it has finished. --download without NAME downloads the current model.
     """
     from consensus.embedding.published_models import ENGLISH, PUBLISHED
-    from daemon.home.config import load_config, write_model
+    from daemon.core.home.config import load_config, write_model
 
     if name is None and download:
         name = load_config(session.home, os.environ, {}).model or ENGLISH.name
@@ -86,7 +86,7 @@ def _show(session: Session) -> None:
     """Print all models that have a name, and how many texts the daemon has to embed."""
     from consensus.embedding.model_folder import published_folder
     from consensus.embedding.published_models import ENGLISH, PUBLISHED
-    from daemon.home.config import load_config
+    from daemon.core.home.config import load_config
 
     used = load_config(session.home, os.environ, {}).model or ENGLISH.name
     embeddings = _embeddings(session)
@@ -137,7 +137,7 @@ def _embeddings(session: Session) -> dict[str, Any]:
 def _download(wanted: "PublishedModel", home: Path) -> None:
     from consensus.embedding.model_download import download_model
     from consensus.embedding.model_folder import BESIDE_PROGRAM
-    from daemon.home.machine_home import SYSTEM_HOME
+    from daemon.core.home.machine_home import SYSTEM_HOME
 
     # The machine's service cannot read the data folder of root.
     place = BESIDE_PROGRAM if home == SYSTEM_HOME else None

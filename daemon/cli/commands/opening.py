@@ -28,7 +28,7 @@ def open_page(session: Session, *, port: int | None) -> None:
     The address contains a single-use code that is valid for one minute. Do not share
     it. If the setting public_url is set, the address begins with it.
     """
-    from daemon.home.home import OPEN_NAME
+    from daemon.core.home.home import OPEN_NAME
     from daemon.operations.browser import open_address
 
     client = session.client()

@@ -92,7 +92,7 @@ def add(
 
     Its token is written to a file in the home that only you can read.
     """
-    from daemon.home.home import keep_program_token
+    from daemon.core.home.home import keep_program_token
 
     content = {"name": name, "write": can_write, "types": types, "networks": networks}
     # Only if they are used: a daemon of an older version may still be running.
@@ -131,7 +131,7 @@ def list_programs(session: Session) -> None:
 @pass_session
 def remove(session: Session, *, name: str) -> None:
     """Revoke the token of the program NAME. What it wrote is kept."""
-    from daemon.home.home import forget_program_token
+    from daemon.core.home.home import forget_program_token
 
     client = session.client()
     client.call("DELETE", f"/v1/programs/{_find(client, name)['id']}")
@@ -175,7 +175,7 @@ def mcp(session: Session, *, name: str | None) -> None:
     created with 'fractality programs add' or in the web app. Without NAME, the token is
     read from FRACTALITY_TOKEN. A program of a shared space needs --space.
     """
-    from daemon.installation import install_command
+    from daemon.core.installation import install_command
     from fractality_client.graph_client import TOKEN_VARIABLE, GraphClient
     from fractality_client.tokens import read_program_token
 

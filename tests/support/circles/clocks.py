@@ -4,7 +4,7 @@ import random
 import secrets
 from collections.abc import Callable
 
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 
 
 def clocks_of(

@@ -29,9 +29,9 @@ from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import OwnerStore
+from daemon.core.writer.graph import Graph
+from daemon.core.writer.owner import Owner
 from daemon.meaning.meaning import Embedding
-from daemon.owner.graph import Graph
-from daemon.owner.owner import Owner
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.contributions import MODELS
 from tests.support.circles.people import Circle as People

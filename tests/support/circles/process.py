@@ -16,7 +16,7 @@ from crdt.store.circles.circles import read_circles
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import OwnerStore
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.contributions import MODELS, vector
 from tests.support.circles.people import Circle, person

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any, Final, Self
 from urllib.parse import quote, urlencode
 
-from daemon.home.setup import InitResult, initialise
+from daemon.core.home.setup import InitResult, initialise
 from tests.support.daemons.disks import Disk
 from tests.support.daemons.forked_program import (
     ForkedProcess,

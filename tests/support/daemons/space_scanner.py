@@ -8,7 +8,7 @@ import msgspec
 from crdt.envelopes.envelope import decode, open_payload
 from crdt.keys.space_keys import SpaceKeys
 from crdt.store.database import Database
-from daemon.home.setup import Secrets, load_secrets, open_key
+from daemon.core.home.setup import Secrets, load_secrets, open_key
 from tests.support.daemons.secrecy import Lookout
 from tests.support.replicas.remains import unpacked
 

@@ -17,7 +17,8 @@ from crdt.ids import DeviceId
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.roster.membership import RosterChange
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
+from daemon.core.writer.owner import Owner
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
@@ -26,7 +27,6 @@ from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.status import PeerStatus
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
-from daemon.owner.owner import Owner
 from tests.support.links.links import MemoryLink, memory_pair
 from tests.support.replicas.replicas import SPACE_KEYS, START_MS, Device, dice
 from transport.dialing.reasons import Linked

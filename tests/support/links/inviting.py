@@ -10,8 +10,8 @@ from pathlib import Path
 from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from crdt.store.database import Database
-from daemon.home.setup import Secrets, load_secrets, open_key
-from daemon.owner.owner import Owner
+from daemon.core.home.setup import Secrets, load_secrets, open_key
+from daemon.core.writer.owner import Owner
 from daemon.pairing.admitting import RosterAdmission
 from daemon.pairing.joining import JoinDeps
 from daemon.pairing.joining_home import JoinResult, join_home

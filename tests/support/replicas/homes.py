@@ -9,7 +9,13 @@ from typing import Final
 from crdt.graph.commands import PutBody, PutEdge, PutNode
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
-from daemon.home.setup import InitResult, Secrets, initialise, load_secrets, open_key
+from daemon.core.home.setup import (
+    InitResult,
+    Secrets,
+    initialise,
+    load_secrets,
+    open_key,
+)
 
 NOW_MS: Final = 1_800_000_000_000
 

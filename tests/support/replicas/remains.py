@@ -10,7 +10,7 @@ from crdt.envelopes.envelope import decode, open_payload
 from crdt.errors import PeerError
 from crdt.store.base_texts import DELTA, decompress
 from crdt.store.database import DATABASE_NAME, connect
-from daemon.home.setup import load_secrets, open_key
+from daemon.core.home.setup import load_secrets, open_key
 from fractality_client.spaces import folder_of_space
 from transport.folder_sync.sealed_file import (
     FileKind,

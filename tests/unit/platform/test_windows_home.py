@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from daemon.cli.root import cli
-from daemon.home.home import DATABASE_NAME, JOINED_NAME
+from daemon.core.home.home import DATABASE_NAME, JOINED_NAME
 from daemon.operations.doctor import examine
 from fractality_client import platform
 from fractality_client.platform import windows_home

@@ -22,7 +22,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
 from daemon.client import Client, Document, ProblemError
-from daemon.record_lines import record_lines
+from daemon.core.record_lines import record_lines
 
 _COLUMNS: Final = (
     Column("id"),

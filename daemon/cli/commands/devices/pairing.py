@@ -154,7 +154,7 @@ def _join_without_daemon(
 ) -> "JoinResult":
     """Join with a home for which no daemon is running."""
     # These imports are slow, and other commands should not wait for them.
-    from daemon.event_loop import run_measured
+    from daemon.core.event_loop import run_measured
     from daemon.pairing.afar import parse_place
     from daemon.pairing.joining_home import join_home
     from daemon.pairing.nearby import nearby_deps

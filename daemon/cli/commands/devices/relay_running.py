@@ -262,7 +262,7 @@ def needing_packages() -> Iterator[None]:
         yield
     except ModuleNotFoundError as error:
         if error.name in {"asyncpg", "strawberry"}:
-            from daemon.installation import install_command
+            from daemon.core.installation import install_command
 
             raise StoreError(f"{_NOT_INSTALLED} {install_command('relay')}") from None
         raise

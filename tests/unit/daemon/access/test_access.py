@@ -23,7 +23,7 @@ from daemon.access.access import (
 from daemon.access.browsers import MAX_SESSIONS
 from daemon.api.program_calls import seen_by
 from daemon.api.service import Service
-from daemon.owner.owner import Owner
+from daemon.core.writer.owner import Owner
 from tests.support.replicas.replicas import START_MS, Device, dice
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from crdt import errors
 from daemon.api.problems import Problem, ProblemError, problem_of, problem_response
-from daemon.faults import NotJsonError
+from daemon.core.faults import NotJsonError
 
 
 @pytest.mark.parametrize(

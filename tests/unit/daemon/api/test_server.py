@@ -10,7 +10,7 @@ from daemon.access.access import access_without_store
 from daemon.api.routing import Call, route
 from daemon.api.server import LOOPBACK, ApiServer, PortInUseError, bound_socket
 from daemon.api.service import ServedHome
-from daemon.metrics import Metrics
+from daemon.core.metrics import Metrics
 
 
 def test_a_port_is_taken_before_requests_are_answered() -> None:

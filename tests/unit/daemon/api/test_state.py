@@ -7,7 +7,7 @@ import pytest
 
 from daemon.api.problems import ProblemError
 from daemon.api.state import put_model
-from daemon.home.config import ConfigError
+from daemon.core.home.config import ConfigError
 
 
 async def test_faulty_settings_are_not_taken_for_a_home_without_a_device() -> None:

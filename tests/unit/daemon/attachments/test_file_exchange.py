@@ -15,7 +15,7 @@ from daemon.attachments.exchange import FileExchange
 from daemon.attachments.file_store import FileStore
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.piece_requests import MAX_WAITING
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
 from tests.support.replicas.replicas import scratch_folder
 from tests.support.simulation.loop import simulate, wakes_in_an_hour
 from tests.support.waiting import until

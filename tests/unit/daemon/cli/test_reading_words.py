@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from crdt.errors import InvalidError
 from crdt.keys.phrase import new_phrase, parse_phrase
 from daemon.cli.asking import read_words
+from daemon.core.home.words import words_shown
 from daemon.first_run.shown_words import ShownWords
-from daemon.home.words import words_shown
 
 
 def in_columns(phrase):

@@ -6,7 +6,7 @@ import click
 import pytest
 
 from daemon.cli.root import cli
-from daemon.home.space_commands import works_in_a_space
+from daemon.core.home.space_commands import works_in_a_space
 from tests.support.daemons.fake_daemon import ok
 
 FAMILY, OWN = "f" * 26, "o" * 26

@@ -22,7 +22,6 @@ from crdt.roster.roster import Roster
 from crdt.roster.statement import decode_statement, sign_statement, statement_hash
 from crdt.roster.statement_kinds import Enrol, Remove, Rename
 from crdt.vectors import EMPTY_CHAIN
-from daemon.clocks import Clocks
 from daemon.connections.shown_statements import (
     LARGEST_SHOWN,
     MAX_HASHES,
@@ -31,13 +30,14 @@ from daemon.connections.shown_statements import (
     Answered,
     fitting,
 )
+from daemon.core.clocks import Clocks
+from daemon.core.writer.owner import Owner
 from daemon.devices.introduction import (
     BURST,
     IntroductionRequest,
     Introductions,
     own_statements,
 )
-from daemon.owner.owner import Owner
 from tests.support.replicas.replicas import (
     SPACE_KEYS,
     START_MS,

@@ -24,11 +24,11 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Database
 from daemon.circles.publishing.thoughts import Job, Thoughts
-from daemon.clocks import Clocks
+from daemon.core.clocks import Clocks
+from daemon.core.writer.owner import Owner
 from daemon.meaning.meaning import TURNED_OFF, Meaning, MeaningStatus
 from daemon.meaning.power import PowerSource
 from daemon.meaning.vector_sharing import VectorSharing
-from daemon.owner.owner import Owner
 from tests.support.circles.stand_in_model import (
     ABSENT_FOLDER,
     BROKEN_FOLDER,

@@ -14,6 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from daemon.core.writer.owner import Owner
 from daemon.operations.backup_writer import BackupSource, BackupWriter
 from daemon.operations.backups import (
     ScheduledBackups,
@@ -21,7 +22,6 @@ from daemon.operations.backups import (
     copy_whole,
     superfluous,
 )
-from daemon.owner.owner import Owner
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 from tests.support.waiting import until
 

@@ -17,8 +17,8 @@ from crdt.read_model.stream_archive import archive_path
 from crdt.read_model.streams import DAY_MS
 from crdt.store.database import Database
 from crdt.store.settings import ALL_CARRIED, write_carried
-from daemon.home.home import api_token, locked
-from daemon.home.setup import initialise, open_key
+from daemon.core.home.home import api_token, locked
+from daemon.core.home.setup import initialise, open_key
 from daemon.operations.backups import note_backup
 from daemon.operations.doctor import LEAST_FREE_BYTES, examine, free_space
 from daemon.operations.finding import CheckFailedError, Finding

@@ -13,10 +13,10 @@ import pytest
 from crdt.ids import DeviceId, parse_id
 from crdt.replica.carrying_over import FormerDevice
 from crdt.replica.replica import Replica
-from daemon.clocks import Clocks
-from daemon.home.home_exchange import former_stores
-from daemon.home.setup import open_key
-from daemon.owner.owner import Owner
+from daemon.core.clocks import Clocks
+from daemon.core.home.home_exchange import former_stores
+from daemon.core.home.setup import open_key
+from daemon.core.writer.owner import Owner
 from daemon.pairing.carrying_over import KEPT_SECONDS, CarryingOver
 from tests.support.links.inviting import inviting
 from tests.support.replicas.homes import NOW_MS, open_home

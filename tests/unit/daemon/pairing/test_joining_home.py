@@ -13,9 +13,9 @@ from crdt.ids import DeviceId, format_id, parse_id
 from crdt.keys.device_names import open_name
 from crdt.replica.carrying_over import FormerDevice
 from crdt.store.database import DATABASE_NAME, Database
-from daemon.home.home import JOINED_NAME, locked
-from daemon.home.home_exchange import install_joined_device
-from daemon.home.setup import load_secrets, open_key
+from daemon.core.home.home import JOINED_NAME, locked
+from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.setup import load_secrets, open_key
 from daemon.pairing.joining import MAX_REPEATS, NoInviterError, PairingLostError
 from daemon.pairing.joining_home import HomeJoiner
 from tests.support.links.inviting import PLACE, Inviter, inviting

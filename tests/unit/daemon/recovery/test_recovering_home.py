@@ -14,7 +14,7 @@ from crdt.keys.identity import Identity
 from crdt.keys.phrase import new_phrase
 from crdt.keys.space_keys import new_space_keys
 from crdt.roster.authoring import found_space
-from daemon.home.setup import InitResult
+from daemon.core.home.setup import InitResult
 from daemon.recovery.recovering_home import recover_home
 from daemon.recovery.source import FoundStatements, NothingFoundError
 from tests.support.replicas.homes import new_home, open_home

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from crdt.errors import InvalidError
-from daemon.home.machine_home import SYSTEM_HOME
+from daemon.core.home.machine_home import SYSTEM_HOME
 from daemon.services import service, systemd
 from daemon.services.manager import ServiceError
 from daemon.services.systemd import Systemd

@@ -12,7 +12,7 @@ from crdt.read_model.scoped_reader import ScopedReader
 from crdt.read_model.text_search import text_index
 from crdt.read_model.text_search.languages import stop_words
 from crdt.store.database import Database
-from daemon.owner.upkeep import Upkeep
+from daemon.core.writer.upkeep import Upkeep
 from tests.support.replicas.replicas import STORE_KEY, Device
 from tests.unit.crdt.read_model.test_graph_reader import running
 from tests.unit.crdt.read_model.text_search.test_search import keys, write

@@ -3,7 +3,7 @@
 from crdt.circle_records.items import ItemKind
 from crdt.store.circles.circles import read_circles
 from daemon.circles.records.opening import begin_circle, open_circle
-from daemon.owner.upkeep import Upkeep
+from daemon.core.writer.upkeep import Upkeep
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.people import Circle, person
 from tests.support.circles.records import DirectStore, writer

@@ -9,8 +9,8 @@ from crdt.ids import format_id
 from crdt.keys.crypto import person_id, person_keys
 from crdt.keys.phrase import new_phrase, parse_phrase
 from crdt.store.database import Database
-from daemon.home.home import has_store
-from daemon.home.setup import load_secrets, open_key
+from daemon.core.home.home import has_store
+from daemon.core.home.setup import load_secrets, open_key
 from daemon.services.unit_file import fill
 from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine, tells_words

@@ -1,0 +1,39 @@
+"""Names what a restored or recovered device leaves paused, and how to resume it."""
+
+from collections.abc import Mapping
+from typing import Final, Literal, TypeAlias
+
+import msgspec
+
+from daemon.core.home.space_commands import with_space
+from fractality_client import platform
+
+PartKind: TypeAlias = Literal[
+    "sync", "shared_folder", "notes_folder", "backup_schedule"
+]
+_COMMANDS: Final[Mapping[PartKind, str]] = {
+    "sync": "fractality sync --resume",
+    "shared_folder": "fractality relay add",
+    "notes_folder": "fractality folder resume",
+    "backup_schedule": "fractality backup --schedule",
+}
+
+
+class PausedPart(msgspec.Struct, frozen=True):
+    """Something that would act outside the home, and waits for the person."""
+
+    kind: PartKind
+    path: str | None
+    """Its folder; null for `sync`."""
+    command: str
+    """The command that resumes it."""
+
+    def in_space(self, space: str | None) -> "PausedPart":
+        """Return it as a part of the shared space with this id, if one is given."""
+        return PausedPart(self.kind, self.path, with_space(self.command, space))
+
+
+def paused_part(kind: PartKind, path: str | None = None) -> PausedPart:
+    """Return a part with the command that resumes it."""
+    argument = "" if path is None else f" {platform.quote(path)}"
+    return PausedPart(kind, path, _COMMANDS[kind] + argument)

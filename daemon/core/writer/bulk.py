@@ -1,0 +1,90 @@
+"""Decodes and applies the lines of a bulk request in the owner's thread.
+
+The event loop only passes bytes on. Decoding there would delay its other work, and both
+threads would compete for the interpreter lock at every row that is written.
+"""
+
+from collections.abc import Sequence
+from contextlib import nullcontext
+from typing import Final
+
+import msgspec
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import AddNode, AnyCommand, PatchNode, PutBody, PutNode
+from crdt.graph.limits import check_asked
+from crdt.ids import NodeKey
+from crdt.replica.replica import Replica
+from daemon.core.faults import decoding_fault
+from daemon.core.memory import uncollected
+
+MAX_LINE_BYTES: Final = 1024 * 1024
+GROUP_BYTES: Final = 256 * 1024
+"""Size of a commit while others write too: they wait for it."""
+LONE_GROUP_BYTES: Final = 2 * 1024 * 1024
+"""Size of a commit while nobody else writes; larger ones cost less per line."""
+MAX_GROUP_LINES: Final = 10_000
+"""A short line takes as much time as a long one, and nothing ends a commit early."""
+_FEW_LINES: Final = 100
+"""So few leave no garbage that would be worth a thought."""
+
+_decoder = msgspec.json.Decoder(AnyCommand)
+
+
+class FailedCommand(msgspec.Struct, frozen=True):
+    """A line that was refused."""
+
+    line: int
+    error: RefusedError
+
+
+class Applied(msgspec.Struct, frozen=True):
+    """The result of a group of lines."""
+
+    count: int
+    refusals: Sequence[FailedCommand]
+
+
+def apply_lines(
+    replica: Replica,
+    lines: Sequence[bytes],
+    first_line: int,
+    now_ms: int,
+    request: bytes | None = None,
+) -> Applied:
+    """Carry out lines of `POST /v1/batch` in order, in one commit.
+
+    Lines with the same `request` are undone together.
+    """
+    numbers = [number for number, line in enumerate(lines, first_line) if line.strip()]
+    with uncollected() if len(numbers) > _FEW_LINES else nullcontext():
+        asked = [_decoded(line) for line in lines if line.strip()]
+        commands = [each for each in asked if not isinstance(each, RefusedError)]
+        outcomes = iter(replica.apply(commands, now_ms, request))
+    answers = [
+        each if isinstance(each, RefusedError) else next(outcomes) for each in asked
+    ]
+    refusals = [
+        FailedCommand(number, answer)
+        for number, answer in zip(numbers, answers, strict=True)
+        if isinstance(answer, RefusedError)
+    ]
+    return Applied(len(answers) - len(refusals), refusals)
+
+
+def written_keys(lines: Sequence[bytes]) -> list[NodeKey]:
+    """Return the nodes whose label, metadata or text some lines write."""
+    commands = (_decoded(line) for line in lines if line.strip())
+    writing = PutNode | AddNode | PatchNode | PutBody
+    return [*{NodeKey(e.key): None for e in commands if isinstance(e, writing)}]
+
+
+def _decoded(line: bytes) -> AnyCommand | RefusedError:
+    try:
+        command: AnyCommand = _decoder.decode(line)
+        check_asked(command)
+    except RefusedError as error:
+        return error
+    except (msgspec.MsgspecError, UnicodeError, RecursionError) as error:
+        return decoding_fault(error)
+    return command
