@@ -43,8 +43,8 @@ from daemon.core.metrics import Metrics
 from daemon.core.terminal import lines_heard
 from daemon.first_run.first_run import FirstRun, SetupState
 from daemon.operations.browser import open_address
-from daemon.pairing.nearby import nearby_deps
 from daemon.services.notify import is_service
+from daemon.sync.pairing.nearby import nearby_deps
 from fractality_client import platform
 
 _INVITATION: Final = (

@@ -32,9 +32,9 @@ from daemon.first_run.first_run import (
 )
 from daemon.first_run.restored_files import FoundAttachments
 from daemon.first_run.restored_spaces import RestoredSpace
-from daemon.pairing.afar import parse_place
-from daemon.pairing.joining import PairingLostError
-from daemon.pairing.joining_home import JoinResult
+from daemon.sync.pairing.afar import parse_place
+from daemon.sync.pairing.joining import PairingLostError
+from daemon.sync.pairing.joining_home import JoinResult
 from fractality_client.messages import message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link

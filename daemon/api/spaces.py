@@ -20,8 +20,6 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
-from daemon.pairing.afar import parse_place
-from daemon.pairing.joining import PairingLostError
 from daemon.spaces import members
 from daemon.spaces.choices import choose_to_follow, leave_space
 from daemon.spaces.following import wants_to_follow
@@ -29,6 +27,8 @@ from daemon.spaces.founding import add_own_relays, found_shared_space
 from daemon.spaces.open_space import own_member
 from daemon.spaces.roles import change_role
 from daemon.spaces.spaces import SharedSpace
+from daemon.sync.pairing.afar import parse_place
+from daemon.sync.pairing.joining import PairingLostError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link

@@ -13,8 +13,8 @@ from typing import Final, Protocol
 
 from crdt.errors import NotFoundError, PeerError, StoreError
 from crdt.keys.space_keys import EpochKey
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
-from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 from transport.file_sync.plan import ROOM_BYTES, FileNeeds, FilePlan, plan_files

@@ -10,11 +10,11 @@ from crdt.circle_records.box_keys import BoxKeys
 from crdt.ids import DeviceId
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.relay_visit import RelayedDeps, RelayKnowledge, RelayVisit
-from daemon.connections.mesh_listener import MeshListener
-from daemon.store_and_forward.box_client import (
+from daemon.sync.connections.mesh_listener import MeshListener
+from daemon.sync.store_and_forward.box_client import (
     talking,
 )
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.store_and_forward.visits import Visits
 from transport.file_sync.frames import (
     FileHash,
 )

@@ -27,8 +27,8 @@ from daemon.attachments.copies import Copies
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.piece_requests import Giving
 from daemon.attachments.pipes import GivingPipe, open_pipe
-from daemon.connections.mesh_listener import MeshListener
 from daemon.core.clocks import Clocks
+from daemon.sync.connections.mesh_listener import MeshListener
 from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import Stream

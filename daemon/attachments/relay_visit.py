@@ -32,7 +32,7 @@ from crdt.ids import DeviceId, SpaceId
 from crdt.keys.space_keys import EpochKey
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.file_store import HeldFile
-from daemon.store_and_forward.box_client import (
+from daemon.sync.store_and_forward.box_client import (
     BoxClient,
     BoxRefusedError,
     BoxView,

@@ -41,9 +41,9 @@ from daemon.first_run.restored_files import FoundAttachments
 from daemon.first_run.restored_spaces import RestoredSpace
 from daemon.first_run.restoring import restore_backup
 from daemon.first_run.shown_words import ShownWords
-from daemon.pairing.afar import InviterPlace, TypedPlace
-from daemon.pairing.joining import JoinDeps, PostToInviter
-from daemon.pairing.joining_home import JoinResult, join_home
+from daemon.sync.pairing.afar import InviterPlace, TypedPlace
+from daemon.sync.pairing.joining import JoinDeps, PostToInviter
+from daemon.sync.pairing.joining_home import JoinResult, join_home
 from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.waiting import wait_at_most
@@ -205,7 +205,7 @@ class FirstRun:
     ) -> JoinResult:
         """Join the devices of a person who shows a code on one of them.
 
-        Raises what `daemon.pairing.joining.join` raises.
+        Raises what `daemon.sync.pairing.joining.join` raises.
         """
         deps = msgspec.structs.replace(self._deps, post=self._telling(self._deps.post))
         return await self._make(
@@ -260,11 +260,11 @@ class FirstRun:
     ) -> InitResult:
         """Make a new device with the words and what is at an address or in a folder.
 
-        Raises what `daemon.recovery.recovering_home.recover_home` raises.
+        Raises what `daemon.sync.recovery.recovering_home.recover_home` raises.
         """
         # These load what only links and folders need.
-        from daemon.recovery.places import source_at
-        from daemon.recovery.recovering_home import recover_home
+        from daemon.sync.recovery.places import source_at
+        from daemon.sync.recovery.recovering_home import recover_home
 
         source = source_at(place, self.home)
         return await self._make(

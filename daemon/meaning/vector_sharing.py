@@ -17,9 +17,9 @@ from typing import Final, Protocol, TypeAlias
 import msgspec
 
 from crdt.ids import DeviceId
-from daemon.connections.mesh_listener import MeshListener
 from daemon.core.clocks import Clocks
 from daemon.meaning.vector_samples import VectorSamples
+from daemon.sync.connections.mesh_listener import MeshListener
 from transport.link import LinkClosedError
 from transport.space_sync.frames import (
     EmbeddingState,

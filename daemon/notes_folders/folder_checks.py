@@ -22,7 +22,7 @@ from daemon.notes_folders.other_spaces import (
     remove_marker,
     write_marker,
 )
-from daemon.store_and_forward.disk import checked_folder as checked_place
+from daemon.sync.store_and_forward.disk import checked_folder as checked_place
 from fractality_client.messages import Message
 
 

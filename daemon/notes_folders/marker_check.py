@@ -13,7 +13,7 @@ from daemon.notes_folders.disk.marker_stamp import MarkerStamp, is_same_marker
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.note_paths import is_synced
 from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 
 
 class MarkerCheck:

@@ -72,8 +72,8 @@ from daemon.notes_folders.note_paths import (
     second_version,
 )
 from daemon.sources import foreign_files
-from daemon.store_and_forward.careful_renames import exchange, rename_if_free
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.careful_renames import exchange, rename_if_free
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client import platform
 from fractality_client.messages import message_of
 

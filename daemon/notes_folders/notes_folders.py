@@ -41,7 +41,7 @@ from daemon.interchange.folder_marker import has_marker
 from daemon.notes_folders.disk.marker_stamp import MarkerStamp
 from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
-from daemon.store_and_forward.scan_report import ScanReport
+from daemon.sync.store_and_forward.scan_report import ScanReport
 from fractality_client.messages import Message
 from fractality_client.platform import quote
 from transport.lifetime import RunningPart

@@ -23,7 +23,7 @@ from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.skip_rules import SkipRule, rule_by_name
 from daemon.sources.arranging.folder_tree import folders_of, is_within
 from daemon.sources.foreign_files import ODD_NAME, shown_name
-from daemon.store_and_forward.disk import FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFaultError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 

@@ -17,7 +17,7 @@ from daemon.notes_folders.notes_disk import NotesDisk, disk_at
 from daemon.notes_folders.reconcile.actions import FileAction, RemoveNode
 from daemon.notes_folders.reconcile.states import Scanned
 from daemon.sources.renames import BY_LINES, similar
-from daemon.store_and_forward.disk import FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFaultError
 
 
 class RenamedFiles:

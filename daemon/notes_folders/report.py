@@ -10,8 +10,8 @@ from daemon.core.home.paused_parts import paused_part
 from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.disk.errors import ERASED
-from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
-from daemon.store_and_forward.scan_report import ScanReport
+from daemon.sync.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
+from daemon.sync.store_and_forward.scan_report import ScanReport
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 

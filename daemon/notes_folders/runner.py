@@ -20,7 +20,7 @@ from daemon.core.faults import logged
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.cycle import FolderCycle
 from daemon.notes_folders.note_paths import is_any_below
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 
 logger = logging.getLogger(__name__)
 

@@ -23,7 +23,7 @@ from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.notes_folders.transfers import TransferPendingError, Transfers
 from daemon.notes_folders.unreadable_files import still_listed
 from daemon.sources.foreign_files import is_helper
-from daemon.store_and_forward.disk import FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFaultError
 from fractality_client.messages import message_of
 
 _MOVED_MS: Final = 10_000

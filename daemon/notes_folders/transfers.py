@@ -26,7 +26,7 @@ from daemon.notes_folders.disk.errors import (
     NOT_STORED,
     BlockedFileError,
 )
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client.messages import message_of
 
 _Result = TypeVar("_Result")

@@ -18,7 +18,12 @@ from crdt.errors import MalformedError, PeerError
 from crdt.store.phones import Phone
 from daemon.phones.outbox import MAX_ENTRY_BYTES, claimed_space
 from daemon.phones.tunnel import hand_in, offer
-from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
+from daemon.sync.store_and_forward.box_client import (
+    BoxClient,
+    BoxView,
+    ReachBox,
+    entered,
+)
 from transport.phones.sealing import open_item
 from transport.rate_limit import TokenBucket
 from transport.relay.failures import RelayError

@@ -23,14 +23,14 @@ from crdt.keys.crypto import KEY_BYTES
 from crdt.store.phones import Phone
 from daemon.access.access import Access
 from daemon.access.browsers import browser_name
-from daemon.connections.mesh_listener import MeshListener
 from daemon.core.clocks import Clocks
 from daemon.core.faults import logged
-from daemon.devices.mesh import Mesh
 from daemon.phones.app_hosts import apps_at
 from daemon.phones.invitation import LIFE_MS, PhoneInvitation
-from daemon.store_and_forward.box_client import reaching_as
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.connections.mesh_listener import MeshListener
+from daemon.sync.devices.mesh import Mesh
+from daemon.sync.store_and_forward.box_client import reaching_as
+from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import network_of

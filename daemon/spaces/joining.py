@@ -15,20 +15,20 @@ from crdt.ids import format_id
 from crdt.roster.member_names import name_of_device
 from crdt.roster.statement_kinds import Role
 from daemon.core.home.home_exchange import write_device
-from daemon.pairing.afar import TypedPlace
-from daemon.pairing.joining import (
+from daemon.spaces.coordinator import SpaceCoordinator
+from daemon.spaces.installing import check_role_fits, install_device
+from daemon.spaces.open_space import is_admitted
+from daemon.spaces.recovering import refusing_relays
+from daemon.spaces.spaces import SharedSpace, SharedSpaces
+from daemon.sync.pairing.afar import TypedPlace
+from daemon.sync.pairing.joining import (
     JoinDeps,
     JoiningDevice,
     NoInviterError,
     PairingLostError,
     join,
 )
-from daemon.pairing.joining_home import new_device_of
-from daemon.spaces.coordinator import SpaceCoordinator
-from daemon.spaces.installing import check_role_fits, install_device
-from daemon.spaces.open_space import is_admitted
-from daemon.spaces.recovering import refusing_relays
-from daemon.spaces.spaces import SharedSpace, SharedSpaces
+from daemon.sync.pairing.joining_home import new_device_of
 from fractality_client.messages import Message
 from transport.pairing.causes import PairingError
 from transport.pairing.inviter import LIFETIME_MS

@@ -16,11 +16,11 @@ from crdt.roster.roster import Member, Role
 from crdt.roster.rules import MAX_READERS, readers
 from daemon.access.programs import NotGrantedError
 from daemon.attachments.attachments import Attachments
-from daemon.devices.overview import Overview
-from daemon.devices.space_view import SpaceView
-from daemon.pairing.pairing import MemberOffer, Pairing
 from daemon.spaces.installing import has_unaccepted
 from daemon.spaces.open_space import RunningSpace
+from daemon.sync.devices.overview import Overview
+from daemon.sync.devices.space_view import SpaceView
+from daemon.sync.pairing.pairing import MemberOffer, Pairing
 from fractality_client.messages import Message
 
 _BY_RIGHTS: Final = [Role.ADMIN, Role.WRITER, Role.READER]

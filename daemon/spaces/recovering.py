@@ -21,10 +21,7 @@ from crdt.roster.member_names import name_of_device
 from crdt.roster.member_requests import next_identity
 from crdt.roster.membership import Membership
 from crdt.store.space_state import read_sponsor, write_sponsor
-from daemon.connections.calling import ENROL
-from daemon.connections.mesh_listener import MeshListener
 from daemon.core.clocks import Clocks
-from daemon.devices.introduction import Introductions
 from daemon.spaces.installing import device_with, install_device
 from daemon.spaces.open_space import (
     RunningSpace,
@@ -34,6 +31,9 @@ from daemon.spaces.open_space import (
 )
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import DeviceRecord
+from daemon.sync.connections.calling import ENROL
+from daemon.sync.connections.mesh_listener import MeshListener
+from daemon.sync.devices.introduction import Introductions
 from fractality_client.messages import Message
 from transport.dialing.endpoint import PostError, post
 from transport.dialing.reasons import DialFailed, RelayFailure

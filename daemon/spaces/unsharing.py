@@ -33,7 +33,7 @@ from daemon.notes_folders.report import NotesFolderReport
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import UnshareRecord
-from daemon.store_and_forward.careful_renames import rename_if_free
+from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from fractality_client.messages import Message
 
 _ID_BYTES: Final = 8

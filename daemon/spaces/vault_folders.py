@@ -48,7 +48,7 @@ from daemon.spaces.open_space import RunningSpace, is_admitted, vault_around
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import FolderRecord
 from daemon.spaces.unsharing import follow_unshare
-from daemon.store_and_forward.careful_renames import rename_if_free
+from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from fractality_client import platform
 from fractality_client.messages import Message
 

@@ -19,11 +19,11 @@ from crdt.read_model.text_search.text_index import index_again
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.sources.note_rules import NoteRules, is_upgraded
-from daemon.connections.mesh_listener import MeshListener
 from daemon.core.clocks import Clocks
 from daemon.core.faults import logged
 from daemon.core.writer.owner import Owner
 from daemon.sources.linking import upgrade
+from daemon.sync.connections.mesh_listener import MeshListener
 from transport.lifetime import RunningPart, run_apart
 from transport.space_sync.frames import ProgramVersion, SideFrame
 

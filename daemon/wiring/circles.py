@@ -19,11 +19,11 @@ from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.circles.records.store import OwnerStore
 from daemon.core.writer.graph import Graph
-from daemon.devices.mesh import Mesh
 from daemon.meaning.circle_models import CircleModels
 from daemon.meaning.meaning import Meaning
-from daemon.pairing.nearby import own_addresses
-from daemon.store_and_forward.box_client import meet_at_box, reaching_as
+from daemon.sync.devices.mesh import Mesh
+from daemon.sync.pairing.nearby import own_addresses
+from daemon.sync.store_and_forward.box_client import meet_at_box, reaching_as
 from daemon.wiring.graph import make_embedder
 from daemon.wiring.store import OpenStore
 from transport.lifetime import run_apart

@@ -18,14 +18,6 @@ from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.text_indexer import TextIndexer
 from daemon.core.home.config import change_settings
-from daemon.devices.mesh import Mesh
-from daemon.devices.presences import (
-    Presences,
-    presence_frame,
-)
-from daemon.live.aliases import SECRET_BYTES
-from daemon.live.bodies import LiveBodies
-from daemon.live.room import BodyStore
 from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
 from daemon.meaning.model_choice import model_of
@@ -38,6 +30,14 @@ from daemon.operations.backup_writer import BackupSource, BackupWriter
 from daemon.operations.backups import ScheduledBackups
 from daemon.operations.erasing import Erasing
 from daemon.spaces.spaces import SharedSpaces
+from daemon.sync.devices.mesh import Mesh
+from daemon.sync.devices.presences import (
+    Presences,
+    presence_frame,
+)
+from daemon.sync.live.aliases import SECRET_BYTES
+from daemon.sync.live.bodies import LiveBodies
+from daemon.sync.live.room import BodyStore
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore

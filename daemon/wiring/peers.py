@@ -14,28 +14,28 @@ from daemon.attachments.by_folder import FilesByFolder
 from daemon.attachments.by_relay import FilesByRelays
 from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.members.circles import Circles
-from daemon.connections.answering import link_stream
-from daemon.connections.outer_address import OuterAddress, OuterWish
-from daemon.connections.peer_port import PortHandlers
 from daemon.core.home.config import change_settings
-from daemon.devices.checkpoint_spool import CheckpointSpool
-from daemon.devices.mesh import Mesh, MeshDeps
-from daemon.devices.notices import Notices
-from daemon.devices.overview import Overview
-from daemon.devices.space_view import read_start_state
 from daemon.notes_folders.notes_folders import NotesFolders
-from daemon.pairing.admitting import RosterAdmission
-from daemon.pairing.afar import HANDLER_NAME, WaitingAtRelays
-from daemon.pairing.carrying_over import CarryingOver
-from daemon.pairing.joining_home import HomeJoiner
-from daemon.pairing.nearby import nearby_deps, own_addresses
-from daemon.pairing.pairing import Pairing
 from daemon.phones.server import AppSetting, PhoneServer
-from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
-from daemon.recovery.roster_request import answer_recovery
-from daemon.shared_folders.handover import Handover
-from daemon.shared_folders.shared_folders import FolderStep, SharedFolders
-from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.connections.answering import link_stream
+from daemon.sync.connections.outer_address import OuterAddress, OuterWish
+from daemon.sync.connections.peer_port import PortHandlers
+from daemon.sync.devices.checkpoint_spool import CheckpointSpool
+from daemon.sync.devices.mesh import Mesh, MeshDeps
+from daemon.sync.devices.notices import Notices
+from daemon.sync.devices.overview import Overview
+from daemon.sync.devices.space_view import read_start_state
+from daemon.sync.pairing.admitting import RosterAdmission
+from daemon.sync.pairing.afar import HANDLER_NAME, WaitingAtRelays
+from daemon.sync.pairing.carrying_over import CarryingOver
+from daemon.sync.pairing.joining_home import HomeJoiner
+from daemon.sync.pairing.nearby import nearby_deps, own_addresses
+from daemon.sync.pairing.pairing import Pairing
+from daemon.sync.recovery.roster_request import HANDLER_NAME as RECOVER
+from daemon.sync.recovery.roster_request import answer_recovery
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.transfer_folders.handover import Handover
+from daemon.sync.transfer_folders.shared_folders import FolderStep, SharedFolders
 from daemon.wiring.store import OpenStore
 from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery

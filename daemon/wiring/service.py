@@ -24,15 +24,15 @@ from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.upgrade import upgrade_home
 from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
-from daemon.devices.notices import Notices
 from daemon.meaning.model_choice import ModelChoice
 from daemon.meaning.model_downloads import ModelDownloads
 from daemon.notes_folders.notes_folders import NotesFolders
-from daemon.pairing.nearby import nearby_deps
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.recovering import StatementExchange
 from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
+from daemon.sync.devices.notices import Notices
+from daemon.sync.pairing.nearby import nearby_deps
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
     make_backup_schedule,

@@ -20,14 +20,14 @@ from crdt.store.key_sources import StoreKey
 from daemon.access.access import Access, open_access
 from daemon.access.browsers import Browsers
 from daemon.api.service import Service
-from daemon.connections.peer_port import PeerPort
 from daemon.core.clocks import Clocks
 from daemon.core.home.config import Config
 from daemon.core.home.setup import Secrets, load_secrets
 from daemon.core.metrics import Metrics
 from daemon.core.writer.event_log import EventLog
 from daemon.core.writer.owner import Owner
-from daemon.pairing.pairing import PairingPort
+from daemon.sync.connections.peer_port import PeerPort
+from daemon.sync.pairing.pairing import PairingPort
 from transport.lifetime import ended_with
 
 

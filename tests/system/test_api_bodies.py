@@ -9,7 +9,7 @@ from typing import Any, Final
 import pytest
 from aiohttp import ClientSession, ClientWebSocketResponse, WSMsgType
 
-from daemon.live.y_protocol import (
+from daemon.sync.live.y_protocol import (
     MAX_MESSAGE_BYTES,
     Missing,
     StateVector,

@@ -11,7 +11,7 @@ import pytest
 from crdt.circle_records.box_keys import SealedItem
 from crdt.keys.crypto import SigningKey
 from daemon.circles.boxes.circle_relays import relays_in
-from daemon.store_and_forward.box_client import reaching_as
+from daemon.sync.store_and_forward.box_client import reaching_as
 from tests.support.daemons.circle import PROGRAM, VARIABLES
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Daemon, environment, make_home, wait_until

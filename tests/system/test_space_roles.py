@@ -9,7 +9,7 @@ import pytest
 from aiohttp import ClientSession
 
 from daemon.api.routes import ROUTES
-from daemon.live.y_protocol import (
+from daemon.sync.live.y_protocol import (
     Missing,
     StateVector,
     Update,

@@ -103,7 +103,7 @@ class ErasureTagDocument(msgspec.Struct, frozen=True):
 @route("POST /v1/phones/invitation", "Get a code for a phone", {201: PhoneCode})
 async def post_invitation(call: Call, body: PhoneInvitationContent) -> web.Response:
     """Return a new code; the last one ends."""
-    from daemon.pairing.qr_code import svg
+    from daemon.sync.pairing.qr_code import svg
 
     phones = call.service.phones
     app = phones.app.address if body.app is None else app_address(body.app)

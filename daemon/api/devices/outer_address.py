@@ -5,7 +5,7 @@ from msgspec import UNSET, UnsetType
 
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.connections.outer_address import OuterAddress
+from daemon.sync.connections.outer_address import OuterAddress
 from fractality_client.shapes import WithMessages
 from transport.port_mapping.causes import OUTER_FIXES
 

@@ -18,10 +18,10 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
-from daemon.pairing.afar import parse_place
-from daemon.pairing.joining import PairingLostError
-from daemon.pairing.nearby import endpoints
-from daemon.pairing.pairing import InvitationStatus, MemberOffer
+from daemon.sync.pairing.afar import parse_place
+from daemon.sync.pairing.joining import PairingLostError
+from daemon.sync.pairing.nearby import endpoints
+from daemon.sync.pairing.pairing import InvitationStatus, MemberOffer
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
@@ -100,7 +100,7 @@ class JoinedDocument(msgspec.Struct, frozen=True):
 
 def _load_svg() -> Callable[[str], str]:
     """Import the library that draws QR codes; it is slow, so call this in a thread."""
-    from daemon.pairing.qr_code import svg
+    from daemon.sync.pairing.qr_code import svg
 
     return svg
 

@@ -8,9 +8,9 @@ from aiohttp import hdrs, web
 
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, route
-from daemon.live.editor import LEFT, NOT_BINARY, Editor
-from daemon.live.room import Room
-from daemon.live.y_protocol import MAX_MESSAGE_BYTES
+from daemon.sync.live.editor import LEFT, NOT_BINARY, Editor
+from daemon.sync.live.room import Room
+from daemon.sync.live.y_protocol import MAX_MESSAGE_BYTES
 from fractality_client.messages import Message
 
 _HEARTBEAT_SECONDS: Final = 20.0

@@ -36,14 +36,14 @@ from daemon.circles.boxes.former_epochs import former_epochs, ways_on
 from daemon.circles.boxes.read_excerpts import ReadExcerpts
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
-from daemon.store_and_forward.box_client import (
+from daemon.sync.store_and_forward.box_client import (
     BoxClient,
     BoxRefusedError,
     BoxView,
     ReachBox,
     entered,
 )
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.store_and_forward.visits import Visits
 from transport.waiting import wait_at_most
 
 REREAD_SECONDS: Final = 3600.0

@@ -17,7 +17,7 @@ from functools import partial
 from crdt.circle_records.box_keys import is_lasting
 from crdt.circle_records.items import ItemKind
 from daemon.circles.boxes.contents import BoxContents, ItemPlaces
-from daemon.store_and_forward.box_client import (
+from daemon.sync.store_and_forward.box_client import (
     ITEMS_AT_ONCE,
     BoxClient,
     BoxRefusedError,

@@ -11,7 +11,7 @@ from typing import Final
 from crdt.keys.space_keys import EpochKey
 from crdt.roster.causal_history import epoch_begun_by
 from crdt.roster.circle_membership import CircleMembership
-from daemon.connections.shown_statements import with_ancestors
+from daemon.sync.connections.shown_statements import with_ancestors
 
 MAX_FORMER: Final = 4
 """For so many former epochs, the newest ones, statements are left."""

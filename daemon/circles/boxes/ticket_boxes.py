@@ -17,8 +17,13 @@ from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.errors import FractalityError, PeerError
 from crdt.ids import CircleId
 from daemon.circles.boxes.circle_relays import CircleRelay
-from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.store_and_forward.box_client import (
+    BoxClient,
+    BoxView,
+    ReachBox,
+    entered,
+)
+from daemon.sync.store_and_forward.visits import Visits
 from transport.pairing.circle_messages import CircleJoinRequest
 
 logger = logging.getLogger(__name__)

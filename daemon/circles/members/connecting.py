@@ -16,9 +16,9 @@ from crdt.ids import DeviceId
 from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
-from daemon.connections.calling import Introducing
-from daemon.connections.connector import Connector
 from daemon.core.clocks import Clocks
+from daemon.sync.connections.calling import Introducing
+from daemon.sync.connections.connector import Connector
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.dialing.policy import DialPolicy
 from transport.discovery.local_addresses import local_addresses

@@ -25,7 +25,7 @@ from crdt.roster.circle_keys import CircleIdentity
 from crdt.roster.circle_roster import is_present, person
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.records.records import CircleRecords
-from daemon.connections.shown_statements import (
+from daemon.sync.connections.shown_statements import (
     COMPLAINT,
     MAX_HASHES,
     Heads,

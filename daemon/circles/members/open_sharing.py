@@ -32,7 +32,7 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
 from daemon.core.clocks import Clocks
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.lifetime import RunningPart, run_with

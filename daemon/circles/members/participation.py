@@ -47,7 +47,7 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.core.clocks import Clocks
-from daemon.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
+from daemon.sync.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, ModerationState, SetSummary
 from transport.lifetime import RunningPart, run_with

@@ -25,8 +25,8 @@ from daemon.circles.members.joining import (
 )
 from daemon.circles.records.store import CircleStore
 from daemon.core.faults import places
-from daemon.store_and_forward.box_client import BoxClient, ReachBox, entered
-from daemon.store_and_forward.visits import Visits
+from daemon.sync.store_and_forward.box_client import BoxClient, ReachBox, entered
+from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import message_of
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,

@@ -285,8 +285,8 @@ def recover(
     from crdt.ids import SpaceId, parse_id
     from daemon.core.event_loop import run_measured
     from daemon.core.home.setup import refuse_existing
-    from daemon.recovery.places import source_at
-    from daemon.recovery.recovering_home import recover_home
+    from daemon.sync.recovery.places import source_at
+    from daemon.sync.recovery.recovering_home import recover_home
 
     refuse_existing(session.home)  # before the person types 24 words
     source = source_at(place, session.home)

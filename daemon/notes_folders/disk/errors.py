@@ -8,7 +8,7 @@ from typing import Final
 
 from crdt.errors import FractalityError
 from daemon.sources.foreign_files import PLACEHOLDER
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform.cloud_files import means_dataless

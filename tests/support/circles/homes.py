@@ -18,8 +18,8 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import HANDLER_NAME, JoinCircleDeps
 from daemon.circles.members.participation import ParticipationDeps
-from daemon.connections.calling import ENROL, SIGNAL
-from daemon.store_and_forward.box_client import ReachBox, reaching_as
+from daemon.sync.connections.calling import ENROL, SIGNAL
+from daemon.sync.store_and_forward.box_client import ReachBox, reaching_as
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.people import person
 from tests.support.circles.records import DirectStore

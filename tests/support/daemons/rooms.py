@@ -11,12 +11,12 @@ from crdt.graph.commands import EditBody
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.results import Committed
-from daemon.live.bodies import LiveBodies
-from daemon.live.editor import (
+from daemon.sync.live.bodies import LiveBodies
+from daemon.sync.live.editor import (
     Editor,
 )
-from daemon.live.room import BodyStore, Room
-from daemon.live.y_protocol import (
+from daemon.sync.live.room import BodyStore, Room
+from daemon.sync.live.y_protocol import (
     YMessage,
     YPresence,
     decode_message,

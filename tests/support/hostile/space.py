@@ -33,7 +33,7 @@ from crdt.roster.authoring import add
 from crdt.roster.statement import apply_for
 from crdt.roster.statement_kinds import Role
 from crdt.vectors import ChainHead, advances
-from daemon.devices.roster_upkeep import provide_keys, remove_device, state_splits
+from daemon.sync.devices.roster_upkeep import provide_keys, remove_device, state_splits
 from tests.support.hostile.laws import BrokenLawError, held_to_the_laws, marks
 from tests.support.replicas.exchanging import checkpoint_of
 from tests.support.replicas.replicas import (

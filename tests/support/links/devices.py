@@ -19,14 +19,14 @@ from crdt.replica.results import Committed
 from crdt.roster.membership import RosterChange
 from daemon.core.clocks import Clocks
 from daemon.core.writer.owner import Owner
-from daemon.devices.checkpoint_spool import CheckpointSpool
-from daemon.devices.mesh import Mesh, MeshDeps
-from daemon.devices.notices import Notices
-from daemon.devices.overview import Overview
-from daemon.devices.sessions import Sessions
-from daemon.devices.space_view import SpaceView, read_start_state
-from daemon.devices.status import PeerStatus
-from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
+from daemon.sync.devices.checkpoint_spool import CheckpointSpool
+from daemon.sync.devices.mesh import Mesh, MeshDeps
+from daemon.sync.devices.notices import Notices
+from daemon.sync.devices.overview import Overview
+from daemon.sync.devices.sessions import Sessions
+from daemon.sync.devices.space_view import SpaceView, read_start_state
+from daemon.sync.devices.status import PeerStatus
+from daemon.sync.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from tests.support.links.links import MemoryLink, memory_pair
 from tests.support.replicas.replicas import SPACE_KEYS, START_MS, Device, dice
 from transport.dialing.reasons import Linked

@@ -12,10 +12,10 @@ from crdt.roster.membership import RosterChange
 from crdt.store.database import Database
 from daemon.core.home.setup import Secrets, load_secrets, open_key
 from daemon.core.writer.owner import Owner
-from daemon.pairing.admitting import RosterAdmission
-from daemon.pairing.joining import JoinDeps
-from daemon.pairing.joining_home import JoinResult, join_home
-from daemon.pairing.pairing import Pairing
+from daemon.sync.pairing.admitting import RosterAdmission
+from daemon.sync.pairing.joining import JoinDeps
+from daemon.sync.pairing.joining_home import JoinResult, join_home
+from daemon.sync.pairing.pairing import Pairing
 from tests.support.replicas.homes import NOW_MS, new_home
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, PostFailure

@@ -14,9 +14,13 @@ from typing import Final, TypeVar
 from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId, SpaceId
 from crdt.vectors import VersionVector, are_equal
-from daemon.shared_folders.exchange import FolderExchange, FolderStanding, LocalState
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
-from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.transfer_folders.exchange import (
+    FolderExchange,
+    FolderStanding,
+    LocalState,
+)
 from tests.support.replicas.replicas import START_MS, dice, identity
 from tests.support.simulation.loop import simulate
 from tests.support.simulation.replica import SimReplica

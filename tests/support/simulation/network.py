@@ -14,7 +14,7 @@ from functools import partial
 from typing import Final, TypeAlias
 
 from crdt.ids import DeviceId
-from daemon.connections.calling import Reached
+from daemon.sync.connections.calling import Reached
 from transport.dialing.reasons import FailedDial, FailureCause
 from transport.link import Link, LinkEnd
 from transport.links.chunked_link import ChunkedLink

@@ -12,8 +12,8 @@ from typing import Final, Generic, TypeVar
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
-from daemon.connections.calling import Reached
-from daemon.connections.connections import Connections
+from daemon.sync.connections.calling import Reached
+from daemon.sync.connections.connections import Connections
 from tests.support.simulation.loop import fail
 from tests.support.simulation.network import SimLink, SimNet
 from transport.addresses import Address

@@ -11,7 +11,7 @@ from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import ConflictError, MalformedError
 from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId
-from daemon.devices.roster_upkeep import remove_device, state_splits
+from daemon.sync.devices.roster_upkeep import remove_device, state_splits
 from tests.support.replicas.replicas import START_MS, Device, dice
 from tests.support.simulation.replica import New
 from transport.space_sync.actions import Holdings, MemberStatus, RosterState

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from daemon.connections.calling import Dialler
 from daemon.notes_folders.disk import flush_group
+from daemon.sync.connections.calling import Dialler
 from fractality_client import platform
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
 from transport.addresses import Address

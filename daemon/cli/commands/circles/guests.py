@@ -50,7 +50,7 @@ def show(session: Session, *, which: str | None, qr: str | None) -> None:
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), "guests"))
     if qr is not None:
-        from daemon.pairing.qr_code import svg
+        from daemon.sync.pairing.qr_code import svg
 
         refuse_existing(Path(qr), force=False)
         Path(qr).write_text(svg(answer["url"]), encoding="utf-8")

@@ -22,7 +22,7 @@ from daemon.client import Client, DaemonAbsentError, Document
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
-    from daemon.pairing.joining_home import JoinResult
+    from daemon.sync.pairing.joining_home import JoinResult
 
 _WAIT_SECONDS: Final = 25
 _RESTART_SECONDS: Final = 30.0
@@ -155,9 +155,9 @@ def _join_without_daemon(
     """Join with a home for which no daemon is running."""
     # These imports are slow, and other commands should not wait for them.
     from daemon.core.event_loop import run_measured
-    from daemon.pairing.afar import parse_place
-    from daemon.pairing.joining_home import join_home
-    from daemon.pairing.nearby import nearby_deps
+    from daemon.sync.pairing.afar import parse_place
+    from daemon.sync.pairing.joining_home import join_home
+    from daemon.sync.pairing.nearby import nearby_deps
     from transport.pairing.pairing_code import parse_link
 
     joining = join_home(
@@ -195,7 +195,7 @@ def print_qr_code(link: str) -> None:
     """Draw the QR code if the output is a terminal that is wide enough."""
     if not sys.stdout.isatty():
         return
-    from daemon.pairing.qr_code import in_characters
+    from daemon.sync.pairing.qr_code import in_characters
 
     lines = in_characters(link).splitlines()
     if max(map(width, lines)) <= shutil.get_terminal_size().columns:

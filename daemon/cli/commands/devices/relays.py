@@ -32,7 +32,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import Document
-from daemon.store_and_forward.paths import as_folder
+from daemon.sync.store_and_forward.paths import as_folder
 from fractality_client import platform
 
 _COLUMNS: Final = (

@@ -22,7 +22,7 @@ from crdt.roster.roster import Role
 from crdt.roster.statement import apply_for
 from crdt.store.bodies import load_body
 from crdt.store.erasures import ErasureKind
-from daemon.devices.roster_upkeep import remove_device, rename_device
+from daemon.sync.devices.roster_upkeep import remove_device, rename_device
 from tests.support.hostile.forging import Letter, letters
 from tests.support.replicas.exchanging import checkpoint_of, give, missing
 from tests.support.replicas.members import members, tell_roster

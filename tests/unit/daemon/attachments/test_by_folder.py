@@ -10,7 +10,7 @@ import pytest
 from crdt.keys.space_keys import EpochKey, epoch_key
 from daemon.attachments import by_folder
 from daemon.attachments.by_folder import FilesByFolder
-from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from tests.support.replicas.replicas import dice, identity
 from tests.support.simulation.folder_swarm import CarriedFiles, at_once
 from tests.support.simulation.loop import simulate

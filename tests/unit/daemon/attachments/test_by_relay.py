@@ -17,7 +17,7 @@ from daemon.attachments.by_relay import FilesByRelays
 from daemon.attachments.described import file_metadata
 from daemon.attachments.relay_visit import RelayedDeps
 from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.store_and_forward import visits
+from daemon.sync.store_and_forward import visits
 from tests.support.circles.box_relay import BoxesInMemory, BoxRelay
 from tests.support.links.links import MemoryLink
 from tests.support.replicas.replicas import SPACE_KEYS, Device, scratch_folder

@@ -8,7 +8,7 @@ import pytest
 
 from crdt.keys.space_keys import epoch_key
 from daemon.attachments.by_folder import FilesByFolder
-from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from tests.support.circles.box_relay import BoxRelay
 from tests.support.replicas.replicas import identity
 from tests.support.simulation.folder_swarm import CarriedFiles, at_once

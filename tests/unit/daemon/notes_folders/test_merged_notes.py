@@ -4,7 +4,7 @@ import pytest
 
 from crdt.graph.commands import PutBody
 from crdt.ids import MAX_BODY_BYTES
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
 

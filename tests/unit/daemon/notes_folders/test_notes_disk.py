@@ -29,8 +29,8 @@ from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.scan import FolderScanner
 from daemon.notes_folders.transfers import Transfers
 from daemon.sources.foreign_files import is_conflict_copy
-from daemon.store_and_forward.careful_renames import exchange
-from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.careful_renames import exchange
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from tests.support.replicas.mirrored import unprivileged
 from tests.support.replicas.replicas import scratch_folder
 

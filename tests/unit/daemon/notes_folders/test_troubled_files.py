@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.store_and_forward.careful_renames import rename_if_free
+from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from tests.support.replicas.mirrored import (
     Mirrored,
     exchange,

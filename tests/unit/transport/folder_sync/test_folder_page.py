@@ -7,7 +7,7 @@ from typing import Final
 
 from crdt.keys.crypto import SigningKey, device_id
 from crdt.keys.space_keys import epoch_key
-from daemon.shared_folders import exchange, manifests
+from daemon.sync.transfer_folders import exchange, manifests
 from transport.file_sync.plan import MAX_LEFT_BYTES, ROOM_BYTES
 from transport.folder_sync import carried_files, manifest, sealed_file, writing
 from transport.folder_sync.carried_files import (

@@ -12,7 +12,7 @@ from crdt.errors import MalformedError
 from crdt.ids import CircleId, SpaceId
 from crdt.keys.space_keys import epoch_key
 from daemon.circles.boxes import circle_relays, former_epochs
-from daemon.store_and_forward import box_client
+from daemon.sync.store_and_forward import box_client
 from relay.database import boxes as stored_boxes
 from relay.mailbox import boxes
 from transport.relay import box_frames

@@ -11,7 +11,7 @@ from crdt.envelopes.checkpoint_part import (
 )
 from crdt.graph.commands import PutBody, PutNode
 from crdt.replica.checkpoint_reader import CheckpointInstaller
-from daemon.devices.roster_upkeep import remove_device
+from daemon.sync.devices.roster_upkeep import remove_device
 from tests.support.replicas.exchanging import check_equal, checkpoint_of, give, running
 from tests.support.replicas.replicas import START_MS, content, dice
 from tests.support.simulation.swarm import BAD_MS, scheduled

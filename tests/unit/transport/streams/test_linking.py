@@ -7,8 +7,8 @@ from functools import partial
 
 import pytest
 
-from daemon.connections.answering import link_stream
-from daemon.connections.calling import SIGNAL, Dialler, Reached
+from daemon.sync.connections.answering import link_stream
+from daemon.sync.connections.calling import SIGNAL, Dialler, Reached
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER, STRANGER
 from tests.support.links.relay_visits import socket_pair
 from transport.addresses import Address

@@ -14,7 +14,7 @@ from crdt.ids import DeviceId
 from crdt.keys.crypto import seal_to
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.introducing import CircleIntroductions, ShownCard
-from daemon.connections.calling import ENROL
+from daemon.sync.connections.calling import ENROL
 from tests.support.circles.homes import Home, founded, homes, ticket
 from tests.support.circles.people import Circle as People
 from tests.support.replicas.replicas import scratch_folder

@@ -14,7 +14,7 @@ from daemon.core.home.home_exchange import (
     write_device,
 )
 from daemon.core.home.setup import open_key
-from daemon.pairing.joining_home import new_device_of
+from daemon.sync.pairing.joining_home import new_device_of
 from tests.support.links.inviting import Inviter, inviting
 from tests.support.replicas.homes import NOW_MS, new_home, open_home
 from transport.pairing.provisioning import CheckedProvisioning

@@ -5,7 +5,7 @@ from typing import Any, Final
 
 import pytest
 
-from daemon.store_and_forward.paths import as_folder
+from daemon.sync.store_and_forward.paths import as_folder
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import STATUS, FakeDaemon, ok
 

@@ -1,0 +1,227 @@
+"""Learns from confirmations how devices stand that have no link with this one.
+
+Specification: docs/protocol/sync.md. Rules of this file:
+
+1. Folders and relays bring the same record, and it passes the same check.
+2. A confirmation only adds to what a device is known to hold, and counts for the time
+   at which it was signed. So an old one that is shown again changes nothing.
+3. A confirmation is no change of the graph, so none calls for another one. A relay
+   gets one only if it would say something new.
+"""
+
+import logging
+from collections.abc import Callable
+from typing import Final
+
+import msgspec
+
+from crdt.envelopes.confirmation import (
+    Confirmation,
+    SealedConfirmation,
+    digest_tag,
+    read_confirmation,
+    seal_confirmation,
+)
+from crdt.envelopes.sealed_record import SALT_BYTES
+from crdt.errors import PeerError
+from crdt.ids import DeviceId
+from crdt.keys.space_keys import SpaceKeys
+from daemon.core.clocks import Clocks
+from daemon.sync.devices.sessions import Sessions, TellDeviceEvent
+from daemon.sync.devices.space_view import SpaceView
+from daemon.sync.store_and_forward.visits import Visits
+from transport.space_sync.actions import Compared
+from transport.space_sync.frames import Confirmed, KeepsConfirmations
+
+logger = logging.getLogger(__name__)
+
+GATHER_SECONDS: Final = 0.5
+"""Who types leaves one confirmation in this time, not one for each letter."""
+AGAIN_SECONDS: Final = 10.0
+"""After this time one is left again that the relay has not shown back."""
+MAX_UNREAD: Final = 64
+"""Of one relay, whose authors or keys are not known yet."""
+
+
+class _AtRelay(msgspec.Struct):
+    """What a relay has said in its present session."""
+
+    keeps: bool = False
+    """Whether it keeps confirmations at all."""
+    own: Confirmation | None = None
+    """That of this device which it has stored."""
+    sent: Confirmation | None = None
+    """The last one that was sent to it."""
+    unread: dict[DeviceId, SealedConfirmation] = {}
+
+
+class Confirmations:
+    """Checks the confirmations of other devices, and leaves its own at relays."""
+
+    def __init__(
+        self,
+        view: SpaceView,
+        sessions: Sessions,
+        keys: Callable[[], SpaceKeys],
+        clocks: Clocks,
+        tell: TellDeviceEvent,
+    ) -> None:
+        """Know of none yet; `keys` returns those that this device has now."""
+        self._view = view
+        self._sessions = sessions
+        self._keys = keys
+        self._clocks = clocks
+        self._tell = tell
+        self._relays: dict[DeviceId, _AtRelay] = {}
+        self._compared: dict[DeviceId, tuple[object, ...]] = {}
+        """What the last comparison with each device was made of."""
+        self._visits = Visits("exchanging confirmations", gather_seconds=GATHER_SECONDS)
+
+    async def keep_leaving(self) -> None:
+        """Leave a confirmation at each relay whenever it says something new."""
+
+        async def visit() -> float | None:
+            return None if self._leave(is_repeated=True) else AGAIN_SECONDS
+
+        await self._visits.keep(visit)
+
+    def hurry(self) -> None:
+        """Leave what is new at once: somebody waits."""
+        self._leave(is_repeated=False)
+
+    def hear(self, device: DeviceId, confirmation: Confirmation, place: str) -> None:
+        """Note a confirmation that a device signed, from the relay or folder named."""
+        view = self._view
+        if device not in view.other_devices:
+            return
+        me = view.identity.device
+        if confirmation.held.get(me, 0) > view.holding.vector.get(me, 0):
+            # What this device writes under those numbers now is something else.
+            self._sessions.note_set_back()
+        else:
+            record, roster = view.record(device), view.holding.roster
+            held = roster.counted(confirmation.held)
+            if record.confirm(confirmation, held, place, self._clocks.wall_ms()):
+                self._sessions.unsaved.add(device)
+            self._compare(device)
+        self._tell("sync.state", device)
+
+    def changed(self) -> None:
+        """Note that this device has other envelopes, statements or keys."""
+        for relay, known in self._relays.items():
+            self._read(relay, known)
+            self._visits.wake()
+        for device in self._view.records:
+            self._compare(device)
+
+    def _compare(self, device: DeviceId) -> None:
+        """Compare a device's graph and roster with ours, as far as that is possible."""
+        record, holding = self._view.record(device), self._view.holding
+        said = record.confirmation
+        if said is None:
+            return
+        has_roster = said.roster == holding.roster.fingerprint
+        if has_roster:
+            record.unknown_relays.clear()
+        if said.held != holding.vector or said.digest is None or not holding.digest:
+            return
+        epoch, compared = self._keys().epoch(said.epoch), (said, holding.digest)
+        if epoch is None or self._compared.get(device) == compared:
+            return
+        is_equal = said.digest == digest_tag(epoch, holding.digest)
+        # With other statements, the same envelopes may rightly give another graph.
+        if is_equal or has_roster:
+            self._compared[device] = compared
+            self._sessions.report(device, Compared(is_equal))
+            record.through = record.confirmed_at if is_equal else None
+
+    def greeted(self, relay: DeviceId) -> None:
+        """Note a new session with a relay."""
+        self._relays[relay] = _AtRelay()
+
+    def agreed(self, relay: DeviceId) -> None:
+        """Note that a relay has the statements of this device, and so knows it."""
+        if relay in self._relays:
+            self._visits.wake()
+
+    def receive(self, relay: DeviceId, frame: Confirmed | KeepsConfirmations) -> None:
+        """Handle what a relay says about confirmations."""
+        known = self._relays.get(relay)
+        if known is None:
+            return
+        if isinstance(frame, KeepsConfirmations):
+            known.keeps = True
+            self._visits.wake()
+            return
+        try:
+            sealed = read_confirmation(frame.content)
+        except PeerError as error:
+            logger.info("ignored a confirmation: %s", type(error).__name__)
+            return
+        if len(known.unread) < MAX_UNREAD or sealed.device in known.unread:
+            known.unread[sealed.device] = sealed
+        self._read(relay, known)
+
+    def _read(self, relay: DeviceId, known: _AtRelay) -> None:
+        """Open the confirmations of which author and key are known by now."""
+        view, keys = self._view, self._keys()
+        for device, sealed in list(known.unread.items()):
+            epoch, giver = keys.epoch(sealed.epoch), view.member(relay)
+            if epoch is None or giver is None or view.member(device) is None:
+                continue
+            del known.unread[device]
+            try:
+                confirmation = sealed.opened(keys.space, epoch)
+            except PeerError as error:
+                logger.info("ignored a confirmation: %s", type(error).__name__)
+                continue
+            if device == view.identity.device:
+                known.own = confirmation
+            else:
+                view.record(device).unknown_relays.pop(relay, None)
+                self.hear(device, confirmation, view.name(giver))
+
+    def are_kept_by(self, relay: DeviceId) -> bool | None:
+        """Whether a relay keeps confirmations; None while there is no session."""
+        known = self._relays.get(relay)
+        if known is None or not self._sessions.has_agreed(relay):
+            return None
+        return known.keeps
+
+    def is_left_at(self, relay: DeviceId) -> bool:
+        """Whether a relay has stored what this device would confirm, or keeps none."""
+        known = self._relays.get(relay)
+        return known is None or not known.keeps or self._own().says_same(known.own)
+
+    def _leave(self, *, is_repeated: bool) -> bool:
+        """Send each linked relay a confirmation if it lacks it; return if none did."""
+        view = self._view
+        lacking = [
+            each
+            for each in self._relays.keys() & self._sessions.peers & view.others
+            if not self.is_left_at(each)
+        ]
+        # Others could not tell a copied home from the device itself.
+        if not lacking or view.identity.device in view.this_device.forked:
+            return True
+        own = self._own()
+        for relay in filter(self._sessions.has_agreed, lacking):
+            if is_repeated or not own.says_same(self._relays[relay].sent):
+                self._relays[relay].sent = own
+                self._sessions.send(Confirmed(self._sealed(own)), relay)
+        return False
+
+    def _sealed(self, own: Confirmation) -> bytes:
+        keys, signer = self._keys(), self._view.identity.signing_key()
+        salt = self._clocks.randomness(SALT_BYTES)
+        return seal_confirmation(own, keys.space, keys.present_epoch, signer, salt)
+
+    def _own(self) -> Confirmation:
+        holding, epoch = self._view.holding, self._keys().present_epoch
+        return Confirmation(
+            time_ms=self._clocks.wall_ms(),
+            held=dict(holding.vector),
+            roster=holding.roster.fingerprint,
+            epoch=epoch.id,
+            digest=digest_tag(epoch, holding.digest) if holding.digest else None,
+        )

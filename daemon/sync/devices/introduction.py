@@ -1,0 +1,182 @@
+"""Exchanges roster statements with a device that does not answer offers.
+
+A device answers only offers of members that it knows. It does not know a device that
+was just restored from a backup. And a removed device is not told why nobody answers. So
+a device without an answer sends its own statements, sealed to the other device, and
+gets back the statements that it lacks. Specification: docs/protocol/signalling.md,
+"Introduction".
+
+Rules of this file:
+
+1. Only present and former members get an answer.
+2. Anybody who knows this device's key can ask, also a device that was removed. So the
+   event loop judges each request by the roster that it knows. The owner's thread gets
+   only new statements of the asking device itself that can have an effect, and only at
+   a limited rate.
+"""
+
+from collections.abc import Callable, Sequence
+from typing import Annotated, Final
+
+import msgspec
+
+from crdt.decoding import Bytes16, read_msgpack
+from crdt.errors import PeerError, StoreError
+from crdt.ids import DeviceId
+from crdt.keys.crypto import open_sealed, seal_to
+from crdt.keys.identity import Identity
+from crdt.roster.membership import RosterChange
+from crdt.roster.roster import Roster
+from crdt.roster.statement import Statement, decode_statement, statement_hash
+from crdt.roster.statement_kinds import Enrol
+from daemon.core.clocks import Clocks
+from daemon.core.writer.owner import Owner
+from daemon.sync.connections.shown_statements import (
+    COMPLAINT,
+    MAX_HASHES,
+    Heads,
+    StatementsShown,
+    decode_answered,
+    fitting,
+    lacking,
+)
+from transport.dialing.endpoint import network_of
+from transport.rate_limit import TokenBuckets
+
+BURST: Final = 8
+"""Requests of one address at once with new statements; afterwards `PER_SECOND`."""
+PER_SECOND: Final = 0.1
+_ASKED: Final = b"fractality/1 introduction\0"
+_ANSWERED: Final = b"fractality/1 introduction answer\0"
+
+
+class IntroductionRequest(
+    msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
+):
+    """The asking device, its own statements, and the newest ones that it knows."""
+
+    version: Annotated[int, msgspec.Meta(ge=1, le=1)]
+    device: Bytes16
+    heads: Heads
+    statements: StatementsShown
+
+
+def new_statements(roster: Roster, asked: IntroductionRequest) -> tuple[bytes, ...]:
+    """Return the unknown statements of a request; none if they can have no effect."""
+    device = DeviceId(asked.device)
+    if roster.member(device) is not None and not roster.may_still_state(device):
+        return ()
+    return tuple(
+        each for each in asked.statements if statement_hash(each) not in roster.hashes
+    )
+
+
+def own_statements(
+    roster: Roster, person: bytes, device: DeviceId, encoded: Sequence[bytes]
+) -> tuple[bytes, ...]:
+    """Return the statements that are by the asking device.
+
+    There are none if the device is neither in the roster nor enrolled by `person` (a
+    public key). Raises a `PeerError` for an invalid statement.
+    """
+    own = [each for each in map(decode_statement, encoded) if each.author == device]
+    if roster.member(device) is None and not any(_enrols(each, person) for each in own):
+        return ()
+    return tuple(each.encoded for each in own)
+
+
+def _enrols(statement: Statement, person_public_key: bytes) -> bool:
+    """Whether this person has enrolled the author of a statement."""
+    body = statement.body
+    return (
+        isinstance(body, Enrol)
+        and body.enrolment.person_public_key == person_public_key
+    )
+
+
+class Introductions:
+    """Sends and answers introductions for one device."""
+
+    def __init__(
+        self,
+        identity: Identity,
+        owner: Owner,
+        roster: Callable[[], Roster],
+        changed: Callable[[RosterChange], None],
+        clocks: Clocks,
+    ) -> None:
+        """Call `changed` with each change; `roster` returns the newest known one."""
+        self._identity = identity
+        self._owner = owner
+        self._roster = roster
+        self._changed = changed
+        self._clocks = clocks
+        self._rates: TokenBuckets[str] = TokenBuckets(BURST, PER_SECOND)
+
+    async def question(self, peer: DeviceId) -> bytes | None:
+        """Return the request to a silent device; None if the device is unknown."""
+        member = self._roster().member(peer)
+        if member is None:
+            return None
+        return seal_to(member.hpke_key, _ASKED + peer, self._asked())
+
+    async def take(self, sealed: bytes) -> None:
+        """Receive the answer to a request. Raises a `PeerError`."""
+        info = _ANSWERED + self._identity.device
+        plain = open_sealed(self._identity.hpke_seed, info, sealed)
+        await self._receive(decode_answered(plain).statements)
+
+    async def answer(self, sealed: bytes, source: str) -> bytes | None:
+        """Receive a request; return the sealed statements that the device lacks."""
+        info = _ASKED + self._identity.device
+        try:
+            plain = open_sealed(self._identity.hpke_seed, info, sealed)
+            asked = read_msgpack(_ASKED_DECODER, plain, COMPLAINT)
+            await self._receive_some(asked, source)
+        except (PeerError, StoreError):
+            return None
+        device, roster = DeviceId(asked.device), self._roster()
+        member = roster.member(device)
+        if member is None:
+            return None
+        encoded = lacking(
+            roster.statements,
+            frozenset(asked.heads),
+            device if member.is_removed else None,
+        )
+        return seal_to(member.hpke_key, _ANSWERED + device, encoded)
+
+    async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:
+        """Store what is worth it, unless the address sends new statements too often."""
+        roster, now_ms = self._roster(), self._clocks.steady_ms()
+        new = new_statements(roster, asked)
+        if new and self._rates.take(network_of(source), now_ms):
+            person, device = self._identity.person_public_key, DeviceId(asked.device)
+            await self._receive(own_statements(roster, person, device, new))
+
+    async def _receive(self, statements: tuple[bytes, ...]) -> None:
+        known = self._roster().hashes
+        if all(statement_hash(each) in known for each in statements):
+            return
+        change = await self._owner.run(
+            lambda replica: replica.receive_statements(
+                statements, self._clocks.wall_ms()
+            )
+        )
+        if change.statements:
+            self._changed(change)
+
+    def _asked(self) -> bytes:
+        roster = self._roster()
+        own = [
+            each.encoded
+            for each in roster.statements
+            if each.author == self._identity.device
+        ]
+        heads = roster.heads[:MAX_HASHES]
+        return msgspec.msgpack.encode(
+            IntroductionRequest(1, self._identity.device, heads, fitting(own))
+        )
+
+
+_ASKED_DECODER: Final = msgspec.msgpack.Decoder(IntroductionRequest)

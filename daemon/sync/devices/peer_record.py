@@ -1,0 +1,406 @@
+"""Records what one other device has said, and derives its status.
+
+Rule: the record keeps what the device said, unchanged. Whether it is in step is
+computed from this when somebody asks.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+import msgspec
+
+from crdt.envelopes.confirmation import Confirmation
+from crdt.ids import DeviceId
+from crdt.replica.staging.mass_deletions import HeldDeletion
+from crdt.roster.roster import Member, Roster
+from crdt.store.settings import PeerNotes
+from crdt.vectors import VersionVector, advances, count_missing, covers
+from daemon.sync.devices.relays import is_relay
+from daemon.sync.devices.report import ReportedLinkKind
+from daemon.sync.devices.status import (
+    AtRelay,
+    BrokenOff,
+    Carried,
+    DigestsDiffer,
+    DiskFull,
+    Forked,
+    HeldBack,
+    KeyMissing,
+    MassDeletion,
+    Misbehaved,
+    NewerVersion,
+    NotBrought,
+    OldRelay,
+    PeerStatus,
+    Removed,
+    Stopped,
+    Stuck,
+    SyncPaused,
+    Trouble,
+    UnknownRelay,
+    Unlinked,
+    foremost,
+)
+from transport.dialing.reasons import (
+    ClockSkew,
+    DialFailed,
+    Dialling,
+    DialPending,
+    DialRefused,
+    FailureCause,
+    Linked,
+    Reason,
+    SuspectLink,
+)
+from transport.space_sync.actions import (
+    CheckpointProgress,
+    Compared,
+    Conditioned,
+    EndCause,
+    Greeted,
+    Moving,
+    News,
+    NotAccepted,
+    Progress,
+    StallCause,
+    Stalled,
+)
+from transport.space_sync.frames import MAX_DEVICES, Condition, RefusalCode
+
+
+class ThisDevice(msgspec.Struct, frozen=True):
+    """The state of this device at one moment."""
+
+    device: DeviceId
+    vector: VersionVector
+    is_sealed: bool
+    """Whether all changes are in envelopes."""
+    is_removed: bool
+    is_paused: bool
+    is_disk_full: bool
+    lacks_key: bool
+    forked: frozenset[DeviceId]
+    misbehaved: frozenset[DeviceId]
+    held_deletions: Mapping[DeviceId, HeldDeletion] = {}
+
+
+class ByRelays(msgspec.Struct, frozen=True):
+    """What the relays mean for one other device; each is named by its address."""
+
+    full: str | None = None
+    """A linked one that has everything for it."""
+    is_old: bool = False
+    """Whether that one keeps no confirmations."""
+    unknown: str | None = None
+    """One that the device may not know."""
+
+
+_NO_RELAYS: Final = ByRelays()
+
+
+class PeerRecord(msgspec.Struct, eq=False):
+    """The state of one other device."""
+
+    vector: dict[DeviceId, int] = {}
+    """The envelopes that it acknowledged as durable."""
+    last_ack_ms: int | None = None
+    condition: Condition = Condition.READY
+    in_step_at: VersionVector | None = None
+    """Our version vector when both digests were last found equal."""
+    differs_at: VersionVector | None = None
+    """Our version vector when the digests were last found different."""
+    stalled: StallCause | None = None
+    lacks_key_there: bool = False
+    pending: Progress | None = None
+    """What both sides lacked, by the last report of the session."""
+    progress: CheckpointProgress | None = None
+    ended: EndCause | None = None
+    """Why the last session ended; a fault stays until there is progress again."""
+    of_unknown: dict[DeviceId, int] = {}
+    """What it holds of devices that the roster lacks: it says so only once."""
+    tells_all: bool = False
+    """Whether its next acknowledgement is complete, not only what grew."""
+    folder: str | None = None
+    """A folder that it uses, as this device does, and that can be read now."""
+    skew_ms: int | None = None
+    """How far its clock was ahead of ours in its last refused offer."""
+    version: str | None = None
+    """That of its program, as it said in its last session. 0.1.0 does not say it."""
+    confirmation: Confirmation | None = None
+    """The newest one that a relay or folder has brought since the start."""
+    confirmed_at: str | None = None
+    """That relay or folder."""
+    through: str | None = None
+    """The same, if its confirmation showed the graph of `in_step_at`."""
+    unknown_relays: dict[DeviceId, int] = {}
+    """See `PeerNotes`."""
+    held_back: int = 0
+    """See `PeerNotes`."""
+
+    @property
+    def notes(self) -> PeerNotes:
+        """What is stored of it beside its acknowledgements."""
+        in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
+        return PeerNotes(
+            in_step_at, self.through, dict(self.unknown_relays), self.held_back
+        )
+
+    def confirm(
+        self, said: Confirmation, held: VersionVector, place: str, now_ms: int
+    ) -> bool:
+        """Note a confirmation, of which `held` counts; return if anything is to store.
+
+        What it holds says which of two is newer: its clock may have been set back.
+        """
+        last = self.confirmation
+        if last is None or (
+            said.time_ms > last.time_ms
+            if said.held == last.held
+            else not covers(last.held, said.held)
+        ):
+            self.confirmation, self.confirmed_at = said, place
+        more = advances(self.vector, held)
+        self.vector.update(more)
+        before = self.last_ack_ms
+        self.last_ack_ms = max(before or 0, min(said.time_ms, now_ms))
+        return bool(more) or self.last_ack_ms != before
+
+    def acknowledge(self, vector: VersionVector, now_ms: int) -> None:
+        """Note what it holds durably: everything after a hello, else what grew."""
+        if self.tells_all:
+            self.vector.clear()
+            self.of_unknown.clear()
+            self.tells_all = False
+        self.vector.update(vector)
+        self.last_ack_ms = now_ms
+
+    def note_unknown(self, vector: VersionVector, roster: Roster) -> None:
+        """Keep its entries for devices whose additions have not arrived here yet."""
+        if len(self.of_unknown) < MAX_DEVICES:
+            self.of_unknown |= {
+                d: n for d, n in vector.items() if d not in roster.members
+            }
+
+    def follow_roster(self, roster: Roster) -> None:
+        """Count the entries of the devices that have chains now."""
+        early, self.of_unknown = self.of_unknown, {}
+        self.vector = roster.counted({**early, **self.vector})
+        self.note_unknown(early, roster)
+
+    def note(self, news: News, here: VersionVector) -> None:
+        """Note a result of a session; `here` is our version vector."""
+        match news:
+            case Greeted(condition=condition):
+                self.condition = condition
+                self.differs_at = self.version = None
+                self.tells_all = True
+                if self.ended not in _FAULTS:
+                    self.ended = None
+            case Conditioned(condition):
+                self.condition = condition
+            case Progress():
+                self._progressed(news)
+                self.unknown_relays.clear()  # it is told only while the rosters agree
+            case CheckpointProgress(done, total):
+                self.progress = news if done < total else None
+                self.ended = None
+            case Compared(is_equal=True):
+                self.through = self.through if self.in_step_at == here else None
+                self.in_step_at, self.differs_at = dict(here), None
+                self.ended, self.lacks_key_there = None, False
+            case Compared():
+                self.in_step_at, self.differs_at = None, dict(here)
+            case NotAccepted(refusal=RefusalCode.NO_KEY, is_here=False):
+                self.lacks_key_there = True
+            case NotAccepted():
+                pass
+            case Stalled(cause):
+                self.stalled = cause
+            case Moving():
+                self.stalled = None
+                self.lacks_key_there = False
+
+    def note_gap(self, me: DeviceId, sequence: int) -> None:
+        """Note that it refused an envelope of this device with the code `GAP`.
+
+        If it has all earlier ones, there is no gap: it holds this one back.
+        """
+        if sequence == self.vector.get(me, 0) + 1:
+            self.held_back = sequence
+
+    def _progressed(self, now: Progress) -> None:
+        """Note what both sides lack; a fault is over once one of them lacks less."""
+        before, self.pending = self.pending, now
+        if not now.lacking_there:
+            self.lacks_key_there = False
+        if before is None:
+            return
+        is_out = now.lacking_there < before.lacking_there
+        is_in = now.lacking_here < before.lacking_here
+        if (is_out and self.ended in _OVER_BY_GIVING) or (
+            is_in and self.ended in _OVER_BY_TAKING
+        ):
+            self.ended = None
+
+    def session_ended(self, cause: EndCause | None) -> None:
+        """Note that the session ended, and with it any stall."""
+        self._forget_session()
+        if cause is not None or self.ended not in _FAULTS:
+            self.ended = cause
+
+    def link_made(self) -> None:
+        """Note that there is a link, so that nothing prevents one any more."""
+        self._forget_session()
+        self.skew_ms = None
+
+    def _forget_session(self) -> None:
+        self.stalled = self.progress = self.pending = None
+        self.lacks_key_there = self.tells_all = False
+
+    def status(
+        self,
+        member: Member,
+        here: ThisDevice,
+        link: ReportedLinkKind | None,
+        reason: Reason,
+        relays: ByRelays = _NO_RELAYS,
+    ) -> PeerStatus:
+        """Return the device's sync status, compared with this device."""
+        is_confirmed = link is None and self._is_in_step(here)
+        return PeerStatus(
+            device=member.device,
+            link=link,
+            # Changes that are in no envelope yet will need at least one.
+            pending_out=count_missing(self.vector, here.vector) + (not here.is_sealed),
+            pending_in=count_missing(here.vector, self.vector),
+            last_ack_ms=self.last_ack_ms,
+            # A relay has no graph that could differ.
+            is_digest_equal=is_relay(member) or self.in_step_at == dict(here.vector),
+            trouble=foremost(self._troubles(member, here, link, reason, relays)),
+            is_stalled=link is not None and self.stalled is not None,
+            through=self.through if is_confirmed else None,
+        )
+
+    def _is_in_step(self, here: ThisDevice) -> bool:
+        return here.is_sealed and self.in_step_at == here.vector == self.vector
+
+    def _troubles(
+        self,
+        member: Member,
+        here: ThisDevice,
+        link: ReportedLinkKind | None,
+        reason: Reason,
+        relays: ByRelays,
+    ) -> list[Trouble]:
+        if here.is_removed or member.is_removed:
+            return [Removed(is_here=here.is_removed)]
+        found = self._strange_changes(member, here)
+        if self.differs_at == dict(here.vector):
+            found.append(DigestsDiffer())
+        if self.ended is EndCause.VERSION:
+            found.append(NewerVersion())
+        if here.is_disk_full or self.ended is EndCause.DISK_FULL:
+            found.append(DiskFull(is_here=True))
+        if self.ended is EndCause.DISK_FULL_THERE:
+            found.append(DiskFull(is_here=False))
+        if here.lacks_key:
+            found.append(KeyMissing(is_here=True))
+        if here.is_paused:
+            found.append(SyncPaused(is_here=True))
+        if link is None:
+            found += self._unlinked_troubles(here, reason, relays)
+        else:
+            found += self._linked_troubles()
+        if self.ended in _BROKEN and (link is not None or _is_reached(reason)):
+            found.append(BrokenOff(self.ended))
+        return found
+
+    def _strange_changes(self, member: Member, here: ThisDevice) -> list[Trouble]:
+        found: list[Trouble] = []
+        if here.device in here.forked or self.ended in _FORKED_HERE:
+            found.append(Forked(is_here=True))
+        elif member.device in here.forked or self.ended in _FORKED_THERE:
+            found.append(Forked(is_here=False))
+        if member.device in here.misbehaved:
+            found.append(Misbehaved())
+        if member.device in here.held_deletions:
+            held = here.held_deletions[member.device]
+            found.append(MassDeletion(held.nodes, held.all_nodes))
+        if self.held_back > self.vector.get(here.device, 0):
+            found.append(HeldBack())
+        return found
+
+    def _unlinked_troubles(
+        self, here: ThisDevice, reason: Reason, relays: ByRelays
+    ) -> list[Trouble]:
+        found: list[Trouble] = []
+        if relays.unknown is not None:
+            found.append(UnknownRelay(relays.unknown))
+        is_in_step = self._is_in_step(here)
+        if self.folder is not None:
+            return found if is_in_step else [*found, Carried(self.folder)]
+        is_refused = isinstance(reason, ClockSkew | DialRefused) or self.skew_ms
+        if is_in_step and self.through is not None and not is_refused:
+            return found
+        return [*found, self._unlinked(here, reason, relays)]
+
+    def _unlinked(self, here: ThisDevice, reason: Reason, relays: ByRelays) -> Trouble:
+        if self.skew_ms is not None:
+            return Unlinked(ClockSkew(self.skew_ms))
+        if _is_cut_short(reason) and self.ended is EndCause.PEER_LEFT:
+            return Stopped()
+        if relays.full is None or isinstance(reason, ClockSkew | DialRefused):
+            return Unlinked(reason)
+        if relays.is_old:
+            return OldRelay(relays.full)
+        if self.confirmation is not None and not covers(here.vector, self.vector):
+            return NotBrought(relays.full)
+        return AtRelay(relays.full, has_confirmed=self.confirmation is not None)
+
+    def _linked_troubles(self) -> list[Trouble]:
+        found: list[Trouble] = []
+        if self.condition is Condition.DISK_FULL:
+            found.append(DiskFull(is_here=False))
+        if self.condition is Condition.PAUSED:
+            found.append(SyncPaused(is_here=False))
+        if self.lacks_key_there:
+            found.append(KeyMissing(is_here=False))
+        if self.stalled is not None:
+            found.append(Stuck(self.stalled))
+        return found
+
+
+def _is_cut_short(reason: Reason) -> bool:
+    return isinstance(reason, DialFailed) and reason.cause is FailureCause.CUT_SHORT
+
+
+def _is_reached(reason: Reason) -> bool:
+    """Whether links work, so that only the end of sessions keeps them apart."""
+    return isinstance(reason, Linked | SuspectLink | Dialling | DialPending) or (
+        _is_cut_short(reason)
+    )
+
+
+_FORKED_HERE: Final = (EndCause.ROLLED_BACK_HERE, EndCause.COPIED_HERE)
+_FORKED_THERE: Final = (EndCause.ROLLED_BACK_THERE, EndCause.FORKED)
+_FAULTS: Final = frozenset(EndCause) - {
+    EndCause.STOPPED,
+    EndCause.PEER_LEFT,
+    EndCause.REMOVED_HERE,
+    EndCause.REMOVED_THERE,
+}
+"""The causes that are no normal end of a session."""
+_BROKEN: Final = _FAULTS - {
+    *_FORKED_HERE,
+    *_FORKED_THERE,
+    EndCause.VERSION,
+    EndCause.DISK_FULL,
+    EndCause.DISK_FULL_THERE,
+}
+"""The faults that are all shown as `BrokenOff`."""
+_OVER_BY_GIVING: Final = frozenset(
+    {EndCause.DISK_FULL_THERE, EndCause.REJECTED, EndCause.STALLED}
+)
+"""These faults are over when the other device has stored something."""
+_OVER_BY_TAKING: Final = _FAULTS - {EndCause.DISK_FULL_THERE, EndCause.REJECTED}
+"""These faults are over when this device has stored something."""

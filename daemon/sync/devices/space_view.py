@@ -1,0 +1,233 @@
+"""The event loop's copy of the state of the space: members, own and peers' envelopes.
+
+Rule: after each commit the replica sends a new immutable state, which replaces the old
+one as a whole. Nothing here reads the replica itself.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+import msgspec
+
+from crdt.ids import DeviceId
+from crdt.keys.device_names import open_name
+from crdt.keys.identity import Identity
+from crdt.keys.space_keys import SpaceKeys
+from crdt.replica.replica import Replica
+from crdt.replica.results import ReplicaState
+from crdt.roster.member_devices import MemberDevices
+from crdt.roster.member_names import member_of
+from crdt.roster.roster import Member
+from crdt.store.newcomers import read_awaits_member
+from crdt.store.settings import (
+    KnownAddresses,
+    LeftBehind,
+    PeerNotes,
+    is_paused_with_all,
+    read_addresses,
+    read_left_behind,
+    read_pause,
+    read_peer_notes,
+)
+from crdt.vectors import VersionVector, merged
+from daemon.sync.devices.peer_record import PeerRecord, ThisDevice
+from daemon.sync.devices.relays import is_relay
+from transport.space_sync.actions import (
+    Holdings,
+    RosterState,
+    member_status,
+)
+
+_ITEMS_PER_ENVELOPE: Final = 10
+"""So many nodes and edges of a checkpoint cost a device as much as one envelope."""
+
+
+class StartState(msgspec.Struct, frozen=True):
+    """The state that is read from the replica at the start."""
+
+    keys: SpaceKeys
+    holding: ReplicaState
+    addresses: KnownAddresses
+    acknowledged: Mapping[DeviceId, VersionVector]
+    heard_ms: Mapping[DeviceId, int]
+    is_paused: bool
+    left_behind: LeftBehind
+    notes: Mapping[DeviceId, PeerNotes]
+    is_shared: bool = False
+    awaits_member: bool = False
+    is_paused_with_all: bool = False
+
+    def records(self) -> dict[DeviceId, PeerRecord]:
+        """Return what is known of each other device from earlier runs."""
+        found = {}
+        for device in self.acknowledged.keys() | self.notes.keys():
+            notes = self.notes.get(device, PeerNotes())
+            # After a kill the acknowledgements can be older than the notes.
+            held = merged(self.acknowledged.get(device, {}), notes.in_step_at or {})
+            found[device] = PeerRecord(
+                dict(self.holding.roster.counted(held)),
+                self.heard_ms.get(device) if held else None,
+                in_step_at=notes.in_step_at,
+                through=notes.through,
+                unknown_relays=dict(notes.unknown_relays),
+                held_back=notes.held_back,
+            )
+        return found
+
+
+def read_start_state(replica: Replica) -> StartState:
+    """Return the state of the replica, and what is stored about other devices."""
+    return StartState(
+        keys=replica.keys,
+        holding=replica.state,
+        addresses=replica.read_store(read_addresses),
+        acknowledged=dict(replica.acknowledged),
+        heard_ms=dict(replica.heard_ms),
+        is_paused=replica.read_store(read_pause),
+        left_behind=replica.read_store(read_left_behind),
+        notes=replica.read_store(read_peer_notes),
+        is_shared=replica.is_shared,
+        is_paused_with_all=replica.read_store(is_paused_with_all),
+        awaits_member=replica.read_store(read_awaits_member),
+    )
+
+
+class SpaceView(msgspec.Struct, eq=False):
+    """The present state of a space, as this device knows it."""
+
+    identity: Identity
+    keys: SpaceKeys
+    """They open the names of devices. Later epochs may be missing."""
+    holding: ReplicaState
+    is_paused: bool = False
+    records: dict[DeviceId, PeerRecord] = {}
+    left_behind: LeftBehind = LeftBehind()
+    is_disk_full: bool = False
+    lacks_key: bool = False
+    is_set_back: bool = False
+    """Whether another device proved that this one lost envelopes of its own."""
+    stalls: int = 0
+    """The number of stalls since the start."""
+    is_shared: bool = False
+    """Whether the devices are those of several people."""
+    awaits_member: bool = False
+    """Whether relays and folders wait for the first sync with a member's device."""
+    is_paused_with_all: bool = False
+    """Whether a shared space was paused only as a part of the whole device."""
+    _member_devices: MemberDevices | None = None
+
+    @property
+    def this_device(self) -> ThisDevice:
+        """The state of this device."""
+        own = self.holding.roster.member(self.identity.device)
+        copied = {self.identity.device} if self.is_set_back else set()
+        return ThisDevice(
+            device=self.identity.device,
+            vector=self.holding.vector,
+            is_sealed=bool(self.holding.digest),
+            # An upgraded device has no roster until it gets the 24 words.
+            is_removed=own.is_removed if own else bool(self.holding.roster.heads),
+            is_paused=self.is_paused,
+            is_disk_full=self.is_disk_full,
+            lacks_key=self.lacks_key or self.holding.lacks_key,
+            forked=self.holding.forked | copied,
+            misbehaved=self.holding.misbehaved,
+            held_deletions=self.holding.held_deletions,
+        )
+
+    @property
+    def others(self) -> frozenset[DeviceId]:
+        """The other members: there should be a link to each."""
+        if self.this_device.is_removed:
+            return frozenset()
+        members = self.holding.roster.members.values()
+        present = (each.device for each in members if not each.is_removed)
+        return frozenset(present) - {self.identity.device}
+
+    @property
+    def other_devices(self) -> frozenset[DeviceId]:
+        """The other members that show the graph: all but relays."""
+        return frozenset(each for each in self.others if not self.is_relay(each))
+
+    def is_relay(self, device: DeviceId) -> bool:
+        """Whether a member only stores what it cannot read."""
+        return is_relay(self.member(device))
+
+    def holdings_for(self, peer: DeviceId) -> Holdings:
+        """Return the version vector and digest of what is durable here.
+
+        A relay has no graph, so it gets no digest. It wants envelopes, to pass them on.
+        """
+        own = self.member(self.identity.device)
+        # Nobody accepts the checkpoint of a reader.
+        has_checkpoint = own is None or own.role.may_write
+        if self.is_relay(peer):
+            return Holdings(self.holding.vector, None, has_checkpoint)
+        return Holdings(
+            self.holding.vector,
+            self.holding.digest or None,
+            has_checkpoint,
+            checkpoint_worth=self.holding.size // _ITEMS_PER_ENVELOPE,
+            unfounded=self.holding.misbehaved,
+            awaited=self.holding.awaited,
+            installed_parts=self.holding.installed_parts,
+        )
+
+    def member(self, device: DeviceId, /) -> Member | None:
+        """Return a device that is or was in the roster."""
+        return self.holding.roster.member(device)
+
+    def name(self, member: Member) -> str:
+        """Return the name of a device, which the roster has only encrypted.
+
+        In a shared space it begins with its member, whatever the device calls itself.
+        """
+        name = open_name(self.keys, member.device, member.sealed_name)
+        person = self.member_name(member.device)
+        return name if person in (None, member_of(name)) else f"{person}, {name}"
+
+    def member_name(self, device: DeviceId) -> str | None:
+        """Return whose device it is or was; None in a personal space and for relays."""
+        return self.member_devices.members.get(device) if self.is_shared else None
+
+    @property
+    def member_devices(self) -> MemberDevices:
+        """The devices of a shared space by member, with their requests."""
+        roster = self.holding.roster
+        if self._member_devices is None or self._member_devices.roster is not roster:
+            self._member_devices = MemberDevices(roster, self.keys)
+        return self._member_devices
+
+    def record(self, device: DeviceId) -> PeerRecord:
+        """Return the record of a device, a new one if there is none."""
+        return self.records.setdefault(device, PeerRecord())
+
+    def note_added(self, relay: DeviceId) -> None:
+        """Note that this device has added a relay, which no other one knows yet."""
+        for device in self.other_devices:
+            written = self.holding.vector.get(device, 0)
+            self.record(device).unknown_relays[relay] = written
+
+    def unknown_relays(self, device: DeviceId) -> list[Member]:
+        """Return the relays added here of which a device has shown no sign to know.
+
+        An older program confirms nothing. If its changes come, statements reach it.
+        """
+        record, written = self.record(device), self.holding.vector.get(device, 0)
+        return [
+            self.holding.roster.members[relay]
+            for relay, before in record.unknown_relays.items()
+            if relay in self.others
+            and (record.confirmation is not None or written <= before)
+        ]
+
+    def roster_state(self, peer: DeviceId) -> RosterState:
+        """Return the roster as a session with a peer needs it."""
+        roster = self.holding.roster
+        return RosterState(
+            fingerprint=roster.fingerprint,
+            hashes=tuple(each.hash for each in roster.statements),
+            peer=member_status(roster.member(peer)),
+            me=member_status(roster.member(self.identity.device)),
+            chainless=roster.chainless,
+        )

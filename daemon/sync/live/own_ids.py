@@ -1,0 +1,81 @@
+"""The client ids that an editor knows, where they differ from the stored ones.
+
+Rule: an editor never gets the same letters under both an id and its alias
+(`crdt.yjs.client_aliases`), for it would show them twice.
+"""
+
+from collections.abc import Collection, Iterable
+from typing import Final, TypeAlias
+
+from crdt.errors import MalformedError
+from crdt.ids import FIRST_DERIVED_CLIENT
+from crdt.yjs.client_aliases import (
+    alias,
+    large_clients,
+    translated_state,
+    translated_update,
+)
+from daemon.sync.live.y_protocol import Missing, StateVector, Update
+
+SyncMessage: TypeAlias = StateVector | Missing | Update
+MAX_OWN_IDS: Final = 4096
+
+
+class OwnIds:
+    """Translates the messages of one editor."""
+
+    def __init__(self, clients: Iterable[int] = ()) -> None:
+        self.aliases: dict[int, int] = {}
+        """By the id that the editor knows."""
+        self.originals: dict[int, int] = {}
+        """The same, by alias."""
+        self._has_asked = False
+        self.add(clients)
+
+    def add(self, clients: Iterable[int]) -> None:
+        """Let the editor know these ids instead of their aliases."""
+        for client in clients:
+            self.aliases[client] = alias(client)
+            self.originals[alias(client)] = client
+
+    def asks_with(self, held: Collection[int]) -> bool:
+        """Note the ids in its state vector; False if it holds letters twice."""
+        self._has_asked = True
+        for each in self.originals.keys() & held:
+            if self.originals[each] in held:
+                return False
+            del self.aliases[self.originals.pop(each)]
+        return True
+
+    def can_get(self, update: bytes) -> bool:
+        """Whether it is known under which ids the editor needs this update.
+
+        If not, the editor has not asked for the body yet; the answer will hold it.
+        """
+        return self._has_asked or all(
+            each >= FIRST_DERIVED_CLIENT or each in self.originals
+            for each in large_clients(update)
+        )
+
+    def to_store(self, message: SyncMessage) -> SyncMessage:
+        """Return a message of the editor with aliases, or raise `MalformedError`."""
+        if len(self.aliases) > MAX_OWN_IDS:
+            raise MalformedError("message: more client ids than allowed")
+        return _translated(message, self.aliases)
+
+    def to_editor(self, message: SyncMessage) -> SyncMessage:
+        """Return a message of the store with the ids that the editor knows."""
+        return _translated(message, self.originals)
+
+
+def clients_in(message: SyncMessage) -> set[int]:
+    """Return the reserved ids and the aliases that a message names."""
+    if isinstance(message, StateVector):
+        return large_clients(message.encoded)
+    return large_clients(message.update)
+
+
+def _translated(message: SyncMessage, clients: dict[int, int]) -> SyncMessage:
+    if isinstance(message, StateVector):
+        return StateVector(translated_state(message.encoded, clients))
+    return type(message)(translated_update(message.update, clients))

@@ -1,0 +1,356 @@
+"""The joining side of a pairing: finds the inviter and carries the protocol out.
+
+Rules of this file:
+
+1. If anything fails, nothing of the attempt is kept, and the inviter is told.
+2. A message whose answer was lost is sent again, byte for byte.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import suppress
+from typing import Final, Protocol, TypeAlias, TypeVar
+
+import msgspec
+
+from crdt.errors import (
+    ConflictError,
+    FractalityError,
+    InvalidError,
+    NotFoundError,
+    PeerError,
+)
+from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
+from daemon.core.version import VERSION
+from daemon.sync.pairing.afar import (
+    HANDLER_NAME,
+    InviterAtRelay,
+    InviterPlace,
+    TypedPlace,
+    post_to_inviter,
+)
+from fractality_client.messages import Message, join_messages, message_of
+from transport.addresses import Address, parse_address
+from transport.dialing.endpoint import PostError
+from transport.dialing.reasons import FIXES, RelayFailure
+from transport.pairing.causes import PairingError, too_old
+from transport.pairing.joiner import (
+    AskInviter,
+    CheckProvisioning,
+    Consent,
+    Joiner,
+    JoinerAction,
+    JoinFailed,
+)
+from transport.pairing.joiner import JoinedSpace as Finished
+from transport.pairing.messages import ATTEMPT_BYTES, PairingFault, Proposal
+from transport.pairing.pairing_code import PairingLink
+from transport.pairing.password_agreement import load_spake2
+from transport.pairing.provisioning import (
+    CheckedProvisioning,
+    check_provisioning,
+    new_device_identity,
+    newcomer,
+)
+from transport.relay.failures import RelayError
+from transport.relay.relay_address import RelayAddress, parse_relay_address
+
+MAX_REPEATS: Final = 5
+FIND_SECONDS: Final = 20.0
+
+PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
+"""`daemon.sync.pairing.afar.post_to_inviter`."""
+_Expected = TypeVar("_Expected", Consent, CheckProvisioning, Finished)
+
+
+class Finder(Protocol):
+    """Finds inviters on the local network."""
+
+    def find_inviters(self, nameplate: int) -> AsyncIterator[Address]:
+        """Yield addresses of devices that invite under a nameplate, as they appear."""
+
+
+class NoInviterError(NotFoundError):
+    """No device that invites could be reached."""
+
+
+class PairingLostError(FractalityError):
+    """The inviter did not answer any more, or not according to the protocol."""
+
+
+class JoinDeps(msgspec.Struct, frozen=True):
+    """The means to find and reach inviters."""
+
+    post: PostToInviter = post_to_inviter
+    finder: Finder | None = None
+    repeat_seconds: float = 1.0
+    """How long to wait before a message is sent again."""
+
+
+class JoiningDevice(msgspec.Struct, frozen=True):
+    """A new device that wants to join, and the means to store it."""
+
+    agree: Callable[[Proposal], Awaitable[str]]
+    """Returns the name of the new device, or raises to decline."""
+    randomness: Callable[[int], bytes]
+    keep: Callable[[CheckedProvisioning], Awaitable[None]]
+    """Stores the device durably, but does not make it this home's device yet."""
+    deps: JoinDeps
+
+
+def as_own_device(name: str) -> Callable[[Proposal], Awaitable[str]]:
+    """Return what agrees to join a person's devices, and to nothing else."""
+
+    async def agree(proposal: Proposal) -> str:
+        if proposal.role:
+            message = Message(
+                "pairing.shared_code",
+                "That code is for the shared space {name}, not for your own devices."
+                " Nothing was changed. Use: fractality space join CODE",
+                name=proposal.person_name,
+            )
+            raise ConflictError(message)
+        return name
+
+    return agree
+
+
+async def join(
+    applicant: JoiningDevice, link: PairingLink, address: TypedPlace | None
+) -> CheckedProvisioning:
+    """Join at the first address where an inviter answers.
+
+    Raises `PairingError`, `NoInviterError` or `PairingLostError`, each with a text for
+    the person, or what `keep` raises.
+    """
+    await asyncio.to_thread(load_spake2)
+    finder, failure = applicant.deps.finder, None
+    try:
+        async with asyncio.timeout(FIND_SECONDS) as search_timeout:
+            async for inviter in _inviter_addresses(finder, link, address):
+                joining = Joiner(
+                    link.code, applicant.randomness(ATTEMPT_BYTES), applicant.randomness
+                )
+                hello = joining.start().message
+                try:
+                    welcome = await applicant.deps.post(inviter, HANDLER_NAME, hello)
+                except PostError:
+                    continue
+                except RelayError as error:
+                    failure = error.failure
+                    continue
+                search_timeout.reschedule(None)
+                return await _Attempt(applicant, inviter, joining).finish(welcome)
+    except TimeoutError:
+        pass
+    if isinstance(address, Address) and failure in _NO_RELAY:
+        failure = None
+    if address is not None and failure is not None:
+        raise NoInviterError(_not_by_relay(link, address, failure))
+    raise NoInviterError(_nobody(link, address, is_seeking=finder is not None))
+
+
+async def _inviter_addresses(
+    finder: Finder | None, link: PairingLink, address: TypedPlace | None
+) -> AsyncIterator[InviterPlace]:
+    """Yield the address that the person gave, else all known and discovered ones."""
+    nameplate = link.code.nameplate
+    if isinstance(address, Address):  # that of a relay looks the same
+        yield address
+        address = RelayAddress(address, "", is_https=False)
+    if address is not None:
+        yield InviterAtRelay(address, nameplate)
+        return
+    known: list[InviterPlace] = []
+    for text in link.addresses:
+        with suppress(InvalidError):
+            known.append(parse_address(text))
+    for text in link.relays:
+        with suppress(InvalidError):  # from afar, each address takes seconds to fail
+            known.insert(2, InviterAtRelay(parse_relay_address(text), nameplate))
+    for place in known:
+        yield place
+    if finder is not None:
+        async for each in finder.find_inviters(nameplate):
+            yield each
+
+
+class _Attempt(msgspec.Struct, frozen=True):
+    """One attempt to join, with an inviter that answers."""
+
+    applicant: JoiningDevice
+    inviter: InviterPlace
+    joining: Joiner
+
+    async def finish(self, welcome: bytes) -> CheckedProvisioning:
+        """Run the protocol; return the data once the inviter has confirmed."""
+        try:
+            consent = await self._until(self.joining.receive(welcome), Consent)
+            proposal = consent.proposal
+            identity = new_device_identity(
+                proposal,
+                self.applicant.randomness(DEVICE_RANDOMNESS_BYTES),
+                await self._agreed_name(proposal),
+            )
+            introduction = self.joining.introduce(newcomer(proposal, identity, VERSION))
+            given = await self._provisioning(introduction, proposal)
+            try:
+                joined = check_provisioning(given.provisioning, proposal, identity)
+                if isinstance(self.inviter, Address) and self.inviter.is_outer:
+                    # The inviter need not know that its port is forwarded.
+                    known = dict.fromkeys((*joined.addresses, str(self.inviter)))
+                    joined = msgspec.structs.replace(joined, addresses=tuple(known))
+                await self.applicant.keep(joined)
+            except BaseException:
+                # The inviter removes the device again; without this after a timeout.
+                await self._tell(self.joining.finish(is_kept=False).message)
+                raise
+            await self._until(self.joining.finish(is_kept=True), Finished)
+        except PeerError as error:
+            raise PairingLostError(join_messages((message_of(error), _AGAIN))) from None
+        return joined
+
+    async def _agreed_name(self, proposal: Proposal) -> str:
+        try:
+            return await self.applicant.agree(proposal)
+        except BaseException:
+            await self._tell(self.joining.refuse(PairingFault.CANCELLED))
+            raise
+
+    async def _provisioning(
+        self, introduction: AskInviter, proposal: Proposal
+    ) -> CheckProvisioning:
+        """Return the answer to the introduction.
+
+        Release 0.1.0a names no version, and drops an introduction of today. It
+        still answers a refusal, which a device that is gone does not.
+        """
+        try:
+            answer = await self._answer(introduction.message)
+        except PairingLostError:
+            refusal = self.joining.refuse(PairingFault.VERSION)
+            if proposal.version or not await self._tell(refusal):
+                raise
+            message = Message(
+                "pairing.failed",
+                "{reason} Nothing was kept on this device.",
+                reason=too_old(proposal.device_name),
+            )
+            raise ConflictError(message) from None
+        return await self._until(self.joining.receive(answer), CheckProvisioning)
+
+    async def _until(self, action: JoinerAction, kind: type[_Expected]) -> _Expected:
+        """Exchange messages until the joiner returns `kind`; raise if it fails."""
+        while isinstance(action, AskInviter):
+            action = self.joining.receive(await self._answer(action.message))
+        if isinstance(action, JoinFailed):
+            if action.message is not None:
+                await self._tell(action.message)
+            raise PairingError(action.cause)
+        if not isinstance(action, kind):
+            raise PairingLostError(join_messages((_OUT_OF_TURN, _AGAIN)))
+        return action
+
+    async def _answer(self, message: bytes) -> bytes:
+        """Return the answer to a message, sent again up to `MAX_REPEATS` times."""
+        for _ in range(MAX_REPEATS):
+            try:
+                return await self.applicant.deps.post(
+                    self.inviter, HANDLER_NAME, message
+                )
+            except (PostError, RelayError):
+                await asyncio.sleep(self.applicant.deps.repeat_seconds)
+        raise PairingLostError(join_messages((_SILENT, _AGAIN)))
+
+    async def _tell(self, message: bytes) -> bool:
+        """Send a last message; return whether it was answered.
+
+        If it is lost, a timeout has the same effect.
+        """
+        try:
+            await self.applicant.deps.post(self.inviter, HANDLER_NAME, message)
+        except (PostError, RelayError):
+            return False
+        return True
+
+
+def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -> str:
+    fix: str
+    if failure is RelayFailure.UNKNOWN_HERE:
+        cause = Message(
+            "pairing.number_unknown_at_relay",
+            "No device is waiting to pair with the number {number} at {relay}.",
+            number=link.code.nameplate,
+            relay=relay,
+        )
+        fix = Message(
+            "pairing.number_unknown_at_relay.fix",
+            "Check the code. Is 'fractality pair' still waiting there?",
+        )
+    elif failure is RelayFailure.MALFORMED:
+        cause = Message(
+            "pairing.relay_too_old",
+            "The relay at {relay} is too old to pair devices.",
+            relay=relay,
+        )
+        fix = Message(
+            "pairing.relay_too_old.fix",
+            "Ask its operator to update it, or pair the devices in one network.",
+        )
+    else:
+        cause, fix = (
+            Message(
+                "pairing.relay_failed",
+                "Nobody was found at {relay}: {reason}.",
+                relay=relay,
+                reason=failure,
+            ),
+            FIXES[failure],
+        )
+    return Message(
+        "pairing.failed_at_relay",
+        "{reason} Nothing was kept on this device. {advice}",
+        reason=cause,
+        advice=fix,
+    )
+
+
+def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) -> str:
+    number = link.code.nameplate
+    if address is not None:
+        where = Message(
+            "pairing.no_answer_at_address",
+            "No device is waiting to pair at {address}.",
+            address=address,
+        )
+    elif is_seeking:
+        where = Message(
+            "pairing.number_unknown",
+            "No device on this network is waiting to pair with the number {number}.",
+            number=number,
+        )
+    else:
+        where = Message(
+            "pairing.address_unknown", "It is not known where the other device is."
+        )
+    return Message(
+        "pairing.inviter_not_found",
+        "{reason} Nothing was kept on this device. Is 'fractality pair' still waiting"
+        " there? It shows an address: fractality join CODE --at HOST:PORT. From"
+        " another network, this needs a relay or an open port.",
+        reason=where,
+    )
+
+
+_NO_RELAY: Final = {RelayFailure.UNREACHABLE, RelayFailure.NO_RELAY}
+_SILENT: Final = Message(
+    "pairing.inviter_silent", "The other device stopped answering."
+)
+_OUT_OF_TURN: Final = Message(
+    "pairing.unexpected_answer", "The other device sent an unexpected message."
+)
+_AGAIN: Final = Message(
+    "pairing.interrupted.fix",
+    "Nothing was kept on this device; run 'fractality pair' there again. Should this"
+    " device be listed there all the same, revoke it: nobody holds its keys.",
+)

@@ -1,0 +1,529 @@
+"""Exchanges statements, envelopes and checkpoints with other devices by one folder.
+
+Specification: docs/protocol/folder.md. Each step looks at the folder anew: it reads
+what this device lacks, then writes what the folder lacks. Rules of this file:
+
+1. A file is written before the manifest that lists it, and deleted long after the last
+   manifest that listed it: carriers keep no order. Erased content goes at once.
+2. A fault of the folder ends the step, never more. What was read until then is durable.
+3. A device whose home was copied writes nothing: others could not tell the two apart.
+"""
+
+import logging
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Final, Protocol
+
+import msgspec
+
+from crdt.envelopes.confirmation import Confirmation
+from crdt.errors import PeerError
+from crdt.ids import DeviceId, SpaceId
+from crdt.keys.crypto import SigningKey
+from crdt.vectors import VersionVector, covers
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.transfer_folders.manifests import FolderManifests
+from transport.folder_sync.manifest import (
+    CheckpointFiles,
+    EnvelopeFile,
+    Manifest,
+    StoredFile,
+    confirmation_of,
+    held_vector,
+    sign_manifest,
+)
+from transport.folder_sync.reading import (
+    needed_checkpoint,
+    next_envelopes,
+    next_statements,
+)
+from transport.folder_sync.sealed_file import FILE_BYTES, FileKind, bundles
+from transport.folder_sync.view import FolderView, available, view_of
+from transport.folder_sync.writing import (
+    ErasedFiles,
+    is_checkpoint_due,
+    is_covered,
+    kept_checkpoint,
+    kept_envelopes,
+    lacking,
+    mergeable,
+)
+
+logger = logging.getLogger(__name__)
+
+SETTLING_MS: Final = 60_000
+"""Envelopes of others are written only after this time: mostly their authors do it."""
+LATE_MS: Final = 600_000
+"""A file that others list and that does not come for so long counts as lost."""
+RETRY_MS: Final = 60_000
+"""A file that could not be used is read again after this time; so is a full disk."""
+SPARE_MS: Final = 300_000
+"""Files stay for this time after they were replaced."""
+WRITE_MS: Final = 15_000
+"""The least time between two manifests of this device, unless somebody waits."""
+
+
+class LocalState(msgspec.Struct, frozen=True):
+    """The state of this device that a folder needs."""
+
+    vector: VersionVector
+    """The envelopes that are durable here."""
+    roster: bytes
+    """Fingerprint of all accepted statements."""
+    members: frozenset[DeviceId]
+    """All present members, this device included."""
+    readers: Sequence[VersionVector]
+    """What the other devices that read hold, as far as this one knows."""
+    epoch: bytes
+    """Id of the present epoch."""
+    may_write: bool
+    """Whether it is a member, and nobody else writes in its name."""
+    may_give_checkpoint: bool
+    chainless: frozenset[DeviceId] = frozenset()
+    """Removed devices of which envelopes do not count any more."""
+    erased: ErasedFiles | None = None
+    """The files with content that this device has scrubbed."""
+
+
+class FolderPort(Protocol):
+    """The replica of this device, as the exchange with a folder uses it.
+
+    What a `keep` method got is durable when it returns, or was refused. They raise
+    `PeerError` for data that no honest device writes.
+    """
+
+    def state(self) -> LocalState:
+        """Return the present state."""
+
+    def digest(self, epoch: bytes) -> bytes | None:
+        """Return the `digest_tag` of the graph by the key of an epoch.
+
+        Returns None without that key, or if some changes are not sealed yet.
+        """
+
+    def heard(self, device: DeviceId, confirmation: Confirmation) -> None:
+        """Note what a device says in its manifest that it holds and shows."""
+
+    async def keep_statements(
+        self, writer: DeviceId, statements: Sequence[bytes]
+    ) -> None:
+        """Store statements that are valid."""
+
+    async def keep_envelopes(
+        self, writer: DeviceId, envelopes: Sequence[bytes]
+    ) -> None:
+        """Store envelopes that are valid."""
+
+    async def keep_checkpoint(
+        self, count: int, read: Callable[[int], Awaitable[Sequence[bytes]]]
+    ) -> None:
+        """Install a checkpoint, unless another one is on its way.
+
+        Its parts are in `count` files, which `read` reads.
+        """
+
+    async def statements(self) -> Sequence[bytes]:
+        """Return all accepted statements, parents first."""
+
+    async def envelopes(
+        self, device: DeviceId, after: int, max_bytes: int
+    ) -> Sequence[bytes]:
+        """Return envelopes that follow number `after`, at least one if it is stored."""
+
+    async def checkpoint(
+        self, store: Callable[[Sequence[bytes]], Awaitable[None]]
+    ) -> VersionVector:
+        """Write a checkpoint by calls of `store`; return what it covers at least."""
+
+
+class FolderStanding(msgspec.Struct, frozen=True):
+    """The result of the last step."""
+
+    fault: FolderFault | None = None
+    complete: tuple[VersionVector, bytes] | None = None
+    """The vector and the roster of this device, if the folder alone brings all that."""
+    late: int = 0
+    """How many files are listed and have not arrived."""
+    is_newer: bool = False
+    """Whether a device writes a later version of the format there."""
+    is_copied: bool = False
+    """Whether another device writes there in the name of this one."""
+    devices: frozenset[DeviceId] = frozenset()
+    """The other devices that use the folder."""
+    given: tuple[VersionVector, bytes] | None = None
+    """The vector and the roster that this device confirms there, as far as the folder
+    brings them."""
+    scrubbed: ErasedFiles | None = None
+    """Files of which the folder has none any more, whichever device wrote them."""
+    not_downloaded: tuple[str, ...] = ()
+    """Files that this device needs, and that are only in the cloud."""
+
+
+class _Memory(msgspec.Struct):
+    """What is remembered between steps, to save work and to know what is late."""
+
+    tried: set[bytes] = set()
+    """Files that were read lately."""
+    tried_ms: int = 0
+    missing_ms: dict[bytes, int] = {}
+    """Since when each listed file is missing."""
+    next_write_ms: int = 0
+    settled: VersionVector = {}
+    """What this device has held for at least `SETTLING_MS`. It is empty at the start,
+    when the carrier may not have brought the newest files yet."""
+    settling: VersionVector = {}
+    settling_ms: int | None = None
+    heard: dict[DeviceId, int] = {}
+    """The number of the last manifest of each device that was passed on."""
+    erased: ErasedFiles | None = None
+    """The erased files as of the present step."""
+    deleted: ErasedFiles | None = None
+    """The erased files of which this device has deleted its own."""
+
+
+class FolderExchange:
+    """Brings this device and one folder into step, one `step` at a time."""
+
+    def __init__(
+        self,
+        folder: SealedFolder,
+        port: FolderPort,
+        space: SpaceId,
+        signer: SigningKey,
+        device: DeviceId,
+        *,
+        wall_ms: Callable[[], int],
+        awake_ms: Callable[[], int],
+    ) -> None:
+        """Do nothing yet. `signer` signs the manifests of this `device`."""
+        self._folder = folder
+        self._port = port
+        self._space = space
+        self._signer = signer
+        self._device = device
+        self._wall_ms = wall_ms
+        self._awake_ms = awake_ms
+        self._manifests = FolderManifests(folder, space, device)
+        self._memory = _Memory()
+
+    async def step(self, *, is_urgent: bool = False) -> FolderStanding:
+        """Read what this device lacks, then write what the folder lacks.
+
+        `is_urgent` writes at once what would wait for more.
+        """
+        try:
+            await self._look()
+            await self._take()
+            self._pass_on()  # statements may have added their writers
+        except FolderFaultError as error:
+            return FolderStanding(error.fault)
+        fault, erased = None, self._port.state().erased
+        if erased != self._memory.erased:
+            self._memory.erased, self._memory.next_write_ms = erased, 0
+        if self._port.state().may_write and not self._manifests.is_copied:
+            try:
+                await self._give(is_urgent=is_urgent)
+            except FolderFaultError as error:
+                fault = error.fault
+                self._memory.next_write_ms = self._awake_ms() + RETRY_MS
+            await self._tidy(0 if fault is FolderFault.FULL else SPARE_MS)
+        view = self._view()
+        return FolderStanding(
+            fault,
+            self._complete(view),
+            len(view.missing()),
+            self._manifests.is_newer,
+            self._manifests.is_copied,
+            frozenset(view.manifests) - {self._device},
+            self._given(view),
+            self._scrubbed(view),
+            tuple(self._folder.not_downloaded),
+        )
+
+    def _scrubbed(self, view: FolderView) -> ErasedFiles | None:
+        erased = self._memory.erased
+        if erased is None or (self._folder.own and self._memory.deleted != erased):
+            return None
+        if self._folder.not_downloaded:  # a manifest among them may list erased files
+            return None
+        listed = (erased.to_replace(each) for each in view.manifests.values())
+        return erased if all(each is None for each in listed) else None
+
+    def _given(self, view: FolderView) -> tuple[VersionVector, bytes] | None:
+        own = view.manifests.get(self._device)
+        if own is None or not all(map(view.is_here, own.statements)):
+            return None
+        there = available(view)
+        held = held_vector(own).items()
+        return {each: min(n, there.get(each, 0)) for each, n in held}, own.roster
+
+    def _complete(self, view: FolderView) -> tuple[VersionVector, bytes] | None:
+        state = self._port.state()
+        has_roster = any(
+            manifest.roster == state.roster
+            and all(map(view.is_here, manifest.statements))
+            for manifest in view.manifests.values()
+        )
+        if has_roster and covers(available(view), state.vector):
+            return state.vector, state.roster
+        return None
+
+    async def _look(self) -> None:
+        """List the folder, read new manifests, and note what they say."""
+        now_ms, memory = self._awake_ms(), self._memory
+        memory.tried -= await self._folder.look()
+        if now_ms - memory.tried_ms >= RETRY_MS:
+            memory.tried.clear()
+            self._folder.forget_failures()
+            memory.tried_ms = now_ms
+        await self._manifests.look(self._port.state().members, self._wall_ms())
+        missing = {each.name for each in self._view().missing()}
+        memory.missing_ms = {
+            each: memory.missing_ms.get(each, now_ms) for each in missing
+        }
+        self._settle(now_ms)
+        self._pass_on()
+
+    def _settle(self, now_ms: int) -> None:
+        memory = self._memory
+        if memory.settling_ms is None or now_ms - memory.settling_ms >= SETTLING_MS:
+            memory.settled, memory.settling = memory.settling, self._port.state().vector
+            memory.settling_ms = now_ms
+
+    def _pass_on(self) -> None:
+        """Pass on what other devices say that they hold, if it is new."""
+        for device, manifest in self._view().manifests.items():
+            is_new = self._memory.heard.get(device) != manifest.number
+            if device != self._device and is_new:
+                self._memory.heard[device] = manifest.number
+                self._port.heard(device, confirmation_of(manifest))
+
+    def _found(self) -> frozenset[tuple[bytes, int]]:
+        """Return name and size of each file; a placeholder counts as its whole file."""
+        placeholders = self._folder.placeholders
+        if not placeholders:
+            return self._folder.sizes
+        listed = (file for each in self._manifests.all for file in each.files)
+        whole = {(each.name, each.size) for each in listed if each.name in placeholders}
+        return self._folder.sizes | whole
+
+    def _view(self) -> FolderView:
+        now_ms, missing_ms = self._awake_ms(), self._memory.missing_ms
+        return view_of(
+            self._manifests.all,
+            self._found(),
+            self._device,
+            self._port.state().members,
+            [each for each in missing_ms if now_ms - missing_ms[each] >= LATE_MS],
+            chainless=self._port.state().chainless,
+        )
+
+    async def _take(self) -> None:
+        """Read what this device lacks: statements first, for they bring keys."""
+        while await self._take_statements() or await self._take_envelopes():
+            pass
+        found = needed_checkpoint(self._view(), self._port.state().vector)
+        if found is None or found.files[0].name in self._memory.tried:
+            return
+        files = found.files
+        self._memory.tried.add(files[0].name)
+
+        async def read(index: int) -> Sequence[bytes]:
+            return await self._folder.open(files[index].name, FileKind.CHECKPOINT)
+
+        try:
+            await self._port.keep_checkpoint(len(files), read)
+        except PeerError as error:
+            logger.warning(
+                "ignored a checkpoint in a transfer folder: %s", type(error).__name__
+            )
+        while await self._take_envelopes():
+            pass
+
+    async def _take_statements(self) -> bool:
+        """Read a file with statements, if one may bring something."""
+        roster, memory = self._port.state().roster, self._memory
+        manifests = self._manifests.all
+        found = next_statements(manifests, self._found(), roster, memory.tried)
+        if found is None:
+            return False
+        writer, file = found
+        memory.tried.add(file.name)
+        try:
+            statements = await self._folder.open(file.name, FileKind.STATEMENTS)
+            await self._port.keep_statements(writer, statements)
+        except PeerError as error:
+            logger.warning(
+                "ignored statements in a transfer folder: %s", type(error).__name__
+            )
+        return True
+
+    async def _take_envelopes(self) -> bool:
+        """Read a file with envelopes, if one brings something."""
+        held = self._port.state().vector
+        found = next_envelopes(self._view(), held, self._memory.tried)
+        if found is None:
+            return False
+        writer, file = found
+        self._memory.tried.add(file.name)
+        known = held.get(DeviceId(file.device), 0) + 1 - file.first
+        try:
+            envelopes = await self._folder.open(file.name, FileKind.ENVELOPES)
+            await self._port.keep_envelopes(writer, envelopes[known:])
+        except PeerError as error:
+            logger.warning(
+                "ignored envelopes in a transfer folder: %s", type(error).__name__
+            )
+        return True
+
+    async def _give(self, *, is_urgent: bool) -> None:
+        """Write what the folder lacks, then a manifest, if there is anything new."""
+        now_ms, memory = self._awake_ms(), self._memory
+        if now_ms < memory.next_write_ms and not is_urgent:
+            return
+        view = self._view()
+        own = view.manifests.get(self._device)
+        vector = self._port.state().vector
+        settled = {**memory.settled, self._device: vector.get(self._device, 0)}
+        following = await self._following(
+            view, own or self._nothing(), vector if is_urgent else settled
+        )
+        if own is not None and _same(own, following):
+            return
+        memory.next_write_ms = now_ms + WRITE_MS
+        records = sign_manifest(following, self._signer)
+        file = await self._folder.write(FileKind.MANIFEST, records)
+        self._manifests.add(file.name, following)
+
+    async def _tidy(self, spare_ms: int) -> None:
+        """Delete own files that no manifest of this device has listed for a while."""
+        own = self._view().manifests.get(self._device)
+        listed = set[bytes]() if own is None else {each.name for each in own.files}
+        listed |= set() if own is None else self._manifests.names(own)
+        erased = self._memory.erased
+        is_replaced = (
+            erased is not None
+            and erased != self._memory.deleted
+            and (own is None or erased.to_replace(own) is None)
+        )
+        now_ms = self._awake_ms()
+        await self._folder.tidy(listed, now_ms, 0 if is_replaced else spare_ms)
+        if is_replaced and self._folder.own <= listed:
+            self._memory.deleted = erased
+
+    def _nothing(self) -> Manifest:
+        """Return the manifest of a device that has no file in the folder yet."""
+        return Manifest(
+            version=1,
+            space=self._space,
+            public_key=self._signer.public_key,
+            number=0,
+            held={},
+            epoch=bytes(16),
+            digest=None,
+            roster=bytes(32),
+            statements=(),
+            checkpoint=None,
+            envelopes=(),
+            missing=(),
+        )
+
+    async def _following(
+        self, view: FolderView, own: Manifest, held: VersionVector
+    ) -> Manifest:
+        """Write the files that the folder lacks; return a manifest that lists them.
+
+        `held` are the envelopes that should be in the folder.
+        """
+        state = self._port.state()
+        roster, statements = state.roster, own.statements
+        if own.roster != roster or not all(map(view.is_here, statements)):
+            statements = await self._write_statements()
+        checkpoint = kept_checkpoint(view, own)
+        envelopes = kept_envelopes(view, own, state.readers)
+        is_due = is_checkpoint_due(view, self._device)
+        erased = self._memory.erased
+        if erased is not None and (needed := erased.to_replace(own)) is not None:
+            is_there = is_covered(view, needed)
+            if is_there or state.may_give_checkpoint:
+                envelopes = tuple(each for each in envelopes if not erased.has(each))
+                is_due = is_due or not is_there
+        if not is_due:
+            envelopes, is_due = await self._write_envelopes(view, envelopes, held)
+        if is_due and state.may_give_checkpoint:
+            checkpoint = await self._write_checkpoint()
+        now = self._port.state()
+        return msgspec.structs.replace(
+            own,
+            number=max(own.number + 1, self._wall_ms()),
+            held=dict(now.vector),
+            epoch=now.epoch,
+            digest=self._port.digest(now.epoch),
+            roster=roster,
+            statements=statements,
+            checkpoint=checkpoint,
+            envelopes=envelopes,
+            missing=tuple(sorted(view.late)),
+        )
+
+    async def _write_statements(self) -> tuple[StoredFile, ...]:
+        records = bundles(await self._port.statements())
+        return tuple(
+            [await self._folder.write(FileKind.STATEMENTS, each) for each in records]
+        )
+
+    async def _write_envelopes(
+        self, view: FolderView, files: tuple[EnvelopeFile, ...], held: VersionVector
+    ) -> tuple[tuple[EnvelopeFile, ...], bool]:
+        """Write the envelopes that the folder lacks; return all own files with some.
+
+        Also returns whether some are not stored here any more, so that a checkpoint is
+        needed.
+        """
+        is_pruned = False
+        for device, start in lacking(view, held).items():
+            after = start
+            while after < held[device]:
+                new = await self._port.envelopes(device, after, FILE_BYTES)
+                if not new:
+                    is_pruned = True
+                    break
+                files = await self._add(files, device, after, new)
+                after += len(new)
+        return files, is_pruned
+
+    async def _add(
+        self,
+        files: tuple[EnvelopeFile, ...],
+        device: DeviceId,
+        after: int,
+        new: Sequence[bytes],
+    ) -> tuple[EnvelopeFile, ...]:
+        """Write a file with new envelopes, joined with small files before them."""
+        old = mergeable(files, device, after, sum(map(len, new)))
+        records = list[bytes]()
+        try:
+            for each in old:
+                records += await self._folder.open(each.name, FileKind.ENVELOPES)
+        except PeerError:
+            old, records = (), []
+        first = after + 1 - len(records)
+        records += new
+        file = await self._folder.write(FileKind.ENVELOPES, records)
+        last = after + len(new)
+        added = EnvelopeFile(file.name, file.size, device, first, last)
+        return (*(each for each in files if each not in old), added)
+
+    async def _write_checkpoint(self) -> CheckpointFiles:
+        files: list[StoredFile] = []
+
+        async def store(parts: Sequence[bytes]) -> None:
+            files.append(await self._folder.write(FileKind.CHECKPOINT, parts))
+
+        covered = await self._port.checkpoint(store)
+        return CheckpointFiles(dict[bytes, int](covered.items()), tuple(files))
+
+
+def _same(own: Manifest, following: Manifest) -> bool:
+    """Whether a new manifest would say nothing new."""
+    return msgspec.structs.replace(following, number=own.number) == own

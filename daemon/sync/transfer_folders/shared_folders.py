@@ -1,0 +1,327 @@
+"""The folders through which this device synchronises: a setting of this device alone.
+
+Rule: each folder has a task of its own, so one that hangs holds up no other.
+"""
+
+import asyncio
+import logging
+import os
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack, suppress
+from functools import partial
+from pathlib import Path
+from typing import Final, TypeAlias
+
+import msgspec
+
+from crdt.errors import ConflictError, NotFoundError
+from crdt.ids import DeviceId
+from crdt.keys.identity import Identity
+from crdt.store.settings import SharedFolder, read_folders, write_folders
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.home.space_folders import home_of
+from daemon.core.home.upgrade import check_enrolled
+from daemon.core.writer.owner import Owner
+from daemon.sync.devices.mesh import Mesh
+from daemon.sync.store_and_forward.disk import (
+    FolderFault,
+    FolderThread,
+    checked_folder,
+    files_of,
+)
+from daemon.sync.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.store_and_forward.visits import Visits
+from daemon.sync.transfer_folders.exchange import FolderExchange, FolderStanding
+from daemon.sync.transfer_folders.mesh_port import MeshPort, erased_files
+from daemon.sync.transfer_folders.report import (
+    FolderProgress,
+    FolderReport,
+    explain_access,
+    explain_folder,
+)
+from fractality_client.messages import Message
+from transport.folder_sync.carried_files import FILES_FOLDER
+from transport.folder_sync.sealed_file import folder_keys
+from transport.lifetime import RunningPart
+
+logger = logging.getLogger(__name__)
+
+LOOK_SECONDS: Final = 3.0
+"""A listing takes less than a millisecond on a disk, and some on a network."""
+SILENT_MS: Final = 60_000
+"""No file takes so long, if the disk or network answers at all."""
+FolderStep: TypeAlias = Callable[[], Awaitable[None]]
+
+
+class _Steps(msgspec.Struct):
+    """The steps in one folder, and whether somebody waits for one."""
+
+    visits: Visits
+    asked: int = 0
+    served: int = 0
+    """How many of those who asked got a whole step that began afterwards."""
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether somebody waits, so that nothing should wait for more."""
+        return self.served < self.asked
+
+    def ask(self) -> None:
+        """Let a step begin now, or right after the present one."""
+        self.asked += 1
+        self.visits.hurry()
+
+
+class _Used(msgspec.Struct, eq=False):
+    """A folder in use."""
+
+    folder: SharedFolder
+    thread: FolderThread
+    exchange: FolderExchange
+    inner: SealedFolder
+    """The folder of the attachments."""
+    standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
+    last_ms: int | None = None
+    steps: _Steps = msgspec.field(
+        default_factory=lambda: _Steps(Visits("transfer folder sync"))
+    )
+    inner_steps: _Steps = msgspec.field(
+        default_factory=lambda: _Steps(Visits("inner folder sync"))
+    )
+    tasks: "list[asyncio.Task[None]]" = []
+
+
+class SharedFolders(RunningPart):
+    """Exchanges with all folders, and knows how each of them is."""
+
+    def __init__(
+        self,
+        home: Path,
+        identity: Identity,
+        owner: Owner,
+        mesh: Mesh,
+        clocks: Clocks,
+        *,
+        inner_step: Callable[[SealedFolder], FolderStep],
+    ) -> None:
+        """Use no folder yet.
+
+        `inner_step` returns what is done again and again in the inner folder of each.
+        """
+        self._home = home
+        self._identity = identity
+        self._owner = owner
+        self._mesh = mesh
+        self._clocks = clocks
+        self._used: dict[str, _Used] = {}
+        self._inner_step = inner_step
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Begin with the stored folders."""
+        parts.push_async_callback(self._stop)
+        stored = await self._owner.run(lambda each: each.read_store(read_folders))
+        for folder in stored:
+            self._begin(folder)
+
+    async def _stop(self) -> None:
+        """Stop; what is half written vanishes with the next start."""
+        for path in list(self._used):
+            await self._end(path)
+
+    def reports(self) -> list[FolderReport]:
+        """Return how each folder is."""
+        return [self._report(each) for each in self._used.values()]
+
+    def unscrubbed(self) -> list[str]:
+        """Return the paths of folders that may hold content that was scrubbed here.
+
+        That includes the files of other devices, which only these delete.
+        """
+        erased, is_current = erased_files(self._mesh), self._mesh.scrub.is_current
+        if is_current and self._mesh.scrub.erased is None:
+            return []
+        return [
+            path
+            for path, each in self._used.items()
+            if not is_current or each.standing.scrubbed != erased
+        ]
+
+    def sync_now(self) -> None:
+        """Look at every folder now, and write what would wait for more."""
+        for each in self._used.values():
+            if each.folder.access != "none":
+                each.steps.ask()
+                each.inner_steps.ask()
+
+    def progress(self) -> list[FolderProgress]:
+        """Return how far each folder is with what `sync_now` asked for."""
+        return [
+            FolderProgress(
+                self._report(each),
+                each.standing.given if each.standing.fault is None else None,
+                is_served=not each.steps.is_wanted,
+                has_files=not each.inner_steps.is_wanted,
+                is_silent=each.thread.waiting_ms > SILENT_MS,
+                waiting_ms=each.thread.waiting_ms,
+            )
+            for each in self._used.values()
+        ]
+
+    async def add(self, text: str) -> FolderReport:
+        """Use a folder from now on, also one that came back paused.
+
+        Raises `InvalidError` or `ConflictError`.
+        """
+
+        def look() -> tuple[SharedFolder, bool]:
+            found = checked_folder(Path(text), home_of(self._home))
+            return found, os.access(found.path, os.W_OK)
+
+        check_enrolled(self._owner.replica.roster)
+        folder, is_writable = await FolderThread(self._clocks.awake_ms)(look)
+        paused = self._used.get(folder.path)
+        if paused is not None and paused.folder.access != "write":
+            await self._end(folder.path)
+        if folder.path in self._used:
+            message = Message(
+                "shared_folder.already_used",
+                "This device uses that folder already; nothing was changed.",
+            )
+            raise ConflictError(message)
+        # It is used before it is stored, so that two calls do not lose each other's.
+        used = self._begin(folder)
+        if not is_writable:
+            used.standing = FolderStanding(FolderFault.READ_ONLY)
+        try:
+            await self._store()
+        except BaseException:
+            await self._end(folder.path)
+            if paused is not None:
+                self._begin(paused.folder)
+            raise
+        return self._report(used)
+
+    async def remove(self, path: str) -> None:
+        """Use a folder no longer; its files stay. Raises `NotFoundError`."""
+        if path not in self._used:
+            thread = FolderThread(self._clocks.awake_ms)
+            path = str(await thread(Path(path).resolve))
+        if path not in self._used:
+            message = Message(
+                "shared_folder.not_used",
+                "This device does not use that folder: see 'fractality relay list'.",
+            )
+            raise NotFoundError(message)
+        await self._end(path)
+        await self._store()
+        self._note_devices()
+
+    async def _store(self) -> None:
+        folders = [each.folder for each in self._used.values()]
+        await self._owner.run(
+            lambda each: each.write_store(lambda store: write_folders(store, folders))
+        )
+
+    def _begin(self, folder: SharedFolder) -> _Used:
+        identity, clocks = self._identity, self._clocks
+        keys = folder_keys(identity.person_secret, identity.signing_seed)
+        files = files_of(folder)
+        thread = FolderThread(clocks.awake_ms)
+        inner = SealedFolder(
+            files_of(folder, FILES_FOLDER),
+            FolderThread(clocks.awake_ms),
+            keys,
+            clocks.randomness,
+        )
+        used = _Used(
+            folder,
+            thread,
+            FolderExchange(
+                SealedFolder(files, thread, keys, clocks.randomness),
+                MeshPort(
+                    self._mesh,
+                    self._owner,
+                    DeviceId(clocks.randomness(16)),
+                    folder.path,
+                ),
+                self._owner.replica.keys.space,
+                identity.signing_key(),
+                identity.device,
+                wall_ms=clocks.wall_ms,
+                awake_ms=clocks.awake_ms,
+            ),
+            inner,
+        )
+        step = self._inner_step(inner)
+        if folder.access != "none":
+            loops = (
+                self._keep(used.steps, partial(self._step, used)),
+                self._keep(used.inner_steps, step),
+            )
+            used.tasks = [asyncio.create_task(each) for each in loops]
+        self._used[folder.path] = used
+        return used
+
+    async def _end(self, path: str) -> None:
+        for task in self._used.pop(path).tasks:
+            task.cancel()
+            with suppress(asyncio.CancelledError):
+                await task
+
+    async def _keep(self, steps: _Steps, step: FolderStep) -> None:
+        await steps.visits.keep(partial(self._visit, steps, step))
+
+    async def _visit(self, steps: _Steps, step: FolderStep) -> float:
+        """Do a step; return when to look again, for no folder tells of its changes."""
+        if self._mesh.view.is_paused or self._mesh.view.awaits_member:
+            return LOOK_SECONDS
+        asked = steps.asked
+        try:
+            await step()
+        except Exception as error:  # noqa: BLE001  # it is tried again
+            # If the store of this device failed, `status` says so.
+            logger.warning("could not sync a transfer folder: %s", logged(error))
+        steps.served = asked
+        return LOOK_SECONDS
+
+    async def _step(self, used: _Used) -> None:
+        used.standing = await used.exchange.step(is_urgent=used.steps.is_wanted)
+        fault, only_reads = used.standing.fault, used.folder.access == "read"
+        if fault is None or (only_reads and fault is FolderFault.READ_ONLY):
+            used.last_ms = self._clocks.wall_ms()
+        self._note_devices()
+
+    def _note_devices(self) -> None:
+        """Let the status of each device say through which folder it can be reached."""
+        reached = {
+            device: each.folder.path
+            for each in self._used.values()
+            if each.standing.fault is None
+            for device in each.standing.devices
+        }
+        for device in self._mesh.view.others:
+            self._mesh.view.record(device).folder = reached.get(device)
+
+    def _report(self, used: _Used) -> FolderReport:
+        needed = (*used.standing.not_downloaded, *used.inner.not_downloaded)
+        standing = msgspec.structs.replace(used.standing, not_downloaded=needed)
+        here = self._mesh.view.this_device
+        present = here.vector, self._mesh.view.holding.roster.fingerprint
+        cause, fix = explain_access(used.folder, standing) or explain_folder(
+            standing,
+            is_silent=used.thread.waiting_ms > SILENT_MS,
+            is_paused=self._mesh.view.is_paused,
+        )
+        members = [self._mesh.view.member(each) for each in standing.devices]
+        return FolderReport(
+            path=used.folder.path,
+            is_complete=standing.complete == present and here.is_sealed,
+            last_ms=used.last_ms,
+            devices=sorted(
+                self._mesh.view.name(each) for each in members if each is not None
+            ),
+            cause=cause,
+            fix=fix,
+            is_paused=used.folder.access != "write",
+        )
