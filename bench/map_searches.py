@@ -21,7 +21,7 @@ from consensus.embedding.published_models import ENGLISH
 from crdt.circle_records.items import ItemKind
 from crdt.index.quantised_vectors import Vectors, quantise
 from daemon.circles.publishing import asking_map
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from relay.collective import branching, cell_tables
 from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import NODE_COLUMNS, cell_node

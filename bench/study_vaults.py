@@ -25,10 +25,10 @@ from daemon.circles.publishing.note_parts import (
     headings_of,
     whole_note,
 )
-from daemon.interchange.markdown import notes
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import notes
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.tar import ArchivedFile
 
 _CHAPTERS: Final = range(1, 13)
 _PROSE_BYTES: Final = 6_000

@@ -19,9 +19,9 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
-from daemon.interchange.markdown import links, note_text, notes
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import links, note_text, notes
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.tar import ArchivedFile
 from daemon.packing.folder import find_notes
 
 _PLACES: Final = (".obsidian/plugins/metadata-extractor/metadata.json", "metadata.json")

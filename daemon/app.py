@@ -35,7 +35,7 @@ from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.setup import open_key
 from daemon.core.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.core.version import VERSION
-from daemon.meaning.model_offer import offer_model
+from daemon.embeddings.model_offer import offer_model
 from daemon.operations.watchdog import loop_watched
 from daemon.services.desktop_notice import announce_questions
 from daemon.services.keyring_wait import wait_for_key

@@ -37,7 +37,7 @@ from daemon.access.programs import NotGrantedError
 from daemon.attachments.granted_files import GrantedFiles
 from daemon.core.writer.event_log import EventLog, EventsLost, Numbered
 from daemon.core.writer.owner import Owner
-from daemon.meaning.meaning import EmbeddedQuestion, Meaning
+from daemon.embeddings.meaning import EmbeddedQuestion, Meaning
 from fractality_client.messages import Message
 
 _OF_NODES: Final = frozenset({"node.changed", "node.deleted", "pulse", "edit.lost"})

@@ -31,7 +31,7 @@ from daemon.attachments.described import (
     hash_of,
     safe_type,
 )
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_key
 from transport.file_sync.fetching import WantedFile

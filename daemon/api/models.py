@@ -10,7 +10,7 @@ from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.core.home.config import write_model
-from daemon.meaning.model_downloads import ModelState
+from daemon.embeddings.model_downloads import ModelState
 
 
 class ModelList(msgspec.Struct, frozen=True):

@@ -13,7 +13,7 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
-from daemon.interchange.ignore_rules import add_patterns
+from daemon.formats.ignore_rules import add_patterns
 from daemon.notes_folders.browsing import DirectoryListing, list_directories
 from daemon.notes_folders.editor_paths import EditorChoice
 from daemon.notes_folders.notes_folders import NotesFolders

@@ -32,10 +32,10 @@ from daemon.core.metrics import Metrics
 from daemon.core.shown_numbers import ShownNumbers
 from daemon.core.writer.event_log import EventLog
 from daemon.core.writer.owner import Owner
+from daemon.embeddings.land import Land
+from daemon.embeddings.meaning import Meaning
+from daemon.embeddings.model_downloads import ModelDownloads
 from daemon.first_run.first_run import FirstRun
-from daemon.meaning.land import Land
-from daemon.meaning.meaning import Meaning
-from daemon.meaning.model_downloads import ModelDownloads
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backup_writer import BackupWriter

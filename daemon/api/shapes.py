@@ -18,7 +18,7 @@ from crdt.graph.records import (
     Edge,
 )
 from crdt.graph.records import Node as NodeRecord
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.shapes import AttachedFile as AttachedFile
 from fractality_client.shapes import AttachedList as AttachedList
 from fractality_client.shapes import EdgeDocument as EdgeDocument

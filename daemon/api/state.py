@@ -37,7 +37,7 @@ from daemon.core.home.config import ConfigError
 from daemon.core.home.paused_parts import PausedPart, paused_part
 from daemon.core.version import VERSION
 from daemon.core.writer.event_log import EventsLost, Numbered
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.operations.backups import backed_up_ms
 from daemon.sync.devices.report import DeviceReport
 from fractality_client import platform

@@ -14,8 +14,8 @@ import msgspec
 
 from crdt.errors import NotFoundError
 from crdt.graph.records import Metadata, Node
-from daemon.interchange.chunks import ByteReader
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.chunks import ByteReader
+from daemon.formats.markdown.attachments import FILE_TYPE
 from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash

@@ -36,7 +36,7 @@ from crdt.errors import (
 from crdt.keys.crypto import Randomness, derive
 from daemon.attachments.sealed_file import SALT_BYTES, SealedFile, piece_hash
 from daemon.core.home.home import FILES_NAME, FORMER_NAME
-from daemon.interchange.chunks import ByteReader
+from daemon.formats.chunks import ByteReader
 from fractality_client import platform
 from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile

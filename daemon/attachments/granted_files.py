@@ -10,7 +10,7 @@ from crdt.graph.scope import NodeScope
 from crdt.read_model.scoped_reader import ScopedReader
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import DescribedFile, file_in, hash_of
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
 from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash

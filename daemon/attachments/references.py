@@ -10,7 +10,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.attachments.described import DescribedFile, described_file, hash_of
 from daemon.attachments.editor_files import decode_editor_files, is_editor_key
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from transport.file_sync.frames import FileHash
 
 _PAGE: Final = 1_000

@@ -117,7 +117,7 @@ def _from_pdf(process: subprocess.Popen[bytes], content: Iterable[bytes]) -> Ext
 
 
 def _from_text(kind: TextFormat, content: Iterable[bytes], limits: Limits) -> Extracted:
-    from daemon.interchange.foreign.whole_file import ReadOptions, whole  # slow to load
+    from daemon.formats.foreign.whole_file import ReadOptions, whole  # slow to load
 
     try:
         text = whole(content, ReadOptions()).decode()

@@ -10,9 +10,9 @@ import click
 import msgspec
 
 from daemon.cli.text import safe_line
-from daemon.interchange.code_pages import checked
-from daemon.interchange.compression import COMPRESSIONS, damaged, decompressed
-from daemon.interchange.note_apps.advice import advice_for
+from daemon.formats.code_pages import checked
+from daemon.formats.compression import COMPRESSIONS, damaged, decompressed
+from daemon.formats.note_apps.advice import advice_for
 from daemon.packing.folder import NOTE, OTHER_NOTES, Notes, OpenedFile, find_notes
 from daemon.packing.zipped_notes import zipped_notes
 

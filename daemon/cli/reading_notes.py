@@ -14,15 +14,15 @@ from crdt.graph.records import Metadata
 from crdt.ids import has_control_characters
 from daemon.attachments.described import FILE_FIELD
 from daemon.client import Client
-from daemon.interchange.ignore_rules import IGNORE_FILE
-from daemon.interchange.markdown import reader
-from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES
-from daemon.interchange.markdown.note_index import OTHER_SUFFIXES
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
-from daemon.interchange.note_apps.joplin import ITEM_PATH
-from daemon.interchange.note_apps.titles import BUNDLES, UNTITLED_PATH
-from daemon.interchange.records import KnownNotes, RecordFailure
-from daemon.interchange.tar import ArchivedFile, StreamedFile
+from daemon.formats.ignore_rules import IGNORE_FILE
+from daemon.formats.markdown import reader
+from daemon.formats.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES
+from daemon.formats.markdown.note_index import OTHER_SUFFIXES
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
+from daemon.formats.note_apps.joplin import ITEM_PATH
+from daemon.formats.note_apps.titles import BUNDLES, UNTITLED_PATH
+from daemon.formats.records import KnownNotes, RecordFailure
+from daemon.formats.tar import ArchivedFile, StreamedFile
 from daemon.packing.folder import NOTE, FilesDigest, Notes
 from daemon.sources import read_lines
 from daemon.sources.parts import WholeDigest

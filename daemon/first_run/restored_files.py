@@ -26,7 +26,7 @@ from daemon.attachments.file_store import FileStore
 from daemon.attachments.sealed_file import verified_chunks
 from daemon.core.home.backup_archive import BackupArchive
 from daemon.core.home.home import FILES_NAME
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from fractality_client import platform
 from transport.file_sync.frames import FileHash
 

@@ -15,15 +15,15 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import UNMARKED, FileMark, content_digest
-from daemon.interchange.markdown import link_paths
-from daemon.interchange.markdown.links import (
+from daemon.formats.markdown import link_paths
+from daemon.formats.markdown.links import (
     MarkdownLink,
     PlacedLink,
     link_places,
     replaced,
 )
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.markdown.notes import (
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.notes import (
     MAX_NOTE_BYTES,
     SUFFIX,
     dialect_of,

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from crdt.graph.records import LAND_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, FileMark
-from daemon.interchange.markdown.notes import is_note
+from daemon.formats.markdown.notes import is_note
 from daemon.notes_folders.apply.applier import PlanApplier
 from daemon.notes_folders.apply.empty_folders import EmptyFolders
 from daemon.notes_folders.apply.followup import Followup

@@ -11,8 +11,8 @@ import msgspec
 from crdt.errors import DiskFullError, InvalidError
 from crdt.store.private_files import NO_ROOM
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.interchange.folder_marker import MARKER_FILE
-from daemon.interchange.ignore_rules import IGNORE_FILE, add_patterns, read_rules
+from daemon.formats.folder_marker import MARKER_FILE
+from daemon.formats.ignore_rules import IGNORE_FILE, add_patterns, read_rules
 from daemon.notes_folders.disk.marker_stamp import MarkerStamp, marker_stamp
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk

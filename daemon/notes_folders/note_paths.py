@@ -14,7 +14,7 @@ from posixpath import splitext
 from typing import Final
 
 from crdt.ids import NodeKey
-from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.notes_folders.editor_paths import ALL_EDITOR_FILES, EDITOR_FOLDER
 from daemon.sources.foreign_files import is_foreign, is_helper
 from fractality_client import platform

@@ -33,8 +33,8 @@ from crdt.store.sources.notes_folders import (
     NotesFolder,
     PlannedWrite,
 )
-from daemon.interchange.folder_marker import is_marked_for
-from daemon.interchange.markdown.notes import is_note
+from daemon.formats.folder_marker import is_marked_for
+from daemon.formats.markdown.notes import is_note
 from daemon.notes_folders.disk.classifier import PathClassifier, PathVerdict
 from daemon.notes_folders.disk.errors import (
     BLOCKS,

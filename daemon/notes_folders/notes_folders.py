@@ -37,7 +37,7 @@ from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.core.clocks import Clocks
 from daemon.core.home.space_folders import home_of
 from daemon.core.writer.owner import Owner
-from daemon.interchange.folder_marker import has_marker
+from daemon.formats.folder_marker import has_marker
 from daemon.notes_folders.disk.marker_stamp import MarkerStamp
 from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report

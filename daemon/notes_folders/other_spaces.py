@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from crdt.errors import ConflictError, InvalidError
-from daemon.interchange.folder_marker import (
+from daemon.formats.folder_marker import (
     MARKER_FILE,
     has_marker,
     is_marked_for,

@@ -14,7 +14,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.formats.ignore_rules import IgnoreFileError
 from daemon.notes_folders.cycle import FolderCycle
 from daemon.notes_folders.disk.classifier import PathClassifier, PathObstacle
 from daemon.notes_folders.disk.errors import LINKED_EDITOR, MISSING_DISK

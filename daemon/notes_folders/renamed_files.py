@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.note_paths import is_synced

@@ -7,8 +7,8 @@ import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.home.paused_parts import paused_part
-from daemon.interchange.folder_marker import MARKER_FILE
-from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.formats.folder_marker import MARKER_FILE
+from daemon.formats.ignore_rules import IgnoreFileError
 from daemon.notes_folders.disk.errors import ERASED
 from daemon.sync.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.sync.store_and_forward.scan_report import ScanReport

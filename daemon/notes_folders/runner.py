@@ -17,7 +17,7 @@ import msgspec
 from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
 from daemon.core.faults import logged
-from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.formats.ignore_rules import IgnoreFileError
 from daemon.notes_folders.cycle import FolderCycle
 from daemon.notes_folders.note_paths import is_any_below
 from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError

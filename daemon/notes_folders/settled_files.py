@@ -6,7 +6,7 @@ from typing import Final
 import msgspec
 
 from crdt.store.sources.notes_folders import FileMark
-from daemon.interchange.markdown.notes import is_note
+from daemon.formats.markdown.notes import is_note
 from daemon.notes_folders.notes_disk import NotesDisk
 
 SETTLED_MS: Final = 60

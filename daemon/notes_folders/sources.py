@@ -12,9 +12,9 @@ from crdt.errors import InvalidError
 from crdt.read_model.origins import note_sources, source_names
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder, content_digest
-from daemon.interchange.markdown import notes
-from daemon.interchange.records import Imported, NotePlace
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import notes
+from daemon.formats.records import Imported, NotePlace
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.folder_checks import FoundFolder
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.sources.likeness import Sample

@@ -12,8 +12,8 @@ from urllib.parse import quote
 import msgspec
 
 from crdt.store.sources.notes_folders import content_digest
-from daemon.interchange.escaping import escaped, link_text
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.formats.escaping import escaped, link_text
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.note_paths import STATUS_NOTE
 from daemon.notes_folders.notes_disk import disk_at
 

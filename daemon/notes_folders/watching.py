@@ -20,8 +20,8 @@ from typing import Final
 from watchfiles import Change, watch
 
 from crdt.ids import has_control_characters
-from daemon.interchange.folder_marker import MARKER_FILE
-from daemon.interchange.ignore_rules import (
+from daemon.formats.folder_marker import MARKER_FILE
+from daemon.formats.ignore_rules import (
     IGNORE_FILE,
     IgnoreFileError,
     IgnoreRules,

@@ -19,20 +19,20 @@ from typing import IO, TYPE_CHECKING, Final, NamedTuple, Protocol, cast
 import msgspec
 
 from crdt.errors import RefusedError
-from daemon.interchange.ignore_rules import (
+from daemon.formats.ignore_rules import (
     IGNORE_FILE,
     IgnoreRules,
     read_rules,
     with_marked,
 )
-from daemon.interchange.note_apps.advice import is_hidden_json
+from daemon.formats.note_apps.advice import is_hidden_json
 from daemon.sources import foreign_files
 from fractality_client import platform
 from fractality_client.platform import cloud_files
 
 if TYPE_CHECKING:
-    from daemon.interchange.records import RecordFailure
-    from daemon.interchange.tar import ArchivedFile, StreamedFile
+    from daemon.formats.records import RecordFailure
+    from daemon.formats.tar import ArchivedFile, StreamedFile
 
 _BLOCK: Final = tarfile.BLOCKSIZE
 CHUNK_BYTES: Final = 1024 * 1024
@@ -144,13 +144,13 @@ class Notes(msgspec.Struct):
 
         Raises `RefusedError` if a large file cannot be read to its end.
         """
-        from daemon.interchange import tar
+        from daemon.formats import tar
 
         return tar.write(self._read())
 
     def _read(self) -> Iterator["ArchivedFile | StreamedFile | RecordFailure"]:
-        from daemon.interchange.records import RecordFailure
-        from daemon.interchange.tar import ArchivedFile, StreamedFile
+        from daemon.formats.records import RecordFailure
+        from daemon.formats.tar import ArchivedFile, StreamedFile
 
         for path in [*self.unreadable]:
             yield RecordFailure(path, self.unreadable[path])
@@ -207,7 +207,7 @@ def find_notes(folder: Path) -> Notes:
     the ignore file, so that what it names does not count as deleted.
     Raises `IgnoreFileError`.
     """
-    from daemon.interchange.markdown.graph_file import GRAPH_FILE
+    from daemon.formats.markdown.graph_file import GRAPH_FILE
 
     notes = Notes(folder)
     is_export = (hidden := folder / GRAPH_FILE).is_file() and not hidden.is_symlink()
@@ -304,7 +304,7 @@ def has_markdown(files: Iterable[Path]) -> bool:
 
 def is_sent(file: Path, *, may_be_keep: bool = False) -> bool:
     """Whether a file with this relative path is the person's, or explains those."""
-    from daemon.interchange.markdown.graph_file import GRAPH_FILE
+    from daemon.formats.markdown.graph_file import GRAPH_FILE
 
     if may_be_keep and is_hidden_json(file.as_posix()):
         return True
@@ -344,7 +344,7 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
 
     Raises `RefusedError` if the archive is damaged or names a path outside `folder`.
     """
-    from daemon.interchange.markdown.graph_file import (
+    from daemon.formats.markdown.graph_file import (
         GRAPH_FILE,
         MISSING_FILE,
         read_missing,
@@ -384,7 +384,7 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
 
 def missing_in(path: Path) -> list[str]:
     """Return the attachments that an exported archive names, but does not have."""
-    from daemon.interchange.markdown.graph_file import MISSING_FILE, read_missing
+    from daemon.formats.markdown.graph_file import MISSING_FILE, read_missing
 
     with (
         contextlib.suppress(KeyError, tarfile.TarError),

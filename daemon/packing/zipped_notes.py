@@ -13,15 +13,15 @@ from typing import IO, Final, TypeAlias, cast
 import msgspec
 
 from crdt.errors import RefusedError
-from daemon.interchange import code_pages
-from daemon.interchange.ignore_rules import (
+from daemon.formats import code_pages
+from daemon.formats.ignore_rules import (
     IGNORE_FILE,
     MAX_IGNORE_BYTES,
     IgnoreFileError,
     IgnoreRules,
     decoded,
 )
-from daemon.interchange.zip_members import DAMAGED, check_members, open_member, open_zip
+from daemon.formats.zip_members import DAMAGED, check_members, open_member, open_zip
 from daemon.packing.folder import (
     CHUNK_BYTES,
     NOTE,

@@ -21,13 +21,13 @@ from crdt.read_model.origins import item_key, read_items
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from crdt.store.sources.given_items import read_given
-from daemon.interchange.markdown import notes
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.markdown.reader import place_of
-from daemon.interchange.markdown.relabelling import is_mixed
-from daemon.interchange.records import RecordFailure
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import notes
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.reader import place_of
+from daemon.formats.markdown.relabelling import is_mixed
+from daemon.formats.records import RecordFailure
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.items import link_taking, taking
 from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import LinkScope, scope_of

@@ -22,8 +22,8 @@ from crdt.read_model.graph_view import GraphView, any_node, visible_node
 from crdt.read_model.origins import read_files, read_source_nodes
 from crdt.replica.replica import Replica
 from daemon.core.date_formats import ISO_DAY, numeric_date
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.markdown.notes import NOTE_TYPE, SUFFIX
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.sources.arranging.file_names import inner_path, name_fault
 from daemon.sources.arranging.obsidian import VaultSettings
 from daemon.sources.arranging.places import NewFilePlaces, known_sources

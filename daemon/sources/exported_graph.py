@@ -14,10 +14,10 @@ from crdt.graph.records import Edge, Node
 from crdt.graph_layout.plan import named_regions
 from crdt.ids import NodeKey, key_hash
 from crdt.read_model.graph_snapshot import GraphSnapshot
-from daemon.interchange.markdown.attachments import ATTACHED
-from daemon.interchange.markdown.note_paths import describes_file
-from daemon.interchange.markdown.notes import LINK, TAGGED
-from daemon.interchange.records import ExportedNode, Omission
+from daemon.formats.markdown.attachments import ATTACHED
+from daemon.formats.markdown.note_paths import describes_file
+from daemon.formats.markdown.notes import LINK, TAGGED
+from daemon.formats.records import ExportedNode, Omission
 
 OpenFile: TypeAlias = Callable[[Node], tuple[int, Iterator[bytes]] | None]
 """See `ExportedGraph.attachment`."""

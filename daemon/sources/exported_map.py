@@ -9,8 +9,8 @@ from crdt.graph.sibling_order import SiblingRank
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.mind_map import CrossLink
-from daemon.interchange.map_export import ExportedTopic
-from daemon.interchange.opml_extension import OutlineLink
+from daemon.formats.map_export import ExportedTopic
+from daemon.formats.opml_extension import OutlineLink
 
 
 def exported_topics(reader: GraphReader, key: str) -> list[ExportedTopic]:

@@ -41,14 +41,14 @@ from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys, source_names
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
-from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
-from daemon.interchange.markdown.notes import (
+from daemon.formats.markdown.attachments import FILE_TYPE, told_by
+from daemon.formats.markdown.notes import (
     PLACEHOLDER_TYPE,
     TAG_TYPE,
     is_note,
     key_of,
 )
-from daemon.interchange.records import NodeExtras, NotePlace
+from daemon.formats.records import NodeExtras, NotePlace
 from daemon.sources.importing import ItemRefusal, PassedOverError, UnclearSourceError
 from daemon.sources.likeness import Sample
 from daemon.sources.naming import chosen_source, free_key, is_named_after

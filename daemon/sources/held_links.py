@@ -6,8 +6,8 @@ from typing import Final
 
 import msgspec
 
-from daemon.interchange.fitting import EdgeCommand
-from daemon.interchange.held import HeldRecords
+from daemon.formats.fitting import EdgeCommand
+from daemon.formats.held import HeldRecords
 from daemon.sources.parts import ItemLinks
 
 _BUCKETS: Final = 64

@@ -1,6 +1,6 @@
 """Imports a stream into the graph: a thread reads it, the owner applies it in steps.
 
-The readers of `daemon.interchange` are plain generators over chunks. They run in a
+The readers of `daemon.formats` are plain generators over chunks. They run in a
 thread of their own, which takes chunks from a bounded queue and waits while the owner
 works (back-pressure). So a file of any size needs little memory.
 """

@@ -21,9 +21,9 @@ from crdt.read_model.origins import item_keys, source_names
 from crdt.read_model.past.node_past import changes_of
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
-from daemon.interchange.graphml_reader import NUMBERED
-from daemon.interchange.markdown.attachments import told_by
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, is_note, key_of
+from daemon.formats.graphml_reader import NUMBERED
+from daemon.formats.markdown.attachments import told_by
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, is_note, key_of
 from daemon.sources.importing import UnclearSourceError
 from daemon.sources.naming import (
     Likeness,

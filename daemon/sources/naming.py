@@ -13,8 +13,8 @@ from typing import Final
 import msgspec
 
 from crdt.ids import MAX_KEY_BYTES, NodeKey
-from daemon.interchange.labels import clipped, label_of
-from daemon.interchange.markdown.notes import key_of
+from daemon.formats.labels import clipped, label_of
+from daemon.formats.markdown.notes import key_of
 from daemon.sources.importing import UnclearSourceError
 
 MANY: Final = 500

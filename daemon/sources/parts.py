@@ -6,9 +6,9 @@ from typing import TypeAlias
 import msgspec
 
 from crdt.graph.commands import ImportEdge, ImportNode, PutBody, PutEdge, PutNode
-from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.interchange.markdown.notes import is_note
-from daemon.interchange.records import (
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.notes import is_note
+from daemon.formats.records import (
     END_FORM,
     ROW_FORM,
     GoneEdge,

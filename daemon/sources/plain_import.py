@@ -20,7 +20,7 @@ from crdt.graph.commands import (
 from crdt.ids import NodeKey, edge_id
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from daemon.interchange.records import (
+from daemon.formats.records import (
     GoneEdge,
     IfAbsent,
     Imported,

@@ -12,8 +12,8 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import ImportEdge, PutEdge
-from daemon.interchange.chunks import numbered_lines
-from daemon.interchange.records import Imported
+from daemon.formats.chunks import numbered_lines
+from daemon.formats.records import Imported
 from daemon.sources.parts import ItemLinks, Part, parts
 from fractality_client.messages import Message, message_enc_hook
 

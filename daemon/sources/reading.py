@@ -38,11 +38,11 @@ from crdt.store.sources.given_items import (
     read_source_at,
     write_read_source,
 )
-from daemon.interchange.fitting import EdgeCommand
-from daemon.interchange.ignore_rules import not_ignored
-from daemon.interchange.markdown.attachments import FILE_TYPE, attachment_key, told_by
-from daemon.interchange.markdown.notes import SUFFIX, is_note, key_of
-from daemon.interchange.records import (
+from daemon.formats.fitting import EdgeCommand
+from daemon.formats.ignore_rules import not_ignored
+from daemon.formats.markdown.attachments import FILE_TYPE, attachment_key, told_by
+from daemon.formats.markdown.notes import SUFFIX, is_note, key_of
+from daemon.formats.records import (
     Imported,
     KnownNotes,
     RecordFailure,

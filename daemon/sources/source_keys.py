@@ -15,8 +15,8 @@ from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import given_names
-from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
+from daemon.formats.markdown.attachments import FILE_TYPE, told_by
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.sources.naming import free_key
 from daemon.sources.parts import ReadItem
 

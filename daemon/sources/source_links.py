@@ -8,9 +8,9 @@ import msgspec
 
 from crdt.graph.commands import ImportEdge, TakeLinks
 from crdt.ids import NodeKey
-from daemon.interchange.fitting import EdgeCommand
-from daemon.interchange.markdown.notes import SUFFIX
-from daemon.interchange.records import GoneEdge, IfAbsent
+from daemon.formats.fitting import EdgeCommand
+from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.records import GoneEdge, IfAbsent
 from daemon.sources.held_links import HeldLinks
 from daemon.sources.importing import ItemRefusal, PassedOverError
 from daemon.sources.items import link_taking

@@ -10,7 +10,7 @@ from functools import partial
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
-from daemon.interchange.markdown.note_index import OTHER_SUFFIXES
+from daemon.formats.markdown.note_index import OTHER_SUFFIXES
 from daemon.sources.naming import source_name
 
 

@@ -18,8 +18,8 @@ from crdt.index.graph_index import VISIBLE
 from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import item_keys, source_names
 from crdt.replica.replica import Replica
-from daemon.interchange.graphml_reader import NUMBERED
-from daemon.interchange.records import END_FORM, ROW_FORM
+from daemon.formats.graphml_reader import NUMBERED
+from daemon.formats.records import END_FORM, ROW_FORM
 from daemon.sources.importing import UnclearSourceError
 from daemon.sources.naming import Verdict, free_name, is_named_after
 from daemon.sources.parts import ReadItem

@@ -7,8 +7,8 @@ import msgspec
 
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import read_files
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.notes import SUFFIX
 from daemon.sources.arranging.obsidian import VaultSettings
 from daemon.sources.arranging.places import NewFilePlaces, known_sources
 

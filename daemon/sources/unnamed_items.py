@@ -23,7 +23,7 @@ from crdt.graph.records import DEFAULT_EDGE_TYPE, Metadata
 from crdt.read_model.graph_view import body_text, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
-from daemon.interchange.foreign.rows import numbered_key
+from daemon.formats.foreign.rows import numbered_key
 from daemon.sources.parts import ReadItem
 from daemon.sources.source_keys import SourceKeys
 

@@ -19,7 +19,7 @@ from crdt.ids import has_control_characters
 from crdt.read_model.conflicts import copies_with_originals, moved_with_conflicts
 from crdt.read_model.origins import source_names
 from daemon.access.programs import NotGrantedError
-from daemon.interchange.folder_marker import is_marked_for, marked_around
+from daemon.formats.folder_marker import is_marked_for, marked_around
 from daemon.notes_folders.crossing import VaultFiles
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.other_spaces import check_apart

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from daemon.interchange.folder_marker import MARKER_FILE, marked_space
-from daemon.interchange.ignore_rules import IGNORE_FILE
+from daemon.formats.folder_marker import MARKER_FILE, marked_space
+from daemon.formats.ignore_rules import IGNORE_FILE
 from daemon.operations.attention import Attention
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces

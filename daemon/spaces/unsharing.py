@@ -22,7 +22,7 @@ import msgspec
 from crdt.errors import ConflictError, InvalidError
 from crdt.ids import format_id
 from crdt.store.sources.notes_folders import BaselineEntry
-from daemon.interchange.folder_marker import has_marker, marked_around, marked_space
+from daemon.formats.folder_marker import has_marker, marked_around, marked_space
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.folder_checks import unmark
 from daemon.notes_folders.graph.twins import SharedPath, baseline_of, twin_items

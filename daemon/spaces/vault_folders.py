@@ -21,8 +21,8 @@ import msgspec
 from crdt.errors import FractalityError
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
-from daemon.interchange.folder_marker import NOT_SHARED, is_marked_for
-from daemon.interchange.ignore_rules import IgnoreRules, read_rules
+from daemon.formats.folder_marker import NOT_SHARED, is_marked_for
+from daemon.formats.ignore_rules import IgnoreRules, read_rules
 from daemon.notes_folders.crossing import MissingEmbeds, files_to_share, marked_folders
 from daemon.notes_folders.disk.ignore_file import keep_ignoring
 from daemon.notes_folders.disk.marker_stamp import (

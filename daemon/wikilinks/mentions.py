@@ -14,9 +14,9 @@ from crdt.read_model.text_search.plain_text import (
     plain_text,
     without_pictures,
 )
-from daemon.interchange.markdown.attachments import ATTACHED
-from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, link_places
-from daemon.interchange.markdown.notes import LINK, TAGGED
+from daemon.formats.markdown.attachments import ATTACHED
+from daemon.formats.markdown.links import MarkdownLink, PlacedLink, link_places
+from daemon.formats.markdown.notes import LINK, TAGGED
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.placeholders import unneeded
 from daemon.sources.linking.rewriting import dialect_in, rewritten

@@ -18,12 +18,12 @@ from crdt.graph.origin import origin_of, shown_metadata, with_origin
 from crdt.graph.records import Node
 from crdt.read_model.graph_view import body_text
 from crdt.store.sources.notes_folders import read_notes_folders
-from daemon.interchange.markdown.links import Dialect, MarkdownLink, PlacedLink
-from daemon.interchange.markdown.note_bytes import TITLE
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, SUFFIX
-from daemon.interchange.markdown.relabelling import Relabelling, place_for_label
-from daemon.interchange.records import ExportedNode
+from daemon.formats.markdown.links import Dialect, MarkdownLink, PlacedLink
+from daemon.formats.markdown.note_bytes import TITLE
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, SUFFIX
+from daemon.formats.markdown.relabelling import Relabelling, place_for_label
+from daemon.formats.records import ExportedNode
 from daemon.sources.arranging.canvases import CanvasFiles, relink_canvases
 from daemon.sources.linking.names import GraphNames, LinkScope, scope_of
 from daemon.sources.linking.rewriting import dialect_in, renaming, rewritten

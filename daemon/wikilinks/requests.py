@@ -7,7 +7,7 @@ from crdt.graph.commands import DeleteNode, Executable, Once, PatchNode, PutNode
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
-from daemon.interchange.markdown.notes import Pointers
+from daemon.formats.markdown.notes import Pointers
 from daemon.sources.arranging.within_scope import LinksToNode
 from daemon.sources.linking.deriving import LinkOptions
 from daemon.sources.linking.linker import Linker

@@ -14,8 +14,8 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.text_search.names import labels_with_links, mentioning
-from daemon.interchange.markdown import link_paths, links
-from daemon.interchange.markdown.links import MarkdownLink
+from daemon.formats.markdown import link_paths, links
+from daemon.formats.markdown.links import MarkdownLink
 from daemon.sources.arranging.relinking import strings_in
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.rewriting import dialect_in

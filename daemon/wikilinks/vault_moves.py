@@ -10,8 +10,8 @@ from functools import partial
 import msgspec
 
 from crdt.graph.records import Node
-from daemon.interchange.markdown import link_paths
-from daemon.interchange.markdown.links import MarkdownLink, PlacedLink
+from daemon.formats.markdown import link_paths
+from daemon.formats.markdown.links import MarkdownLink, PlacedLink
 from daemon.sources.linking.names import LinkScope, scope_of
 from daemon.sources.linking.rewriting import rewritten
 from daemon.wikilinks.requests import LinkRequest

@@ -16,10 +16,10 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.ids import NodeKey
-from daemon.interchange.markdown import link_paths
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import OTHER_SUFFIXES, NoteIndex
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown import link_paths
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import OTHER_SUFFIXES, NoteIndex
+from daemon.formats.markdown.notes import SUFFIX
 from daemon.sources.linking.names import GraphNames, LinkScope
 from daemon.sources.linking.placeholders import only_stands
 from daemon.sources.linking.source_names import ForeignFile, SourceFile

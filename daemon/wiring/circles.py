@@ -19,8 +19,8 @@ from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.circles.records.store import OwnerStore
 from daemon.core.writer.graph import Graph
-from daemon.meaning.circle_models import CircleModels
-from daemon.meaning.meaning import Meaning
+from daemon.embeddings.circle_models import CircleModels
+from daemon.embeddings.meaning import Meaning
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.pairing.nearby import own_addresses
 from daemon.sync.store_and_forward.box_client import meet_at_box, reaching_as

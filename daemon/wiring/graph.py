@@ -18,12 +18,12 @@ from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.text_indexer import TextIndexer
 from daemon.core.home.config import change_settings
-from daemon.meaning.land import Land
-from daemon.meaning.meaning import Meaning
-from daemon.meaning.model_choice import model_of
-from daemon.meaning.power import PowerSource
-from daemon.meaning.search_warmup import load_uncached, warm_up
-from daemon.meaning.vector_sharing import VectorSharing
+from daemon.embeddings.land import Land
+from daemon.embeddings.meaning import Meaning
+from daemon.embeddings.model_choice import model_of
+from daemon.embeddings.power import PowerSource
+from daemon.embeddings.search_warmup import load_uncached, warm_up
+from daemon.embeddings.vector_sharing import VectorSharing
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backup_writer import BackupSource, BackupWriter

@@ -24,8 +24,8 @@ from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.upgrade import upgrade_home
 from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
-from daemon.meaning.model_choice import ModelChoice
-from daemon.meaning.model_downloads import ModelDownloads
+from daemon.embeddings.model_choice import ModelChoice
+from daemon.embeddings.model_downloads import ModelDownloads
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner

@@ -121,9 +121,9 @@ def line_kinds():
 
 def lines():
     """Return the lines for some notes."""
-    reader = import_module("daemon.interchange.markdown.reader")
-    tar = import_module("daemon.interchange.tar")
-    known = import_module("daemon.interchange.records").KnownNotes()
+    reader = import_module("daemon.formats.markdown.reader")
+    tar = import_module("daemon.formats.tar")
+    known = import_module("daemon.formats.records").KnownNotes()
     files = [tar.ArchivedFile(name, text.encode(), 0) for name, text in NOTES.items()]
     written = import_module("daemon.sources.read_lines").write
     return b"".join(written(reader.commands(files, known))).decode().splitlines()

@@ -6,8 +6,8 @@ from contextlib import closing
 
 import pytest
 
-from daemon.interchange import tar
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.tar import ArchivedFile
 from tests.compat.programs import TODAY, ask, released
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import start, wait_in_step

@@ -4,11 +4,11 @@ import os
 import random
 from html import escape
 
-from daemon.interchange.escaping import escaped_lines
-from daemon.interchange.note_apps.conversion import Conversion
-from daemon.interchange.note_apps.converted_notes import ConvertedNote
-from daemon.interchange.note_apps.html_text import markdown_of, parse_html
-from daemon.interchange.records import KnownNotes
+from daemon.formats.escaping import escaped_lines
+from daemon.formats.note_apps.conversion import Conversion
+from daemon.formats.note_apps.converted_notes import ConvertedNote
+from daemon.formats.note_apps.html_text import markdown_of, parse_html
+from daemon.formats.records import KnownNotes
 from tests.support.shown_notes import comparing, rendered
 
 SEED = int(os.environ.get("SEED", "1"))

@@ -17,11 +17,11 @@ from unittest.mock import patch
 import turbohtml
 
 from daemon.cli.importable import open_importable
-from daemon.interchange.foreign.whole_file import ReadOptions
-from daemon.interchange.formats import reader_of
-from daemon.interchange.note_apps import google_keep
-from daemon.interchange.note_apps.converted_notes import ConvertedNote
-from daemon.interchange.records import KnownNotes
+from daemon.formats.foreign.whole_file import ReadOptions
+from daemon.formats.formats import reader_of
+from daemon.formats.note_apps import google_keep
+from daemon.formats.note_apps.converted_notes import ConvertedNote
+from daemon.formats.records import KnownNotes
 from tests.support.daemons.browser import chromium
 from tests.support.shown_notes import comparing, rendered
 

@@ -3,7 +3,7 @@
 import struct
 import time
 
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from tests.support.daemons.daemons import Api
 
 

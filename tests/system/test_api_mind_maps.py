@@ -1,6 +1,6 @@
 """Mind maps by the API and the command line."""
 
-from daemon.interchange import tar
+from daemon.formats import tar
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Api, node_path, serving, wait_until
 from tests.support.daemons.device_groups import devices, start, wait_in_step

@@ -11,7 +11,7 @@ from http.client import HTTPException
 
 import pytest
 
-from daemon.interchange.folder_marker import MARKER_FILE
+from daemon.formats.folder_marker import MARKER_FILE
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.households import (

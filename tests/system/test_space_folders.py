@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.interchange.folder_marker import MARKER_FILE
+from daemon.formats.folder_marker import MARKER_FILE
 from fractality_client import open_graph
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Api, node_path, serving, wait_until

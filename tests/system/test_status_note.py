@@ -1,6 +1,6 @@
 """A note at the top of the vault tells people who never open the web app."""
 
-from daemon.interchange.folder_marker import MARKER_FILE
+from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes_folders.note_paths import STATUS_NOTE
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.households import household, run, save, share, vault

@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from daemon.interchange.folder_marker import MARKER_FILE
+from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes_folders.other_spaces import write_marker
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import start

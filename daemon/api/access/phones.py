@@ -18,8 +18,8 @@ from daemon.api.files import key_of_file
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.api.shapes import Request
 from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.interchange.timestamps import format_time
+from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.formats.timestamps import format_time
 from daemon.phones.app_files import app_address, check_host
 from daemon.phones.invitation import PhoneInvitationState
 from daemon.phones.outbox import (

@@ -21,7 +21,7 @@ from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from daemon.core.home.home import forget_program_token, keep_program_token
 from daemon.core.home.space_folders import home_of
 from daemon.core.installation import install_command, program_path
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from crdt.store.phones import Phone
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _CODE_IS_BAD: Final = Message(

@@ -11,7 +11,7 @@ from crdt.confidential import Confidential
 from crdt.errors import InvalidError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _PATH: Final = re.compile(r"/v1/(?:events|bodies/[^/?#]+|files/[0-9a-f]{64})")

@@ -36,7 +36,7 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 
 _POLL_SECONDS: Final = 2
 _MAX_REQUEST_BYTES: Final = 16 * 1024

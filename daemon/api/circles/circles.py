@@ -16,7 +16,7 @@ from daemon.circles.members.joining import NobodyAnswersError
 from daemon.circles.members.overview import CircleView, MemberView
 from daemon.circles.members.waiting_joins import WaitingCircle
 from daemon.circles.publishing.question import question_of
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _ONE = 10_000

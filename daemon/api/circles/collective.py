@@ -21,7 +21,7 @@ from daemon.api.shapes import NodeDocument, Request
 from daemon.circles.publishing import asking_map
 from daemon.circles.publishing.asking_map import MapRelay
 from daemon.circles.publishing.publishing import EMBED_TIMEOUT_SECONDS
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 from transport.relay.relay_address import parse_relay_invitation

@@ -26,7 +26,7 @@ from daemon.circles.consensus.details import Detail
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.bridge import ConsensusView
 from daemon.circles.publishing.kept_nodes import existing
-from daemon.interchange.timestamps import format_time, parse_time
+from daemon.formats.timestamps import format_time, parse_time
 
 _ONE: Final = 10_000
 _CHOICES: Final[Mapping[shapes.Stance | None, Choice]] = {

@@ -33,7 +33,7 @@ from daemon.circles.publishing.publishing import (
     WITH_GUESTS,
     WITHDRAWN,
 )
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 

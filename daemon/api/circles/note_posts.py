@@ -24,7 +24,7 @@ from daemon.circles.publishing.publishing import (
     NO_EXCERPT_AT_RELAY,
     WITHDRAWN,
 )
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _MAX_BODY_BYTES: Final = 8 * 1024 * 1024

@@ -21,7 +21,7 @@ from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.circles.matching import saved_notes
 from daemon.circles.matching.topics import MemberTopic, MemberTopics
 from daemon.circles.members.circle import Circle
-from daemon.interchange.markdown.notes import NOTE_TYPE, SUFFIX
+from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.sources.arranging.new_notes import NewNotePlace, placing
 from daemon.sources.linking.names import LinkScope, scope_of
 from daemon.wikilinks.requests import LinkRequest

@@ -13,7 +13,7 @@ from daemon.api.attention_shapes import AttentionDocument, attention_document
 from daemon.api.devices.outer_address import OuterDocument, outer_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.revoking import invited_by, pending_revocations
 from daemon.sync.devices.report import DeviceReport

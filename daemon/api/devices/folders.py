@@ -7,7 +7,7 @@ from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.sync.transfer_folders.report import FolderReport
 from fractality_client.shapes import WithMessages
 

@@ -17,7 +17,7 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.sync.pairing.afar import parse_place
 from daemon.sync.pairing.joining import PairingLostError
 from daemon.sync.pairing.nearby import endpoints

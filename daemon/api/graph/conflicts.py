@@ -22,7 +22,7 @@ from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import decode_cursor, encode_cursor
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.sync.devices.space_view import SpaceView
 
 _YEAR_10000_MS: Final = 253_402_300_800_000

@@ -19,7 +19,7 @@ from daemon.api import shapes
 from daemon.api.remnants import Remnant, moved_copies, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _SHOWN: Final = 100

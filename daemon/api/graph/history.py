@@ -22,7 +22,7 @@ from daemon.api.graph.nodes import document
 from daemon.api.graph.vaults import keeping_links
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 from daemon.sync.devices.space_view import SpaceView
 from fractality_client.messages import Message
 

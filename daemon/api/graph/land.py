@@ -20,8 +20,8 @@ from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
 from daemon.api.graph.thoughts import check_text
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time, parse_time
-from daemon.meaning.meaning import EmbeddedQuestion
+from daemon.embeddings.meaning import EmbeddedQuestion
+from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message, message_of
 
 _ONE: Final = 10_000

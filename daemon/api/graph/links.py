@@ -169,7 +169,7 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     writer = call.service.reader.node(call.path["key"])
 
     def find(names: "GraphNames") -> str | None:
-        from daemon.interchange.markdown.links import possible_links
+        from daemon.formats.markdown.links import possible_links
         from daemon.sources.linking.names import scope_of
         from daemon.sources.linking.placeholders import only_stands
         from daemon.sources.linking.rewriting import dialect_in

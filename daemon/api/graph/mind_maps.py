@@ -15,7 +15,7 @@ from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import write
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import send_chunks
-from daemon.interchange.map_export import MAP_FORMATS, MapConversion, MapFormatName
+from daemon.formats.map_export import MAP_FORMATS, MapConversion, MapFormatName
 from daemon.sources.exported_map import exported_topics
 
 if TYPE_CHECKING:

@@ -109,8 +109,8 @@ async def _named(call: Call, key: str | None) -> web.Response:
 
 def _found(names: "GraphNames", text: str, writer: Node | None) -> NamedList:
     # These load what only notes need.
-    from daemon.interchange.markdown.links import find, normal_tags
-    from daemon.interchange.markdown.notes import Pointers
+    from daemon.formats.markdown.links import find, normal_tags
+    from daemon.formats.markdown.notes import Pointers
     from daemon.sources.linking.expected import ExpectedFiles
     from daemon.sources.linking.names import scope_of
     from daemon.sources.linking.targets import AddedNodes, LinkTargets

@@ -46,7 +46,7 @@ from daemon.api.graph.vaults import reached_spaces
 from daemon.api.problems import ProblemError
 from daemon.api.request_texts import etag_header, matched_tags, only_creates, read_text
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time, parse_time
+from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message
 
 _IDEMPOTENCY_KEY: Final = "Idempotency-Key"

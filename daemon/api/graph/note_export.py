@@ -38,8 +38,8 @@ async def get_markdown(call: Call) -> web.Response:
 
 def _note_of(snapshot: GraphSnapshot, node: Node) -> MarkdownDocument:
     # The formats are slow to import.
-    from daemon.interchange.markdown.writer import one_note
-    from daemon.interchange.records import ExportedNode
+    from daemon.formats.markdown.writer import one_note
+    from daemon.formats.records import ExportedNode
     from daemon.sources.exported_graph import SnapshotToExport
 
     exported = ExportedNode(

@@ -13,8 +13,8 @@ from aiohttp import web
 from crdt.errors import InvalidError, RefusedError
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.chunks import gathered
-from daemon.interchange.ignore_rules import IgnoreRules, decoded
+from daemon.formats.chunks import gathered
+from daemon.formats.ignore_rules import IgnoreRules, decoded
 from daemon.packing.folder import Notes, has_markdown, is_ignored, is_sent
 from fractality_client.messages import Message
 
@@ -64,7 +64,7 @@ async def read_zip(request: web.Request, query: shapes.ImportQuery) -> Notes:
 
     Raises `InvalidError` or `RefusedError`.
     """
-    from daemon.interchange.code_pages import checked
+    from daemon.formats.code_pages import checked
     from daemon.packing.zipped_notes import zipped_notes  # slow to load
 
     encoding = query.encoding and checked(query.encoding)

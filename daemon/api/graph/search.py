@@ -26,8 +26,8 @@ from daemon.api.graph.nodes import bounds, decode_number, documents, encode_curs
 from daemon.api.post_documents import note_matches
 from daemon.api.program_calls import check_right
 from daemon.api.routing import Call, json_response, route
-from daemon.interchange.timestamps import format_time
-from daemon.meaning.meaning import EmbeddedQuestion
+from daemon.embeddings.meaning import EmbeddedQuestion
+from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message, join_messages
 
 HYBRID_SECONDS: Final = 0.3
@@ -259,7 +259,7 @@ async def _scopes(
             await call.service.search(lambda reader: reader.matching(condition))
         )
     if query.tag is not None:
-        from daemon.interchange.markdown.links import normal_tags  # slow to load
+        from daemon.formats.markdown.links import normal_tags  # slow to load
 
         tag = next(normal_tags([query.tag]), "")
         numbers = await call.service.read(lambda reader: reader.tagged(tag))

@@ -52,7 +52,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
 from daemon.attachments.described import FILE_FIELD, described_file, file_metadata
-from daemon.interchange.markdown.attachments import ATTACHED
+from daemon.formats.markdown.attachments import ATTACHED
 from daemon.spaces.moved_conflicts import NodeWithText, adoption
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, is_made_key, key_stem, new_thought_key
@@ -221,7 +221,7 @@ def _read(replica: Replica, node: Node) -> _Note:
 
 def _without_paths(note: _Note) -> str:
     """Return a text without the folders of its attachments, which stay behind."""
-    from daemon.interchange.markdown.links import link_places, replaced  # slow to load
+    from daemon.formats.markdown.links import link_places, replaced  # slow to load
     from daemon.sources.linking.rewriting import dialect_in
 
     names = Counter(each.label.casefold() for each in note.files)

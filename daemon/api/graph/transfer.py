@@ -21,7 +21,7 @@ from daemon.api.streaming import send_chunks
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import describe_unkept, hash_of
 from daemon.attachments.in_threads import AttachmentsInThreads
-from daemon.interchange.records import KeepFile, KnownNotes
+from daemon.formats.records import KeepFile, KnownNotes
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
@@ -33,7 +33,7 @@ from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 
 if TYPE_CHECKING:
-    from daemon.interchange.formats import Format, FormatReader
+    from daemon.formats.formats import Format, FormatReader
     from daemon.sources.reading import SourceReading
 
 _ARCHIVES: Final = (".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz")
@@ -93,7 +93,7 @@ class ItemProblem(msgspec.Struct, frozen=True):
 
 def _load_format(name: str) -> "Format":
     """Import the code of a format; it is slow, so call this in a thread."""
-    from daemon.interchange.formats import FORMATS
+    from daemon.formats.formats import FORMATS
 
     return FORMATS[name]
 
@@ -101,10 +101,10 @@ def _load_format(name: str) -> "Format":
 async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
     """Return what reads the file of a request."""
     await asyncio.to_thread(_load_format, "markdown")
-    from daemon.interchange.code_pages import checked
-    from daemon.interchange.foreign.whole_file import ReadOptions
-    from daemon.interchange.formats import reader_of
-    from daemon.interchange.note_apps.detection import ConversionOptions
+    from daemon.formats.code_pages import checked
+    from daemon.formats.foreign.whole_file import ReadOptions
+    from daemon.formats.formats import reader_of
+    from daemon.formats.note_apps.detection import ConversionOptions
     from daemon.sources.synced_files import synced_files
 
     kind, synced = call.request.content_type, None
@@ -311,7 +311,7 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
     if not query.file and not query.source:
         return None
     # It is slow to import, as the formats are.
-    from daemon.interchange.formats import FORMATS, NOTE_FORMATS
+    from daemon.formats.formats import FORMATS, NOTE_FORMATS
     from daemon.sources.reading import ReadingOptions, SourceReading
 
     options = ReadingOptions(

@@ -31,7 +31,7 @@ from daemon.circles.matching.post_index import IndexedPost, PostIndex
 from daemon.circles.matching.text_vectors import TextVectors
 from daemon.circles.members.circle import Circle
 from daemon.core.writer.graph import Graph
-from daemon.meaning.circle_models import CircleModel, CircleModels
+from daemon.embeddings.circle_models import CircleModel, CircleModels
 
 _WAIT_SECONDS: Final = 1.0
 _SEARCH_SECONDS: Final = 3.0

@@ -15,7 +15,7 @@ from typing import Final
 import msgspec
 
 from crdt.ids import CircleId
-from daemon.interchange.escaping import escaped
+from daemon.formats.escaping import escaped
 
 _START: Final = "<!-- Fractality offers the posts that are not listed here."
 _COMMENT: Final = re.compile(

@@ -21,7 +21,7 @@ from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
 from crdt.ids import NodeKey
 from daemon.circles.members.open_sharing import visiting
 from daemon.circles.publishing.kept_nodes import EDGE_TYPE
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError

@@ -41,7 +41,7 @@ from daemon.circles.publishing.reporting import Reporting
 from daemon.circles.publishing.successors import successors_of
 from daemon.circles.publishing.voting import VotesOfResult, Voting, cast
 from daemon.core.writer.graph import Graph
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from fractality_client.messages import Message
 
 _LEAST_PREFIX: Final = 8

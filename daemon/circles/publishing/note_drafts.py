@@ -24,13 +24,13 @@ from daemon.circles.publishing.note_parts import (
     shown_markdown,
 )
 from daemon.circles.publishing.publishing import publishable
-from daemon.interchange.markdown.links import (
+from daemon.formats.markdown.links import (
     Dialect,
     MarkdownLink,
     named_places,
     possible_links,
 )
-from daemon.interchange.markdown.parse_cache import ParseCache
+from daemon.formats.markdown.parse_cache import ParseCache
 
 ResolveLink: TypeAlias = Callable[[PostableNote, MarkdownLink], NodeKey | None]
 """Returns the existing note that a link in a note means."""

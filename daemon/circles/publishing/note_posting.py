@@ -52,7 +52,7 @@ from daemon.circles.publishing.publishing import (
 from daemon.circles.records.excerpts import ExcerptDraft
 from daemon.circles.records.records import CircleRecords
 from daemon.core.writer.graph import Graph
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:

@@ -18,7 +18,7 @@ from daemon.circles.publishing.note_parts import (
     headings_of,
     whole_note,
 )
-from daemon.interchange.markdown.links import MarkdownLink, wiki_links
+from daemon.formats.markdown.links import MarkdownLink, wiki_links
 
 if TYPE_CHECKING:
     from daemon.sources.linking.names import GraphNames

@@ -30,7 +30,7 @@ from crdt.errors import InvalidError
 from crdt.graph.records import Node
 from daemon.circles.publishing.ledger import Ledger, PublishedText
 from daemon.circles.records.records import CircleRecords
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from fractality_client.messages import Message
 
 EMBED_TIMEOUT_SECONDS: Final = 60.0

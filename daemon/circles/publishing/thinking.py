@@ -15,7 +15,7 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.bridge import Bridge, Wisdom
 from daemon.circles.publishing.ledger import PublishedText
 from daemon.circles.publishing.publishing import EMBED_TIMEOUT_SECONDS, Publishing
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 
 Wish: TypeAlias = bool | Literal["always"]
 """Whether to publish: `False` never, `True` if it resonates enough, or always."""

@@ -19,7 +19,7 @@ from crdt.graph.events import Event
 from crdt.ids import CircleId
 from daemon.circles.publishing.thinking import Considered
 from daemon.core.writer.owner import Owner
-from daemon.meaning.meaning import Meaning
+from daemon.embeddings.meaning import Meaning
 from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)

@@ -19,7 +19,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line, size
 from daemon.client import AnswerError, Client, Document, ProblemError, node_path
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from fractality_client.new_keys import END_BYTES, new_key
 
 _CHUNK_BYTES: Final = 1024 * 1024

@@ -13,7 +13,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many
 from daemon.client import Client, Document, ProblemError, node_path
-from daemon.interchange.folder_marker import marked_around
+from daemon.formats.folder_marker import marked_around
 
 
 @click.command("move", short_help="Move notes, files or folders, and update links.")

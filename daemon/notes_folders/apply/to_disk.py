@@ -21,7 +21,7 @@ from crdt.store.sources.notes_folders import (
     FileMark,
     PlannedWrite,
 )
-from daemon.interchange.markdown.notes import is_note
+from daemon.formats.markdown.notes import is_note
 from daemon.notes_folders.apply.followup import Followup
 from daemon.notes_folders.apply.permissions import Permissions
 from daemon.notes_folders.baseline import Baseline

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from crdt.errors import RefusedError
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import UNMARKED
-from daemon.interchange.markdown.notes import is_note
+from daemon.formats.markdown.notes import is_note
 from daemon.notes_folders.apply.followup import Followup
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import BlockedFileError

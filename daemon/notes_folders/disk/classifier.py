@@ -14,7 +14,7 @@ from typing import TypeAlias
 import msgspec
 
 from crdt.ids import has_control_characters
-from daemon.interchange.ignore_rules import IgnoreRules
+from daemon.formats.ignore_rules import IgnoreRules
 from daemon.notes_folders.disk.errors import (
     LINKED_EDITOR,
     MISSING_DISK,

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
-from daemon.interchange.folder_marker import has_marker
-from daemon.interchange.ignore_rules import (
+from daemon.formats.folder_marker import has_marker
+from daemon.formats.ignore_rules import (
     IGNORE_FILE,
     IgnoreFileError,
     IgnoreRules,

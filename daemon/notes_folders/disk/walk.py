@@ -4,7 +4,7 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
-from daemon.interchange.folder_marker import MARKER_FILE
+from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes_folders.disk.classifier import (
     EntryKind,
     PathClassifier,

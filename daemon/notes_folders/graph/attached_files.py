@@ -13,7 +13,7 @@ from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from daemon.attachments.described import described_file
-from daemon.interchange.markdown.attachments import ATTACHED
+from daemon.formats.markdown.attachments import ATTACHED
 from daemon.notes_folders.note_paths import folded, is_kept_attachment
 from daemon.sources.arranging.places import NewFilePlaces
 from daemon.sources.linking.names import scope_of

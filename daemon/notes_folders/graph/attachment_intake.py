@@ -19,7 +19,7 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.merge_bases import read_bases
 from crdt.store.sources.notes_folders import BaselineEntry, NotesFolder
 from daemon.attachments.described import BaseFile, DescribedFile, described_file
-from daemon.interchange.markdown.notes import key_of
+from daemon.formats.markdown.notes import key_of
 from daemon.notes_folders.disk.errors import CHANGED, NO_NAME_FOR_COPY, NoteChangedError
 from daemon.notes_folders.graph.file_contents import MergedFile, StoredAttachment
 from daemon.notes_folders.graph.folder_source import FolderSource

@@ -24,8 +24,8 @@ from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.attachments.described import FILE_FIELD, DescribedFile, described_file
-from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.interchange.markdown.notes import key_of
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.notes import key_of
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.file_contents import StoredAttachment
 from daemon.notes_folders.graph.folder_source import FolderSource

@@ -20,16 +20,16 @@ from crdt.store.sources.notes_folders import (
     content_digest,
     read_agreed,
 )
-from daemon.interchange.markdown.graph_file import (
+from daemon.formats.markdown.graph_file import (
     GRAPH_FILE,
     MAX_GRAPH_FILE_BYTES,
     GraphFile,
     digest_of,
 )
-from daemon.interchange.markdown.note_bytes import shown_text
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES, SUFFIX, is_note
-from daemon.interchange.records import ExportedNode
+from daemon.formats.markdown.note_bytes import shown_text
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, SUFFIX, is_note
+from daemon.formats.records import ExportedNode
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from daemon.notes_folders.note_paths import is_kept_attachment, is_kept_note, item_at

@@ -31,9 +31,9 @@ from crdt.store.sources.notes_folders import (
     NotesFolder,
     content_digest,
 )
-from daemon.interchange.markdown import reader
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import reader
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.file_contents import ReadNote
 from daemon.notes_folders.graph.folder_source import FolderSource

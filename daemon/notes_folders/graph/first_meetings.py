@@ -52,8 +52,8 @@ from crdt.store.sources.notes_folders import (
     content_digest,
     read_content,
 )
-from daemon.interchange.markdown import notes
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import notes
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.changed_notes import TakenNote
 
 _LASTING_NS: Final = 600 * 10**9

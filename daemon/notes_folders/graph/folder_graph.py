@@ -32,7 +32,7 @@ from crdt.store.sources.notes_folders import (
     update_notes_folder,
 )
 from daemon.attachments.editor_files import is_editor_key
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.marker_stamp import MarkerStamp
 from daemon.notes_folders.graph import first_meetings, old_copies

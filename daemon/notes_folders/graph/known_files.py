@@ -9,8 +9,8 @@ from crdt.read_model.origins import item_key
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import FileMark
 from daemon.attachments.described import described_file
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES, is_note
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.graph.first_meetings import former_self
 from daemon.notes_folders.in_owner import InOwner

@@ -27,12 +27,12 @@ from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import BaselineEntry, read_content
 from daemon.attachments.described import described_file
-from daemon.interchange.labels import label_of
-from daemon.interchange.markdown.note_bytes import TITLE, told_label
-from daemon.interchange.markdown.note_paths import note_origin
-from daemon.interchange.markdown.notes import SUFFIX
-from daemon.interchange.markdown.relabelling import relabelling
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.labels import label_of
+from daemon.formats.markdown.note_bytes import TITLE, told_label
+from daemon.formats.markdown.note_paths import note_origin
+from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.markdown.relabelling import relabelling
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.reconcile.actions import GiveItem

@@ -19,9 +19,9 @@ from crdt.store.sources.notes_folders import (
     write_agreed,
 )
 from daemon.attachments.described import described_file
-from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.interchange.markdown.notes import NOTE_TYPE, SUFFIX, is_note, key_of
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX, is_note, key_of
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.graph.first_meetings import former_owners, former_self
 from daemon.notes_folders.in_owner import InOwner, in_groups

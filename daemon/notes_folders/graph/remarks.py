@@ -14,9 +14,9 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry
-from daemon.interchange.markdown import note_text, notes
-from daemon.interchange.markdown.notes import is_note
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.markdown import note_text, notes
+from daemon.formats.markdown.notes import is_note
+from daemon.formats.tar import ArchivedFile
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups

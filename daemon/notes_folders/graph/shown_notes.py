@@ -26,16 +26,16 @@ from crdt.read_model.origins import derived_among, read_origins
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
-from daemon.interchange.markdown.note_bytes import written_note
-from daemon.interchange.markdown.note_names import NoteNames, folded
-from daemon.interchange.markdown.note_paths import (
+from daemon.formats.markdown.note_bytes import written_note
+from daemon.formats.markdown.note_names import NoteNames, folded
+from daemon.formats.markdown.note_paths import (
     label_name,
     note_origin,
     note_paths,
     tag_of,
 )
-from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
-from daemon.interchange.records import ExportedNode
+from daemon.formats.markdown.notes import SUFFIX, TAGGED, is_note
+from daemon.formats.records import ExportedNode
 from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.reconcile.states import NodeNow
 from daemon.sources.arranging.places import new_note_folder

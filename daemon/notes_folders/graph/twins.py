@@ -28,7 +28,7 @@ from crdt.store.sources.notes_folders import (
     read_notes_folders,
 )
 from daemon.attachments.described import described_file
-from daemon.interchange.folder_marker import NOT_SHARED
+from daemon.formats.folder_marker import NOT_SHARED
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.notes_disk import disk_at

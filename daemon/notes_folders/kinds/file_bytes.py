@@ -10,7 +10,7 @@ import msgspec
 from crdt.errors import NotFoundError
 from crdt.graph.records import Metadata
 from daemon.attachments.described import FILE_FIELD, DescribedFile
-from daemon.interchange.markdown.attachments import media_type_of
+from daemon.formats.markdown.attachments import media_type_of
 from daemon.notes_folders.disk.errors import BlockedFileError
 from daemon.notes_folders.graph.file_contents import MergedFile
 from fractality_client.messages import Message

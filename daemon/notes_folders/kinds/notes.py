@@ -5,8 +5,8 @@ from typing import Final
 
 from crdt.errors import InvalidError
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark, content_digest
-from daemon.interchange.markdown.note_text import check_whole
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.formats.markdown.note_text import check_whole
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import CHANGED, NoteChangedError
 from daemon.notes_folders.disk.flush_group import FlushGroup

@@ -7,7 +7,7 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown.notes import SUFFIX
 from daemon.notes_folders.note_paths import (
     SyncKind,
     is_kept_note,

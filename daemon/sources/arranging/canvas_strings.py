@@ -7,7 +7,7 @@ from typing import Final
 
 import msgspec
 
-from daemon.interchange.markdown.links import replaced
+from daemon.formats.markdown.links import replaced
 
 _TOKEN: Final = re.compile(r'("(?:[^"\\]++|\\.)*+")(\s*:)?|[\[\]{}]')
 _CHARACTER: Final = re.compile(r"\\u[dD][89abAB]..\\u....|\\u....|\\.|.", re.DOTALL)

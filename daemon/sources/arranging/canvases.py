@@ -17,8 +17,8 @@ from crdt.ids import NodeKey
 from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas
 from crdt.read_model.origins import read_files
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.attachments import media_type_of
-from daemon.interchange.markdown.links import Dialect, link_places, replaced
+from daemon.formats.markdown.attachments import media_type_of
+from daemon.formats.markdown.links import Dialect, link_places, replaced
 from daemon.sources.arranging.canvas_strings import card_strings
 from daemon.sources.arranging.folder_tree import folders_of
 from daemon.sources.arranging.relinking import KeptLinks

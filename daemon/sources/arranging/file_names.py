@@ -8,8 +8,8 @@ from typing import Final
 from crdt.errors import InvalidError
 from crdt.ids import has_control_characters
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.note_paths import is_reserved, unusable_signs
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown.note_paths import is_reserved, unusable_signs
+from daemon.formats.markdown.notes import SUFFIX
 from fractality_client.messages import Message
 
 MAX_NAME_BYTES: Final = 240

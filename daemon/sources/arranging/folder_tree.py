@@ -18,8 +18,8 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, visible_node
 from crdt.read_model.origins import read_empty_folders, read_files
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.notes import SUFFIX
 from daemon.sources.arranging.file_names import (
     MAX_PATH_BYTES,
     checked_name,

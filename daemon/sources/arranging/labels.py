@@ -7,8 +7,8 @@ from crdt.graph.records import Node
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from crdt.unicode_forms import normalized
-from daemon.interchange.labels import label_of
-from daemon.interchange.markdown import logseq, notes
+from daemon.formats.labels import label_of
+from daemon.formats.markdown import logseq, notes
 from daemon.sources.linking.upgrade import uses_legacy_rules
 
 

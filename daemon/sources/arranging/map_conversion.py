@@ -35,8 +35,8 @@ from crdt.read_model.map_topics import is_imported, own_topics
 from crdt.read_model.mind_map import MapTopic, read_mind_map
 from crdt.read_model.past.undo_plan import StoredGraph
 from crdt.read_model.rows import read_edges
-from daemon.interchange.map_export import MapConversion, escaped_label
-from daemon.interchange.markdown.note_paths import tag_of
+from daemon.formats.map_export import MapConversion, escaped_label
+from daemon.formats.markdown.note_paths import tag_of
 from daemon.sources.arranging.new_notes import NewNotePlace, placing
 from daemon.sources.linking.names import GraphNames, scope_of
 from fractality_client.messages import Message

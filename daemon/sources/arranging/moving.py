@@ -19,8 +19,8 @@ from crdt.graph.records import Metadata, Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from daemon.interchange.markdown.note_paths import describes_file, has_note
-from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.formats.markdown.note_paths import describes_file, has_note
+from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.sources.arranging import relinking
 from daemon.sources.arranging.canvases import CanvasFiles, relink_canvases
 from daemon.sources.arranging.file_names import checked_name, without_suffix

@@ -14,7 +14,7 @@ from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.read_model.graph_view import GraphView, visible_node
 from crdt.store.sources.notes_folders import read_notes_folders
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.notes import SUFFIX
+from daemon.formats.markdown.notes import SUFFIX
 from daemon.sources.arranging.file_names import (
     checked_name,
     name_fault,

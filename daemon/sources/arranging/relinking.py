@@ -28,14 +28,14 @@ from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.text_search.names import labels_with_links, mentioning
-from daemon.interchange.markdown import link_paths, logseq
-from daemon.interchange.markdown.links import (
+from daemon.formats.markdown import link_paths, logseq
+from daemon.formats.markdown.links import (
     Dialect,
     MarkdownLink,
     PlacedLink,
     named_places,
 )
-from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.sources.arranging.within_scope import is_hidden
 from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import GraphNames, LinkScope, scope_of

@@ -6,7 +6,7 @@ from crdt.graph.commands import SetProgramLinks
 from crdt.graph.records import Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
-from daemon.interchange.markdown.links import MarkdownLink
+from daemon.formats.markdown.links import MarkdownLink
 from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.program_pointers import marking

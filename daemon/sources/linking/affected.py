@@ -17,12 +17,12 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.origins import is_changed_here
 from crdt.read_model.text_search.names import labels_with_links, mentioning
-from daemon.interchange.markdown import links, logseq, notes, properties
-from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.interchange.markdown.edges import tag_key
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex, absolute_target
-from daemon.interchange.markdown.note_names import last_name
+from daemon.formats.markdown import links, logseq, notes, properties
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.edges import tag_key
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex, absolute_target
+from daemon.formats.markdown.note_names import last_name
 from daemon.sources.linking.names import (
     GraphNames,
     LinkScope,

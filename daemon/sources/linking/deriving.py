@@ -13,11 +13,11 @@ from crdt.graph.scope import NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
-from daemon.interchange.markdown import links, notes
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.interchange.markdown.links import Dialect
-from daemon.interchange.markdown.note_names import last_name
-from daemon.interchange.markdown.notes import (
+from daemon.formats.markdown import links, notes
+from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.formats.markdown.links import Dialect
+from daemon.formats.markdown.note_names import last_name
+from daemon.formats.markdown.notes import (
     LINK,
     NOTE_TYPE,
     PLACEHOLDER_TYPE,

@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterable
 from typing import Final
 
 from crdt.ids import NodeKey
-from daemon.interchange.markdown.note_names import last_name
-from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.formats.markdown.note_names import last_name
+from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.sources.linking.names import GraphNames, LinkScope
 
 _ANY_NOTE: Final = ""

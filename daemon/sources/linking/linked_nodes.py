@@ -6,9 +6,9 @@ from crdt.graph.origin import is_unused, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, any_node, visible_node
-from daemon.interchange.markdown.note_names import folded, last_name
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE
-from daemon.interchange.markdown.properties import aliases
+from daemon.formats.markdown.note_names import folded, last_name
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
+from daemon.formats.markdown.properties import aliases
 from daemon.sources.linking.thought_names import last_names
 
 

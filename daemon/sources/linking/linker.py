@@ -30,7 +30,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
 from daemon.sources.linking.affected import AffectedTexts
 from daemon.sources.linking.deriving import Deriver, LinkOptions
 from daemon.sources.linking.expected import ExpectedFiles

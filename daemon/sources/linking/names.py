@@ -21,11 +21,11 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, any_node, if_visible, visible_node
 from crdt.read_model.origins import note_sources
 from crdt.read_model.text_search.names import awaited_names
-from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.interchange.markdown.links import MarkdownLink, wiki_links
-from daemon.interchange.markdown.note_index import absolute_target
-from daemon.interchange.markdown.note_names import folded, last_name
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, SUFFIX, is_note, key_of
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.links import MarkdownLink, wiki_links
+from daemon.formats.markdown.note_index import absolute_target
+from daemon.formats.markdown.note_names import folded, last_name
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, SUFFIX, is_note, key_of
 from daemon.sources.linking.linked_nodes import LinkedNodes
 from daemon.sources.linking.source_names import ForeignFile, SourceFile, SourceNames
 from daemon.sources.linking.thought_names import (

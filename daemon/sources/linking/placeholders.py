@@ -14,9 +14,9 @@ from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.read_model.graph_view import visible_node
 from crdt.read_model.rows import read_edges, read_node
 from crdt.replica.replica import Replica
-from daemon.interchange.labels import label_of
-from daemon.interchange.markdown.note_paths import tag_of
-from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
+from daemon.formats.labels import label_of
+from daemon.formats.markdown.note_paths import tag_of
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:

@@ -17,9 +17,9 @@ from crdt.graph.program_links import (
 )
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_names import last_name
-from daemon.interchange.markdown.notes import Pointers
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_names import last_name
+from daemon.formats.markdown.notes import Pointers
 
 
 def written_by(pointers: Pointers, entry: ProgramLinks) -> Pointers:

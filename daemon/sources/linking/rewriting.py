@@ -8,14 +8,14 @@ from crdt.graph.commands import Executable, PatchNode, PutBody, text_tag
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.read_model.graph_view import GraphView, body_text
-from daemon.interchange.markdown.links import (
+from daemon.formats.markdown.links import (
     Dialect,
     MarkdownLink,
     PlacedLink,
     link_places,
     replaced,
 )
-from daemon.interchange.markdown.notes import dialect_of
+from daemon.formats.markdown.notes import dialect_of
 from daemon.sources.linking.names import scope_of
 
 Rewriting: TypeAlias = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]]]

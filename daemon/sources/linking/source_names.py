@@ -13,10 +13,10 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, body_text
 from crdt.read_model.origins import read_source_nodes
 from crdt.read_model.text_search.names import mentioning
-from daemon.interchange.markdown import logseq, notes
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.markdown.note_names import last_name
-from daemon.interchange.records import KnownNote
+from daemon.formats.markdown import logseq, notes
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.note_names import last_name
+from daemon.formats.records import KnownNote
 
 
 class SourceFile(msgspec.Struct, frozen=True):

@@ -13,13 +13,13 @@ from crdt.graph.commands import AddNode, ImportEdge, PutEdge, PutNode
 from crdt.graph.origin import is_unused
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
-from daemon.interchange.fitting import EdgeCommand
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.interchange.markdown.edges import EdgeFinder
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.markdown.notes import LINK, PLACEHOLDER_TYPE, Pointers
-from daemon.interchange.records import IfAbsent
+from daemon.formats.fitting import EdgeCommand
+from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.formats.markdown.edges import EdgeFinder
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.notes import LINK, PLACEHOLDER_TYPE, Pointers
+from daemon.formats.records import IfAbsent
 from daemon.sources.linking.expected import ExpectedFiles
 from daemon.sources.linking.names import GraphNames, LinkScope
 from daemon.sources.linking.placeholders import only_stands

@@ -8,9 +8,9 @@ from crdt.graph.records import TOPIC_TYPE, Node
 from crdt.properties.days import read_day
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.text_search.names import labelled_like
-from daemon.interchange.markdown.note_names import folded, last_name
-from daemon.interchange.markdown.note_paths import note_paths
-from daemon.interchange.records import ExportedNode
+from daemon.formats.markdown.note_names import folded, last_name
+from daemon.formats.markdown.note_paths import note_paths
+from daemon.formats.records import ExportedNode
 
 
 def file_name_of(node: Node) -> str:

@@ -31,7 +31,7 @@ from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import OwnerStore
 from daemon.core.writer.graph import Graph
 from daemon.core.writer.owner import Owner
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.contributions import MODELS
 from tests.support.circles.people import Circle as People

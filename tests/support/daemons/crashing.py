@@ -20,7 +20,7 @@ from crdt.store.bodies import load_body
 from crdt.store.database import DATABASE_NAME, connect
 from crdt.store.key_sources import find_store_key
 from daemon.core.home.setup import load_secrets
-from daemon.interchange.timestamps import parse_time
+from daemon.formats.timestamps import parse_time
 from tests.support.daemons.daemons import Api, Daemon, wait_until
 from tests.support.daemons.ledger import EdgeName, Ledger, Operation
 

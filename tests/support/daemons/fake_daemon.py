@@ -18,7 +18,7 @@ from typing import Any
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from daemon.cli.commands.completion import LOOKED_UP
-from daemon.interchange.markdown.links import find, normal_tags
+from daemon.formats.markdown.links import find, normal_tags
 
 TOKEN = "a-token-of-the-fake-as-long-as-a-real-one-0"
 MOMENT = "2024-05-01T12:00:00Z"

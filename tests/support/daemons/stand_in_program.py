@@ -16,7 +16,7 @@ from consensus.embedding.published_models import ENGLISH
 from consensus.rule.parameters import Preset
 from daemon.cli import main
 from daemon.demo import town
-from daemon.meaning import circle_models
+from daemon.embeddings import circle_models
 from daemon.wiring import graph
 from tests.support.circles.stand_in_model import COMMAND, MILL, dimension_of
 

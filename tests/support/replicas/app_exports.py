@@ -4,8 +4,8 @@ import base64
 import hashlib
 import json
 
-from daemon.interchange import tar
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.tar import ArchivedFile
 
 
 def packed(files):

@@ -11,7 +11,7 @@ from crdt.graph.commands import ImportEdge, ImportNode, PutBody, PutEdge, PutNod
 from crdt.graph.records import Edge, Node
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.ids import MAX_KEY_BYTES, NodeKey, edge_id, has_control_characters
-from daemon.interchange.records import (
+from daemon.formats.records import (
     ExportedNode,
     GoneEdge,
     IfAbsent,

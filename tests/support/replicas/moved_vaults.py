@@ -11,8 +11,8 @@ from urllib.parse import quote, unquote
 
 from crdt.graph.commands import Undo
 from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex
 from daemon.sources.arranging.moving import WantedMove, move
 from tests.support.replicas.linkers import linker_of
 

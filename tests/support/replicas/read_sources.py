@@ -15,10 +15,10 @@ from crdt.read_model.rows import read_edge, read_node
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from daemon.attachments.described import describe_unkept
-from daemon.interchange import tar
-from daemon.interchange.foreign.whole_file import ReadOptions
-from daemon.interchange.formats import reader_of
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.foreign.whole_file import ReadOptions
+from daemon.formats.formats import reader_of
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.reading import ReadingOptions, SourceReading
 from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder

@@ -40,7 +40,7 @@ def post(session: Session, file: BinaryIO, *, which: str | None, yes: bool) -> N
     Statements that the circle has already are skipped. The others, up to 200, are
     published all or none.
     """
-    from daemon.interchange.foreign.whole_file import ReadOptions, whole
+    from daemon.formats.foreign.whole_file import ReadOptions, whole
 
     content = whole(iter(partial(file.read, 65_536), b""), ReadOptions()).decode()
     is_table = str(file.name).lower().endswith((".csv", ".tsv"))

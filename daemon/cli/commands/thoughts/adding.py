@@ -110,7 +110,7 @@ def _edges(
 
     The daemon makes the edges of its text; names that nothing has are told here.
     """
-    from daemon.interchange.markdown.links import normal_tags
+    from daemon.formats.markdown.links import normal_tags
 
     commands: list[Document] = []
     for tag in dict.fromkeys(normal_tags(tags)):

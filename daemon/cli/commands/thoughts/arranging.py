@@ -78,7 +78,7 @@ def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
 @pass_session
 def tag(session: Session, *, name: str, keys: tuple[str, ...], remove: bool) -> None:
     """Add TAG to each note KEY. Without KEY, list the notes that have the tag."""
-    from daemon.interchange.markdown.links import normal_tags
+    from daemon.formats.markdown.links import normal_tags
 
     plain = next(normal_tags([name]), None)
     if plain is None:

@@ -17,7 +17,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of
 from daemon.cli.text import safe_block, safe_line
 from daemon.client import Client, Document, Query, node_path
-from daemon.interchange.timestamps import parse_time
+from daemon.formats.timestamps import parse_time
 
 _PAGE: Final = 1000
 _CHUNK_BYTES: Final = 64 * 1024

@@ -9,7 +9,7 @@ from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
 from consensus.embedding.vector_check import similarity
 from consensus.errors import WorkerLostError
 from consensus.rule.parameters import Preset
-from daemon.meaning.circle_models import CircleModels
+from daemon.embeddings.circle_models import CircleModels
 from tests.unit.consensus.embedding.test_worker import (
     GOLDEN,
     embedding,

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.properties.days import logseq_name, read_day, read_time
-from daemon.interchange.timestamps import format_time
+from daemon.formats.timestamps import format_time
 
 _days = st.dates(date(1970, 1, 1), date(9999, 12, 31))
 

@@ -29,7 +29,7 @@ from daemon.attachments.references import read_changed
 from daemon.attachments.unneeded_files import GRACE_MS
 from daemon.core.clocks import Clocks
 from daemon.core.writer.owner import Owner
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 from transport.addresses import Address
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash, FilesHeld

@@ -16,7 +16,7 @@ from daemon.attachments import by_relay, relay_visit
 from daemon.attachments.by_relay import FilesByRelays
 from daemon.attachments.described import file_metadata
 from daemon.attachments.relay_visit import RelayedDeps
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from daemon.sync.store_and_forward import visits
 from tests.support.circles.box_relay import BoxesInMemory, BoxRelay
 from tests.support.links.links import MemoryLink

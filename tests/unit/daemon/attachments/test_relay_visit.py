@@ -13,7 +13,7 @@ from crdt.ids import DeviceId
 from daemon.attachments import relay_visit
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.attachments.relay_visit import RelayedDeps, RelayKnowledge, RelayVisit
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.attachments import FILE_TYPE
 from daemon.sync.store_and_forward.box_client import BoxClient, BoxView
 from tests.support.replicas.replicas import SPACE_KEYS
 from tests.unit.daemon.attachments.test_attachments import CONTENT, Home, running

@@ -9,8 +9,8 @@ from crdt.errors import InvalidError
 from crdt.graph import limits
 from crdt.graph.commands import PutEdge
 from crdt.store.database import commit_number
-from daemon.interchange.markdown import links
-from daemon.interchange.markdown.parse_cache import ParseCache
+from daemon.formats.markdown import links
+from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.notes_folders import changed_keys
 from daemon.sources import changed_notes

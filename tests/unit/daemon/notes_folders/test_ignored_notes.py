@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules
+from daemon.formats.ignore_rules import IGNORE_FILE, IgnoreRules
 from daemon.notes_folders.watching import Watcher
 from fractality_client import platform
 from tests.support.daemons.daemons import wait_until

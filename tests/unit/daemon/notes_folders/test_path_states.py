@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from crdt.store.sources.notes_folders import read_notes_folders
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.disk.errors import LINKED_EDITOR, NAME_REFUSED
 from daemon.notes_folders.note_paths import STATUS_NOTE
 from daemon.notes_folders.path_states import NotesFolderView, path_state

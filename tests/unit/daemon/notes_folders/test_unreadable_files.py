@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreFileError, read_rules
+from daemon.formats.ignore_rules import IGNORE_FILE, IgnoreFileError, read_rules
 from daemon.notes_folders.disk.errors import UNOPENABLE
 from daemon.sources.foreign_files import PLACEHOLDER
 from fractality_client import platform

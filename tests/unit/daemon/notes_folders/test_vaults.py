@@ -15,8 +15,8 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.ids import edge_id
-from daemon.interchange import tar
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.tar import ArchivedFile
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 from tests.support.replicas.read_sources import readings

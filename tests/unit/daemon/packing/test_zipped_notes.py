@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from crdt.errors import RefusedError
-from daemon.interchange import compression, tar, zip_members
-from daemon.interchange.records import RecordFailure
+from daemon.formats import compression, tar, zip_members
+from daemon.formats.records import RecordFailure
 from daemon.packing.zipped_notes import zipped_notes
 
 MIB = 1024**2

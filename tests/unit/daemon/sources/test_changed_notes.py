@@ -9,7 +9,7 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import DropItem, MoveItem, PutBody, PutEdge
 from crdt.graph.origin import is_unused
 from crdt.read_model.rows import read_node
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.changed_notes import SourceNotes
 from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.read_sources import Readings, readings

@@ -14,7 +14,7 @@ from crdt.graph.commands import EditTree, PutBody, PutEdge, PutNode
 from crdt.graph.tree_edits import AddTopic, AttachTopic, DeleteTopic, MoveTopic
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.tree import TreePlace
-from daemon.interchange.map_export import MAP_FORMATS, ExportedTopic
+from daemon.formats.map_export import MAP_FORMATS, ExportedTopic
 from daemon.sources.exported_map import exported_topics
 from tests.support.replicas.read_sources import Readings
 from tests.support.replicas.replicas import START_MS, Device

@@ -4,10 +4,10 @@ from crdt.graph.commands import DeleteEdge, PatchNode, PutBody, PutEdge, PutNode
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
 from daemon.attachments.described import describe_unkept
-from daemon.interchange import tar
-from daemon.interchange.markdown import reader, writer
-from daemon.interchange.records import ExportedNode, KnownNotes
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.markdown import reader, writer
+from daemon.formats.records import ExportedNode, KnownNotes
+from daemon.formats.tar import ArchivedFile
 from daemon.sources import read_lines
 from daemon.sources.reading import ReadingOptions, SourceReading
 from tests.support.replicas.exported_graphs import MemoryGraph

@@ -18,9 +18,9 @@ from crdt.ids import DeviceId
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from daemon.core.writer.owner import Owner
-from daemon.interchange import tar
-from daemon.interchange.formats import FORMATS
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.formats import FORMATS
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.importing import ImportProgress, take_in_steps
 from daemon.sources.plain_import import PlainImport
 from tests.support.replicas.linkers import linker_of

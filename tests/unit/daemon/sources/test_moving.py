@@ -9,7 +9,7 @@ from crdt.graph.pins import decode_pins, encode_pin, encode_template
 from crdt.graph.records import LAND_KEY
 from crdt.ids import edge_id, key_hash
 from crdt.read_model.graph_snapshot import GraphSnapshot
-from daemon.interchange.formats import FORMATS
+from daemon.formats.formats import FORMATS
 from daemon.sources.exported_graph import SnapshotToExport
 from tests.support.replicas.read_sources import readings
 from tests.support.replicas.replicas import START_MS

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
-from daemon.interchange import tar
-from daemon.interchange.markdown import writer
-from daemon.interchange.records import ExportedNode
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.markdown import writer
+from daemon.formats.records import ExportedNode
+from daemon.formats.tar import ArchivedFile
 from daemon.sources.reading import SourceReading
 from tests.support.replicas.exported_graphs import MemoryGraph
 from tests.support.replicas.read_sources import Readings, readings

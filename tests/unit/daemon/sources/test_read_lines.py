@@ -6,10 +6,10 @@ import pytest
 
 from crdt.errors import InvalidError
 from daemon.attachments.described import describe_unkept
-from daemon.interchange import tar
-from daemon.interchange.markdown import reader
-from daemon.interchange.records import KnownNotes
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.markdown import reader
+from daemon.formats.records import KnownNotes
+from daemon.formats.tar import ArchivedFile
 from daemon.sources import read_lines
 from daemon.sources.parts import ItemLinks, Part, parts
 

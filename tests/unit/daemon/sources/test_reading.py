@@ -16,8 +16,8 @@ from crdt.graph.energy import EMPTY_LANDMARK, HALF_LIFE, add_pulse, atp_of
 from crdt.graph.limits import format_accumulator
 from crdt.ids import DeviceId
 from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
-from daemon.interchange import tar
-from daemon.interchange.tar import ArchivedFile
+from daemon.formats import tar
+from daemon.formats.tar import ArchivedFile
 from tests.support.replicas.read_sources import Readings, readings
 from tests.support.replicas.replicas import START_MS
 

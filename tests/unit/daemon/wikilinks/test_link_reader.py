@@ -18,7 +18,7 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.read_model.graph_view import CommittedView
-from daemon.interchange.markdown.links import MarkdownLink
+from daemon.formats.markdown.links import MarkdownLink
 from daemon.sources.linking.names import GraphNames, LinkScope, scope_of
 from daemon.wikilinks import link_reader
 from daemon.wikilinks.link_reader import LinkReader

@@ -14,7 +14,7 @@ from daemon.circles.publishing.asking_map import (
     nodes_near,
     what_it_reveals,
 )
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from relay.server import map_devices
 from relay.server.map_devices import MapForDevices
 from tests.support.relay.collective import world

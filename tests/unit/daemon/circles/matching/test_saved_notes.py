@@ -9,7 +9,7 @@ from daemon.circles.matching.saved_notes import (
     saved_posts,
     with_later_posts,
 )
-from daemon.interchange.markdown import links
+from daemon.formats.markdown import links
 
 CIRCLE = bytes(range(32))
 FORGED = new_text(CIRCLE, "", [], is_map=True).splitlines()[-1]

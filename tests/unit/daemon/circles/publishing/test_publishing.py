@@ -16,7 +16,7 @@ from crdt.graph.commands import DeleteNode, MergeNode, PutNode, RenameNode
 from crdt.ids import NodeKey
 from daemon.circles.publishing.ledger import AGAIN_MS
 from daemon.circles.publishing.publishing import Publishing, publishable
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from tests.support.circles.contributions import MODELS, RIGHT_TO_LEFT
 from tests.support.circles.desk import EPOCH, MILL, NOW_MS, Desk
 from tests.support.circles.desk import desk as open_desk

@@ -5,7 +5,7 @@ import pytest
 from crdt.errors import ConflictError, InvalidError
 from crdt.graph.commands import AddNode
 from daemon.circles.publishing.note_posting import NotePosting
-from daemon.meaning.meaning import Embedding
+from daemon.embeddings.meaning import Embedding
 from tests.support.circles.contributions import MODELS
 from tests.support.circles.desk import MILL, NOW_MS, embed
 from tests.support.circles.desk import desk as open_desk

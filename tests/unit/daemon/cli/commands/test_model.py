@@ -7,7 +7,7 @@ import pytest
 
 from consensus.embedding import model_folder
 from consensus.embedding.published_models import ENGLISH
-from daemon.meaning.meaning import TURNED_OFF
+from daemon.embeddings.meaning import TURNED_OFF
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import STATUS, FakeDaemon, ok
 

@@ -1,0 +1,260 @@
+"""Keeps the land: a place for each thought, equal on all devices of the person.
+
+Rules of this file:
+1. The event loop never works out places. One thread answers, and another one lays out a
+   new plan, which takes seconds.
+2. A plan holds until the thoughts have doubled. So places stay.
+"""
+
+import asyncio
+import logging
+import secrets
+from collections.abc import Callable, Collection, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack
+from typing import Final, TypeVar
+
+import msgspec
+
+from consensus.rule.keywords import keywords
+from crdt.errors import FractalityError, NotFoundError
+from crdt.graph.commands import PutUnlisted
+from crdt.graph.records import LAND_KEY
+from crdt.graph_layout.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
+from crdt.graph_layout.planning import Laid, Unplanned, draw_plan
+from crdt.read_model.meaning.land_reader import LandReader, write_places
+from crdt.replica.results import Committed
+from daemon.core.writer.owner import Owner
+from daemon.embeddings.meaning import EmbeddedQuestion
+from fractality_client import platform
+from fractality_client.messages import Message
+from transport.lifetime import RunningPart, run_apart
+
+logger = logging.getLogger(__name__)
+Result = TypeVar("Result")
+
+_NAME_WORDS: Final = 2
+_FITTING_WORDS: Final = 6
+"""A name is made of the first words that tell a region apart. It stays while its words
+are among so many."""
+_AND: Final = ", "
+_SPREAD_SECONDS: Final = 60
+_PAUSE_SECONDS: Final = 1.0
+"""Changes within this time are looked at together."""
+_MANY_CHANGES: Final = 100
+"""Until somebody looks at the land, fewer are not worth a pass over all nodes."""
+_MAX_PAUSES: Final = 30
+"""While changes go on, as in a first sync, the land waits for so many pauses."""
+_FADES_MS: Final = 600_000
+"""So long a land without changes counts as the same, though its light fades."""
+
+
+class LandPicture(msgspec.Struct, frozen=True):
+    """The land in one state, as the API sends it."""
+
+    tag: str
+    """Equal tags mean equal pictures."""
+    content: bytes
+
+
+class Land(RunningPart):
+    """Answers where thoughts stand, and lays them out, while its context is open."""
+
+    def __init__(
+        self,
+        owner: Owner,
+        reader: LandReader,
+        threads: ThreadPoolExecutor,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Work out nothing yet; `threads` has one thread, for the reader."""
+        self._owner = owner
+        self._reader = reader
+        self._threads = threads
+        self._wall_ms = wall_ms
+        self._run_id = secrets.token_hex(4)
+        self._revision = 1
+        self._unprepared = _MANY_CHANGES
+        self._picture: LandPicture | None = None
+        self._changed = asyncio.Event()
+        self._changed.set()
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Begin to watch whether the land has outgrown its plan."""
+        run_apart(parts, self._keep())
+
+    def committed(self, committed: Committed) -> None:
+        """Note that thoughts may have changed, after a commit."""
+        if committed.events:
+            changed = [e.key for e in committed.events if e.type == "node.changed"]
+            self._reader.nodes_changed(changed)
+            self._unprepared += len(committed.events)
+            self._touch()
+
+    @property
+    def tag(self) -> str:
+        """The tag of the present picture."""
+        return f"{self._run_id}-{self._present()}-{self._wall_ms() // _FADES_MS}"
+
+    async def picture(self) -> LandPicture:
+        """Return the places and the light of all thoughts."""
+        tag, revision = self.tag, self._present()
+        if self._picture is None or self._picture.tag != tag:
+            now_ms = self._wall_ms()
+            content = await self._read(lambda reader: reader.columns(now_ms, revision))
+            self._picture = LandPicture(tag, content)
+        return self._picture
+
+    async def links(self) -> bytes:
+        """Return the links between thoughts, those of the most energetic first."""
+        now_ms = self._wall_ms()
+        return await self._read(lambda reader: reader.links(now_ms))
+
+    async def count_ways(self) -> tuple[int, int]:
+        """Return how many notes are placed by meaning, and how many by links."""
+        return await self._read(LandReader.count_ways)
+
+    async def regions(self) -> list[tuple[LandRegion, int]]:
+        """Return each region of the land, and how many thoughts it has."""
+        return await self._read(LandReader.regions)
+
+    async def regions_of(self, numbers: Collection[int]) -> dict[int, int]:
+        """Return the id of the region of each node that has a place, by its number."""
+        return await self._read(lambda reader: reader.regions_of([*numbers]))
+
+    @property
+    def types(self) -> Sequence[str]:
+        """The types of thoughts, by their numbers in the picture."""
+        return self._reader.types
+
+    async def places(self, numbers: Sequence[int]) -> list[Spot | None]:
+        """Return where nodes stand, None for those that are nowhere yet."""
+        return await self._read(lambda reader: reader.places(numbers))
+
+    async def rename(self, region: int, name: str | None) -> None:
+        """Give a region a name that lasts; None brings back the name from its texts.
+
+        Raises `NotFoundError` or `ReadOnlyError`.
+        """
+        self._owner.check_writable()
+        if region not in {each.id for each in self._reader.plan.regions}:
+            message = Message(
+                "land.region_not_found", "There is no such region in the graph."
+            )
+            raise NotFoundError(message)
+        await self._owner.write(
+            PutUnlisted(key=LAND_KEY, metadata=encode_name(region, name))
+        )
+
+    async def place_of(self, question: EmbeddedQuestion) -> Spot | None:
+        """Return where a thought with this text will stand, None if nobody knows."""
+        return await self._read(
+            lambda reader: reader.place_of(question.vector, question.model)
+        )
+
+    def _present(self) -> int:
+        """Return the number of the present state; it grows with each change."""
+        return self._revision + self._reader.changes
+
+    def _touch(self) -> None:
+        self._revision += 1
+        self._changed.set()
+
+    async def _keep(self) -> None:
+        """Lay out the land anew each time that the thoughts have doubled."""
+        while True:
+            await self._changed.wait()
+            await self._pause()
+            self._changed.clear()
+            try:
+                await self._lay_out_if_due()
+                if self._picture is not None or self._unprepared >= _MANY_CHANGES:
+                    self._unprepared = 0
+                    await self._read(LandReader.prepare)
+                await self._save_places()
+                await self._read(_release_memory)
+            except FractalityError as error:
+                logger.warning(
+                    "could not compute the layout of the land: %s", type(error).__name__
+                )
+
+    async def _pause(self) -> None:
+        """Return when much work is over, and when changes pause or go on for long."""
+        pauses = 0
+        while pauses < _MAX_PAUSES:
+            self._changed.clear()
+            await asyncio.sleep(_PAUSE_SECONDS)
+            if self._owner.is_busy():
+                continue
+            if not self._changed.is_set():
+                break
+            pauses += 1
+
+    async def _lay_out_if_due(self) -> None:
+        if self._owner.replica.is_read_only:
+            return  # it uses the plan of a device that may write
+        now_ms = self._wall_ms()
+        found = await self._read(lambda reader: reader.thoughts_to_plan(now_ms))
+        if found is None:
+            return
+        former = self._reader.plan
+        if former.beacons:
+            await self._read(_release_memory)
+            # Other devices notice it, too. The first one is enough.
+            await asyncio.sleep(secrets.randbelow(_SPREAD_SECONDS))
+        thoughts, total, numbers = found
+        labels = await self._read(lambda reader: reader.labels(numbers))
+        plan = await asyncio.to_thread(
+            _planned, thoughts, total, labels, former.regions
+        )
+        await self._read(LandReader.regions)
+        if self._reader.plan.beacons == former.beacons:
+            command = PutUnlisted(key=LAND_KEY, metadata=encode_plan(plan))
+            await self._owner.write(command)
+            self._unprepared = _MANY_CHANGES
+
+    async def _save_places(self) -> None:
+        saved = await self._read(LandReader.places_to_save)
+        if saved is not None:
+            await self._owner.run(
+                lambda replica: replica.write_store(
+                    lambda connection: write_places(connection, *saved)
+                )
+            )
+
+    async def _read(self, question: Callable[[LandReader], Result]) -> Result:
+        loop = asyncio.get_running_loop()
+        return await loop.run_in_executor(self._threads, question, self._reader)
+
+
+def _release_memory(reader: LandReader) -> None:
+    reader.drop_cache()
+    platform.return_free_memory()
+
+
+def _planned(
+    thoughts: Unplanned,
+    total: int,
+    labels: Sequence[str],
+    former: Sequence[LandRegion],
+) -> LandPlan:
+    """Return a new plan whose regions have names."""
+    laid = draw_plan(thoughts, total, former)
+    return msgspec.structs.replace(laid.plan, regions=_named(laid, labels, former))
+
+
+def _named(
+    laid: Laid, labels: Sequence[str], former: Sequence[LandRegion]
+) -> list[LandRegion]:
+    """Return the regions with names; a former name stays while it still fits."""
+    texts = [[labels[at] for at in members] for members in laid.members]
+    names = {each.id: each.name for each in former}
+    found: list[LandRegion] = []
+    for region, words in zip(
+        laid.plan.regions, keywords(texts, labels, _FITTING_WORDS), strict=True
+    ):
+        name = names.get(region.id, "")
+        if not name or not set(name.split(_AND)) <= set(words):
+            name = _AND.join(words[:_NAME_WORDS])
+        found.append(msgspec.structs.replace(region, name=name))
+    return found

@@ -1,0 +1,86 @@
+"""Takes a whole file, and makes UTF-8 of it."""
+
+import re
+from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE, BOM_UTF32_BE
+from collections.abc import Iterable
+from typing import Final
+
+import msgspec
+
+from crdt.errors import InvalidError
+from daemon.formats import code_pages
+from daemon.formats.chunks import as_utf8
+from fractality_client.messages import Message
+
+MAX_FILE_BYTES: Final = 64 * 1024 * 1024
+_MARKS: Final = (BOM_UTF8, BOM_UTF16_LE, BOM_UTF16_BE, BOM_UTF32_BE)
+_DECLARED: Final = re.compile(rb"""\s*<\?xml[^>]*encoding=["']([\w.-]+)["']""")
+
+
+class ReadOptions(msgspec.Struct):
+    """What the person says of a file, and what they are told of it."""
+
+    encoding: str = ""
+    remarks: list[str] = []
+    """What was guessed or passed over, but is no failure."""
+
+
+def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
+    """Return a file in UTF-8, or raise `InvalidError` as soon as it is too large."""
+    held = bytearray()
+    for chunk in chunks:
+        held += chunk
+        if len(held) > MAX_FILE_BYTES:
+            limit = MAX_FILE_BYTES // 1024**2
+            detail = Message(
+                "import.file_too_large",
+                "it is larger than {limit} MiB. Split it, or save it as JSON Lines",
+                limit=limit,
+            )
+            raise InvalidError("file", detail)
+    content = bytes(held)
+    if content.startswith(_MARKS):
+        content = b"".join(as_utf8((content,))).removeprefix(BOM_UTF8)
+    elif reading.encoding:
+        return _recoded(content, reading.encoding)
+    elif content[:2].count(0) == 1:
+        return _recoded(content, "utf-16-le" if content[0] else "utf-16-be")
+    declared = _declared(content)
+    try:
+        content.decode()
+    except UnicodeError:
+        encoding = declared or code_pages.guessed(content)
+        if not declared:
+            reading.remarks.append(
+                Message(
+                    "import.encoding_guessed",
+                    "The file is not UTF-8, and was read as {encoding}. If letters are"
+                    " wrong, undo the import and name the encoding: --encoding cp1250.",
+                    encoding=encoding,
+                )
+            )
+        return _recoded(content, encoding)
+    return content
+
+
+def _declared(content: bytes) -> str:
+    """Return the code page that an XML document names, if there is such a one."""
+    found = _DECLARED.match(content[:256])
+    if found is None or found[1].lower().startswith(b"utf"):
+        return ""
+    try:
+        return code_pages.checked(found[1].decode())
+    except InvalidError:
+        return ""
+
+
+def _recoded(content: bytes, encoding: str) -> bytes:
+    try:
+        return content.decode(encoding).encode()
+    except UnicodeError:
+        detail = Message(
+            "import.wrong_encoding",
+            "it is not text in {encoding}. Save it as UTF-8, or name its encoding",
+            encoding=encoding,
+        )
+        raise InvalidError("file", detail) from None

@@ -1,0 +1,288 @@
+"""Reads an export again: what somebody edited in its notes, and nothing else, changes.
+
+Rules of this file:
+1. A note that nobody edited gives its node, text and links exactly as they were.
+2. Of an edited note, each part is compared with what was written: the label, each
+   property, the text, the links and the tags. Only a part that differs is taken.
+3. A note with a new name is the old note if its text is, and if the old name is gone.
+4. A note that is gone changes nothing: perhaps somebody copied only some of them.
+"""
+
+import posixpath
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, Final
+from unicodedata import normalize
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import ImportEdge, ImportNode, PutBody, text_tag
+from crdt.graph.records import Metadata, has_same
+from crdt.ids import EdgeId, NodeKey, edge_id
+from crdt.properties import property_lines
+from daemon.formats.held import HeldRecords
+from daemon.formats.labels import label_of
+from daemon.formats.markdown import legacy_export, notes, properties
+from daemon.formats.markdown.attachments import told_by
+from daemon.formats.markdown.graph_file import (
+    GRAPH_FILE,
+    GraphFile,
+    NoteLine,
+    digest_of,
+)
+from daemon.formats.markdown.note_bytes import TAGS, TITLE
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.note_names import ResolvedLinks, folded, gives_edge
+from daemon.formats.markdown.note_paths import tag_of
+from daemon.formats.markdown.note_text import NoteForm, body_of, content_of, part
+from daemon.formats.markdown.notes import TAGGED, Note, Pointers
+from daemon.formats.records import (
+    Imported,
+    KnownNotes,
+    NodeExtras,
+    RecordFailure,
+    WrittenNode,
+)
+from daemon.formats.tar import ArchivedFile
+from fractality_client.messages import Message, message_of
+
+_FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
+
+
+class _Edited(msgspec.Struct, frozen=True):
+    """An edited note: what it said when it was written, and what it says now."""
+
+    then: Pointers
+    now: Pointers
+    left_out: list[EdgeId]
+
+
+class ExportedNotes:
+    """The notes of an export, with what its hidden file says of them."""
+
+    def __init__(self, known: KnownNotes) -> None:
+        """Begin without a hidden file: then all notes are somebody's own."""
+        self._known = known
+        self._file = GraphFile()
+        self._found: dict[NodeKey, _Edited | None] = {}
+        """The nodes that are there; None if nobody edited their notes."""
+        self._unknown: HeldRecords[ArchivedFile] = HeldRecords(_FILES)
+        self._renamed: dict[str, NoteLine] = {}
+        """Notes that are not at their places, by the digests of file and text."""
+
+    def begin(self, content: bytes) -> Iterator[Imported]:
+        """Read the hidden file, and yield the nodes that have no note."""
+        try:
+            self._file = GraphFile(content)
+        except InvalidError as error:
+            yield RecordFailure(
+                GRAPH_FILE,
+                Message(
+                    "import.graph_file_ignored",
+                    "{reason}. The notes are read without it",
+                    reason=message_of(error),
+                ),
+            )
+            return
+        yield from self._file.failures
+        with_notes = {line.key for line in self._file.notes.values()}
+        for key, node in self._file.nodes.items():
+            if key not in with_notes:
+                self._found[key] = None
+                path = self._file.paths.get(key, "")
+                yield from self._extras(key)
+                yield WrittenNode(node, text_tag(""), path, told_by(node))
+                yield node
+
+    def _extras(self, key: str) -> list[NodeExtras]:
+        extras = self._file.extras.get(key)
+        return [] if extras is None else [extras]
+
+    @property
+    def files(self) -> Mapping[str, NodeKey]:
+        """The nodes of files that are no notes, by their `folded` paths."""
+        return self._file.files
+
+    def hash_of(self, path: str) -> str:
+        """Return the hash that the file at `path` was exported with, empty if none."""
+        node = self._file.nodes.get(self.files.get(folded(path), NodeKey("")))
+        return "" if node is None else told_by(node)
+
+    def read_attached(self, path: str, metadata: Metadata) -> Iterator[Imported]:
+        """Yield what changes if the file at `path`, one of `files`, has this content.
+
+        `metadata` describe it.
+        """
+        node = self._file.nodes.get(self.files[folded(path)])
+        if node is None:
+            return
+        changed = replace(node, metadata={**node.metadata, **metadata})
+        if told_by(changed) == told_by(node):
+            return
+        if any(line.key == node.key for line in self._file.notes.values()):
+            detail = Message(
+                "import.changed_file_ignored",
+                "it was changed, but its attachment has a text and keeps the old file",
+            )
+            yield RecordFailure(path, detail)
+            return
+        yield from self._extras(node.key)
+        yield WrittenNode(node, text_tag(""), path, told_by(changed))
+        yield changed
+
+    def read(self, file: ArchivedFile) -> Note | None:
+        """Return what a note gives; hold it if the export wrote none at its path.
+
+        Raises `InvalidError` if it cannot be read.
+        """
+        if not self._file.notes:
+            return legacy_export.parse(file) or self._own_note(file)
+        line = self._file.notes.get(folded(file.path))
+        if line is None:
+            self._unknown.add(file)
+            return None
+        return self._note(file, line)
+
+    def unknown(self) -> Iterator[ArchivedFile]:
+        """Yield the notes that were held."""
+        for line in self._file.notes.values():
+            if line.key not in self._found:
+                self._renamed |= {line.digest: line}
+                if not line.shows_label:
+                    self._renamed |= {line.text: line}
+        yield from self._unknown.drain()
+
+    def read_renamed(self, file: ArchivedFile) -> Note:
+        """Return what a held note gives: an old one with another name, or a new one."""
+        digests = digest_of(file.content), text_tag(part(file.content).body)
+        for line in filter(None, map(self._renamed.get, digests)):
+            if line.key not in self._found:
+                return self._note(file, line)
+        return self._own_note(file)
+
+    def _own_note(self, file: ArchivedFile) -> Note:
+        return notes.parse(file, is_legacy=self._known.is_legacy)
+
+    def pointers(self, index: NoteIndex) -> Iterator[Pointers]:
+        """Yield the links of all notes that are there; `index` has these notes."""
+        for key, edited in self._found.items():
+            edges = [e for e in self._file.edges[key] if e.target in self._found]
+            if edited is None:
+                yield Pointers("", key, edges=edges)
+            else:
+                yield _compared(key, edited, edges, index)
+
+    def _note(self, file: ArchivedFile, line: NoteLine) -> Note:
+        key = NodeKey(line.key)
+        node = self._file.nodes[key]
+        path = file.path[: -len(notes.SUFFIX)]
+        text = part(file.content)
+        body = body_of(file.content.decode()) if line.is_raw else text.shown
+        if text.fault is not None and text_tag(text.body) == line.text:
+            body = text.body  # the node had this front matter in its text
+        is_same_text = text_tag(body) == line.text
+        faults = []
+        self._found[key] = None
+        if not _is_untouched(file, line):
+            then = node.metadata if line.properties is None else line.properties
+            now, labels = text.fields, notes.labels_in(file)
+            label = node.label if label_of(node.label) in labels else labels.present
+            if text.fault is not None:
+                now, label = then, node.label
+                detail = Message(
+                    "import.changes_skipped",
+                    "{reason}. What was changed there was left out",
+                    reason=text.fault,
+                )
+                faults.append(RecordFailure(file.path, detail))
+            types = {edge.type for edge in self._file.edges[key]}
+            old = _pointers(path, then, body if is_same_text else "", types)
+            new = _pointers(path, now, body, types)
+            self._found[key] = _Edited(old, new, line.left_out)
+            node = _changed(node, then, now, label)
+        former_tag = text_tag("") if line.shows_label else line.text
+        digest = digest_of(file.content)
+        written = WrittenNode(self._file.nodes[key], former_tag, file.path, digest)
+        body = "" if is_same_text and line.shows_label else body
+        put = PutBody(key=key, text=body, keeps_time=True)
+        names = [*properties.aliases(text.fields)]
+        commands: list[Imported] = [*self._extras(key), written, node, put]
+        return Note(commands, Pointers(path, key, names=names), faults=faults)
+
+
+def _is_untouched(file: ArchivedFile, line: NoteLine) -> bool:
+    """Whether a note has the name and the content that it was given."""
+    names = (
+        normalize("NFC", posixpath.basename(path)) for path in (file.path, line.note)
+    )
+    return len({*names}) == 1 and digest_of(file.content) == line.digest
+
+
+def _changed(node: ImportNode, then: Metadata, now: Metadata, label: str) -> ImportNode:
+    """Return a node with the label and the changed properties of its note.
+
+    `then` are the properties that were written: the flat ones of the metadata, and what
+    the export added to them, such as links.
+    """
+    changed = {name for name in {**then, **now} if not has_same(then, now, name)}
+    metadata = {n: value for n, value in node.metadata.items() if n not in changed}
+    for name in changed & now.keys():
+        own = _items(node.metadata.get(name))
+        added = [item for item in _items(then.get(name)) if item not in own]
+        items = [item for item in _items(now[name]) if item not in added]
+        if not added:
+            metadata[name] = now[name]
+        elif name in node.metadata or not (name in (TITLE, TAGS) or _are_links(items)):
+            metadata[name] = items if len(items) != 1 else items[0]
+    is_said = label_of(node.label) in ("", label_of(label))
+    return replace(node, label=node.label if is_said else label, metadata=metadata)
+
+
+def _items(value: Any) -> list[Any]:
+    if isinstance(value, list):
+        return value
+    return [] if value is None else [value]
+
+
+def _are_links(items: Iterable[Any]) -> bool:
+    return all(
+        isinstance(e, str) and e.startswith("[[") and e.endswith("]]") for e in items
+    )
+
+
+def _pointers(path: str, fields: Metadata, text: str, types: set[str]) -> Pointers:
+    """Return the links and tags in a note whose node has edges of these types."""
+    content = content_of(NoteForm(property_lines.with_fields("", fields)), text)
+    said = notes.parse(ArchivedFile(path + notes.SUFFIX, content)).pointers
+    return replace(said, types=[*types])
+
+
+def _compared(
+    key: NodeKey, edited: _Edited, edges: list[ImportEdge], index: NoteIndex
+) -> Pointers:
+    """Return the links of an edited note: those that are left, gone and new."""
+    then, now = edited.then, edited.now
+    links = now.by_type()
+    resolved = {
+        kind: ResolvedLinks(index, found, now.path) for kind, found in links.items()
+    }
+
+    def is_there(edge: ImportEdge) -> bool:
+        target = NodeKey(edge.target)
+        tag = tag_of(target) if edge.type == TAGGED else None
+        if tag is not None:
+            return tag in now.tags
+        is_shown = edge_id(key, edge.type, target) not in edited.left_out
+        return not is_shown or gives_edge(edge.type, target, resolved)
+
+    old = {link for link, _ in then.links}
+    return replace(
+        now,
+        source=key,
+        links=[(link, count) for link, count in now.links if link not in old],
+        named=[each for each in now.named if each not in then.named],
+        tags=[tag for tag in now.tags if tag not in then.tags],
+        edges=[edge for edge in edges if is_there(edge)],
+        gone=[edge for edge in edges if not is_there(edge)],
+    )

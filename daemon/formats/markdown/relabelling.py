@@ -1,0 +1,130 @@
+"""Gives a note another label where its label stands.
+
+That is its `title`, else the heading with which it begins, else the name of its file.
+Whoever changes a label expects the new one in the same place.
+"""
+
+import posixpath
+import re
+
+import msgspec
+from msgspec.structs import replace
+
+from daemon.formats.labels import label_of
+from daemon.formats.markdown import links
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_bytes import TITLE, told_labels
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.note_paths import is_file_name
+from daemon.formats.markdown.note_text import part
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, labels_in
+from daemon.formats.records import ExportedNode
+from daemon.formats.tar import ArchivedFile
+
+
+class Relabelling(msgspec.Struct, frozen=True):
+    """What brings the label of a note and its place into step; one field, or none."""
+
+    label: str | None = None
+    title: str | None = None
+    """The property of the note."""
+    text: str | None = None
+    path: str | None = None
+    """Without `.md`."""
+
+
+def relabelling(
+    exported: ExportedNode, path: str, before: ArchivedFile, *, is_legacy: bool
+) -> Relabelling:
+    """Return what follows if label or text of a note at `path` were changed.
+
+    `before` is the note as it was when it told the label of its node. If both were
+    changed, a `title` follows the label, and nothing else does. Neither does anything
+    if the new label fits only into another `title`.
+    """
+    labels, label = told_labels(exported, path), label_of(exported.node.label)
+    if TITLE in part(before.content).fields and TITLE not in exported.node.metadata:
+        return Relabelling()  # it was added for a label that fits nowhere else
+    told, former = labels.chosen(is_legacy=is_legacy), labels_in(before)
+    if label in ("", told) or (label in labels and labels == former):
+        return Relabelling()
+    if exported.node.type == PLACEHOLDER_TYPE:
+        return Relabelling()  # its label is that of a placeholder with the same key
+    if label in former:
+        return Relabelling(label=told)
+    if TITLE in exported.node.metadata:
+        return Relabelling(title=label)
+    if _has_heading(exported.body or "", label) and not _has_heading(
+        part(before.content).body, label
+    ):  # two devices changed the heading, and the text has both
+        return Relabelling(label=told)
+    if told != former.chosen(is_legacy=is_legacy):
+        return Relabelling()
+    return place_for_label(exported, path, is_legacy=is_legacy)
+
+
+def place_for_label(
+    exported: ExportedNode, path: str, *, is_legacy: bool
+) -> Relabelling:
+    """Return the change by which a note at `path` tells the label of its node."""
+    label = label_of(exported.node.label)
+
+    def tells_it(note: ExportedNode, at: str) -> bool:
+        return told_labels(note, at).chosen(is_legacy=is_legacy) == label
+
+    if not label or tells_it(exported, path):
+        return Relabelling()
+    if TITLE in exported.node.metadata:
+        return Relabelling(title=label)
+    text = _with_title(exported.body or "", label)
+    if text is not None and tells_it(replace(exported, body=text), path):
+        return Relabelling(text=text)
+    renamed = posixpath.join(posixpath.dirname(path), label)
+    if is_file_name(label) and tells_it(exported, renamed):
+        return Relabelling(path=renamed)
+    # Without a `title`, 0.5.0 would write the label over a section heading.
+    return Relabelling(title=label) if is_legacy else Relabelling()
+
+
+def _has_heading(text: str, label: str) -> bool:
+    return any(line.strip("# \t") == label for line in text.splitlines())
+
+
+def _with_title(text: str, label: str) -> str | None:
+    """Return the text with another heading as its title, None if it has no such one."""
+    found = links.find(text)
+    if not found.has_title or found.heading is None:
+        return None
+    place = re.match(rf"(\s*+(?:#[ \t]++)?){re.escape(found.heading)}", text)
+    return place and place[1] + label + text[place.end() :]
+
+
+def is_mixed(link: MarkdownLink, former: str, name: str) -> bool:
+    """Whether a link has the former name of a note, or that and its new one at once.
+
+    If two devices wrote another name into a link while they were apart, it has the
+    letters of both, and no others. `[[Tea 2026]]` means neither `Tea` nor `Tea 2`.
+    """
+    shown = folded(posixpath.basename(link.target))
+    return shown == folded(former) or _is_made_of(shown, folded(former), folded(name))
+
+
+def _is_made_of(text: str, one: str, other: str) -> bool:
+    """Whether a text has the letters of two names in their order, and no others.
+
+    A letter may belong to both.
+    """
+    # For each number of letters of `one` that were met: a bit for each such number of
+    # `other`. So long names of the same letters do not take long, either.
+    met = [1] + [0] * len(one)
+    for letter in text:
+        next_ones = sum(1 << at for at, each in enumerate(other) if each == letter)
+        further = [(row & next_ones) << 1 for row in met]
+        after = [*further]
+        for at, each in enumerate(one):
+            if each == letter:
+                after[at + 1] |= met[at] | further[at]
+        met = after
+        if not any(met):
+            return False
+    return bool(met[-1] >> len(other) & 1)

@@ -1,0 +1,52 @@
+"""Gives a title to Markdown notes whose file names are none: Notion, TextBundle."""
+
+import codecs
+import posixpath
+import re
+from contextlib import suppress
+from typing import Final
+
+from crdt.errors import InvalidError
+from crdt.properties import front_matter
+from daemon.formats.markdown.notes import SUFFIX, labels_in, text_of
+from daemon.formats.tar import ArchivedFile
+
+UNTITLED_PATH: Final = re.compile(
+    r"(?:^|/)([^/]+)(?:( [0-9a-f]{32})|\.textbundle/text)\.md$"
+)
+BUNDLES: Final = (".textbundle", ".textpack")
+
+
+def with_title(file: ArchivedFile, imported: str = "") -> ArchivedFile:
+    """Return a note with a `title`, if it would be labelled by such a file name.
+
+    `imported` is the name of the whole folder or archive, which may be one TextBundle.
+    """
+    stem, suffix = posixpath.splitext(imported.replace("\\", "/").rstrip("/"))
+    is_bundle = file.path == "text.md" and suffix.lower() in BUNDLES
+    found = UNTITLED_PATH.search(
+        f"{stem}.textbundle/text.md" if is_bundle else file.path
+    )
+    if found is None:
+        return file
+    with suppress(InvalidError, UnicodeError):  # reported when the note is read
+        content = file.content.removeprefix(codecs.BOM_UTF8)
+        labels, text = labels_in(file), content.decode()
+        ending = posixpath.basename(file.path).removesuffix(SUFFIX).split()[-1]
+        if labels.present == ending or (found[2] and labels.present.endswith(ending)):
+            # Notion shortens file names, and begins the text with the whole title.
+            title = labels.legacy if found[2] and text.startswith("# ") else found[1]
+            titled = _titled(text, title).encode()
+            return ArchivedFile(file.path, titled, file.modified_ms)
+    return file
+
+
+def _titled(text: str, title: str) -> str:
+    """Add a title to the front matter, unless that would change what else it says."""
+    line = front_matter.encode({"title": title})
+    if not text.startswith("---"):
+        return f"---\n{line}---\n{text}"
+    first, _, rest = text.partition("\n")
+    titled = f"{first}\n{line}{rest}"
+    fields = {"title": title, **text_of(text.encode()).fields}
+    return titled if text_of(titled.encode()).fields == fields else text
