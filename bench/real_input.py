@@ -17,7 +17,7 @@ from typing import Any, Final
 from bench.process import DaemonProcess
 from bench.public_data import FOAM_NOTES, POLIS_COMMENTS, DataParser
 from daemon.core.home.setup import initialise
-from daemon.packing.folder import find_notes
+from daemon.notes.imports.packing.folder import find_notes
 
 _LABEL_CHARACTERS: Final = 1000
 _CHUNK_BYTES: Final = 64 * 1024

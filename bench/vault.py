@@ -22,7 +22,7 @@ from typing import Any, Final, TypeAlias
 from daemon.formats.markdown import links, note_text, notes
 from daemon.formats.markdown.note_index import NoteIndex
 from daemon.formats.tar import ArchivedFile
-from daemon.packing.folder import find_notes
+from daemon.notes.imports.packing.folder import find_notes
 
 _PLACES: Final = (".obsidian/plugins/metadata-extractor/metadata.json", "metadata.json")
 Seen: TypeAlias = Counter[tuple[str, str, str]]

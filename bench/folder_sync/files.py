@@ -8,7 +8,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Final
 
-from daemon.packing.folder import find_notes
+from daemon.notes.imports.packing.folder import find_notes
 
 REPLACED_NOTES: Final = 2_000
 _FRONT_MATTER: Final = re.compile(r"\A---\r?\n.*?\n---\r?\n", re.DOTALL)

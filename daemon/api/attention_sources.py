@@ -6,7 +6,7 @@ from typing import Final
 from crdt.graph.origin import item_in
 from daemon.api.service import Service
 from daemon.core.home.paused_parts import paused_part
-from daemon.notes_folders.report import UNWATCHED, NotesFolderReport
+from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
 from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
 from daemon.operations.backups import OLD_DAYS, backup_age
 from daemon.operations.finding import CheckFailedError

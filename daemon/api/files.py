@@ -210,7 +210,7 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     if origin_of(thought) is None or isinstance(call.holder, Program):
         is_new = await attach()
     else:
-        from daemon.notes_folders.graph.attached_files import placing_new_file
+        from daemon.notes.folders.graph.attached_files import placing_new_file
 
         is_new = await attach(
             lambda each: placing_new_file(each, key, name, thought.key)

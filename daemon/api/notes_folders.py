@@ -14,10 +14,10 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.formats.ignore_rules import add_patterns
-from daemon.notes_folders.browsing import DirectoryListing, list_directories
-from daemon.notes_folders.editor_paths import EditorChoice
-from daemon.notes_folders.notes_folders import NotesFolders
-from daemon.notes_folders.report import NotesFolderReport
+from daemon.notes.folders.browsing import DirectoryListing, list_directories
+from daemon.notes.folders.editor_paths import EditorChoice
+from daemon.notes.folders.notes_folders import NotesFolders
+from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.choices import forget_folders
 from daemon.spaces.open_space import wait_while
 from fractality_client.shapes import WithMessages

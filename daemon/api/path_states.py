@@ -18,14 +18,14 @@ from daemon.api.attention import attention_documents
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.core.home.space_commands import with_space
-from daemon.notes_folders.disk.errors import MISSING_DISK
-from daemon.notes_folders.report import report_of, stopping_trouble
-from daemon.sources.foreign_files import ODD_NAME, shown_name
+from daemon.notes.folders.disk.errors import MISSING_DISK
+from daemon.notes.folders.report import report_of, stopping_trouble
+from daemon.notes.foreign_files import ODD_NAME, shown_name
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 
 if TYPE_CHECKING:
-    from daemon.notes_folders.kept_folder import KeptFolder
+    from daemon.notes.folders.kept_folder import KeptFolder
 
 
 class PathStateQuery(shapes.Request, frozen=True):
@@ -83,7 +83,7 @@ class _Place(msgspec.Struct, frozen=True):
 async def get_path_state(call: Call, query: PathStateQuery) -> web.Response:
     """Return the state of a file or folder, and what to do about it."""
     # These read files, so a daemon without a notes folder does not import them.
-    from daemon.notes_folders.path_states import OUTSIDE, NotesFolderView, path_state
+    from daemon.notes.folders.path_states import OUTSIDE, NotesFolderView, path_state
 
     path, place = await _find(call, query.path)
     shown = shown_name(str(path))

@@ -28,7 +28,7 @@ from crdt.replica.commands.preconditions import PreconditionError
 from daemon.access.programs import NotGrantedError
 from daemon.core.faults import NotJsonError
 from daemon.core.home.space_commands import with_space
-from daemon.sources.importing import UnclearSourceError
+from daemon.notes.imports.importing import UnclearSourceError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import CodedMessage
 

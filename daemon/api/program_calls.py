@@ -17,7 +17,7 @@ from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWri
 from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api.service import Service
 from daemon.attachments.granted_files import GrantedFiles
-from daemon.wikilinks.scoped_links import ScopedLinks
+from daemon.notes.link_tracking.scoped_links import ScopedLinks
 from fractality_client.messages import Message
 
 

@@ -36,7 +36,9 @@ from daemon.embeddings.land import Land
 from daemon.embeddings.meaning import Meaning
 from daemon.embeddings.model_downloads import ModelDownloads
 from daemon.first_run.first_run import FirstRun
-from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.notes.folders.notes_folders import NotesFolders
+from daemon.notes.link_tracking.link_reader import LinkReader
+from daemon.notes.link_tracking.wikilinks import Wikilinks
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backup_writer import BackupWriter
 from daemon.operations.erasing import Erasing
@@ -51,8 +53,6 @@ from daemon.sync.pairing.joining_home import HomeJoiner
 from daemon.sync.pairing.pairing import Pairing
 from daemon.sync.transfer_folders.handover import Handover
 from daemon.sync.transfer_folders.shared_folders import SharedFolders
-from daemon.wikilinks.link_reader import LinkReader
-from daemon.wikilinks.wikilinks import Wikilinks
 from transport.rate_limit import TokenBucket
 
 if TYPE_CHECKING:

@@ -15,7 +15,7 @@ from daemon.api.service import Service
 from daemon.core.faults import logged
 
 if TYPE_CHECKING:
-    from daemon.notes_folders.status_note import ListedConflict
+    from daemon.notes.folders.status_note import ListedConflict
 
 logger = logging.getLogger(__name__)
 
@@ -72,7 +72,7 @@ async def keep_status_notes(service: Service, url: str) -> None:
 async def _write(
     service: Service, entries: Sequence[AttentionDocument], url: str
 ) -> None:
-    from daemon.notes_folders import status_note
+    from daemon.notes.folders import status_note
 
     problems = [
         status_note.ListedProblem(_title(each), each.cause, each.fix)
@@ -100,7 +100,7 @@ def _title(entry: AttentionDocument) -> str:
 
 async def _conflicts(service: Service, vault: Path) -> list["ListedConflict"]:
     """Return the conflicts of all spaces; only those in the vault show their sides."""
-    from daemon.notes_folders.status_note import ListedConflict
+    from daemon.notes.folders.status_note import ListedConflict
 
     found = []
     for space in service.covered_spaces():

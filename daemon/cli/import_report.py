@@ -8,7 +8,7 @@ import msgspec
 
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
-from daemon.packing.folder import Notes
+from daemon.notes.imports.packing.folder import Notes
 
 _FAILURES_SHOWN: Final = 20
 _EFFECTS: Final = {

@@ -13,8 +13,14 @@ from daemon.cli.text import safe_line
 from daemon.formats.code_pages import checked
 from daemon.formats.compression import COMPRESSIONS, damaged, decompressed
 from daemon.formats.note_apps.advice import advice_for
-from daemon.packing.folder import NOTE, OTHER_NOTES, Notes, OpenedFile, find_notes
-from daemon.packing.zipped_notes import zipped_notes
+from daemon.notes.imports.packing.folder import (
+    NOTE,
+    OTHER_NOTES,
+    Notes,
+    OpenedFile,
+    find_notes,
+)
+from daemon.notes.imports.packing.zipped_notes import zipped_notes
 
 _CHUNK_BYTES: Final = 64 * 1024
 _FORMATS: Final = {

@@ -23,9 +23,9 @@ from daemon.formats.note_apps.joplin import ITEM_PATH
 from daemon.formats.note_apps.titles import BUNDLES, UNTITLED_PATH
 from daemon.formats.records import KnownNotes, RecordFailure
 from daemon.formats.tar import ArchivedFile, StreamedFile
-from daemon.packing.folder import NOTE, FilesDigest, Notes
-from daemon.sources import read_lines
-from daemon.sources.parts import WholeDigest
+from daemon.notes.imports import read_lines
+from daemon.notes.imports.packing.folder import NOTE, FilesDigest, Notes
+from daemon.notes.imports.parts import WholeDigest
 
 _PART_BYTES: Final = 256 * 1024
 

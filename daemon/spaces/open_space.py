@@ -15,8 +15,8 @@ from crdt.roster.member_names import member_of
 from crdt.roster.member_requests import MemberRequest, with_requests
 from crdt.roster.membership import Membership
 from daemon.core.writer.owner import Owner
-from daemon.notes_folders.notes_folders import NotesFolders
-from daemon.notes_folders.report import NotesFolderReport
+from daemon.notes.folders.notes_folders import NotesFolders
+from daemon.notes.folders.report import NotesFolderReport
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.overview import Overview
 

@@ -20,10 +20,10 @@ from crdt.read_model.conflicts import copies_with_originals, moved_with_conflict
 from crdt.read_model.origins import source_names
 from daemon.access.programs import NotGrantedError
 from daemon.formats.folder_marker import is_marked_for, marked_around
-from daemon.notes_folders.crossing import VaultFiles
-from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.other_spaces import check_apart
-from daemon.sources.naming import free_name
+from daemon.notes.folders.crossing import VaultFiles
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.other_spaces import check_apart
+from daemon.notes.imports.naming import free_name
 from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces

@@ -23,13 +23,13 @@ from crdt.errors import ConflictError, InvalidError
 from crdt.ids import format_id
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.formats.folder_marker import has_marker, marked_around, marked_space
-from daemon.notes_folders.disk.errors import NoteChangedError
-from daemon.notes_folders.folder_checks import unmark
-from daemon.notes_folders.graph.twins import SharedPath, baseline_of, twin_items
-from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.notes_disk import disk_at
-from daemon.notes_folders.other_spaces import remove_marker
-from daemon.notes_folders.report import NotesFolderReport
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.folder_checks import unmark
+from daemon.notes.folders.graph.twins import SharedPath, baseline_of, twin_items
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.folders.other_spaces import remove_marker
+from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import UnshareRecord

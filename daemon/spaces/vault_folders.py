@@ -23,25 +23,25 @@ from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.folder_marker import NOT_SHARED, is_marked_for
 from daemon.formats.ignore_rules import IgnoreRules, read_rules
-from daemon.notes_folders.crossing import MissingEmbeds, files_to_share, marked_folders
-from daemon.notes_folders.disk.ignore_file import keep_ignoring
-from daemon.notes_folders.disk.marker_stamp import (
+from daemon.notes.folders.crossing import MissingEmbeds, files_to_share, marked_folders
+from daemon.notes.folders.disk.ignore_file import keep_ignoring
+from daemon.notes.folders.disk.marker_stamp import (
     has_moved_marker,
     is_same_marker,
     marker_stamp,
 )
-from daemon.notes_folders.graph.known_files import are_known
-from daemon.notes_folders.graph.twins import (
+from daemon.notes.folders.graph.known_files import are_known
+from daemon.notes.folders.graph.twins import (
     SharedPath,
     baseline_of,
     clear_twins,
     shared_hashes,
     twin_items,
 )
-from daemon.notes_folders.in_owner import in_groups
-from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.notes_disk import disk_at
-from daemon.notes_folders.report import NotesFolderReport
+from daemon.notes.folders.in_owner import in_groups
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.folders.report import NotesFolderReport
 from daemon.operations.attention import Attention
 from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import RunningSpace, is_admitted, vault_around

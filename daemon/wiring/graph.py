@@ -24,7 +24,9 @@ from daemon.embeddings.model_choice import model_of
 from daemon.embeddings.power import PowerSource
 from daemon.embeddings.search_warmup import load_uncached, warm_up
 from daemon.embeddings.vector_sharing import VectorSharing
-from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.notes.folders.notes_folders import NotesFolders
+from daemon.notes.link_tracking.link_reader import LinkReader
+from daemon.notes.link_tracking.wikilinks import Wikilinks
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backup_writer import BackupSource, BackupWriter
 from daemon.operations.backups import ScheduledBackups
@@ -38,8 +40,6 @@ from daemon.sync.devices.presences import (
 from daemon.sync.live.aliases import SECRET_BYTES
 from daemon.sync.live.bodies import LiveBodies
 from daemon.sync.live.room import BodyStore
-from daemon.wikilinks.link_reader import LinkReader
-from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore
 from fractality_client import platform
 from transport.lifetime import ended_with, run_apart

@@ -15,7 +15,7 @@ from daemon.attachments.by_relay import FilesByRelays
 from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.members.circles import Circles
 from daemon.core.home.config import change_settings
-from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.phones.server import AppSetting, PhoneServer
 from daemon.sync.connections.answering import link_stream
 from daemon.sync.connections.outer_address import OuterAddress, OuterWish

@@ -26,7 +26,7 @@ from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from daemon.embeddings.model_choice import ModelChoice
 from daemon.embeddings.model_downloads import ModelDownloads
-from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.recovering import StatementExchange

@@ -33,7 +33,7 @@ NOT_IN_THE_API = (
     "daemon/core/home/setup.py",
     "daemon/core/home/upgrade.py",
     "daemon/operations/doctor.py",
-    "daemon/packing/folder.py",
+    "daemon/notes/imports/packing/folder.py",
     "daemon/services/",
     "daemon/setup_server.py",
     "fractality_client/",

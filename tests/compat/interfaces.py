@@ -114,8 +114,8 @@ def tools():
 
 
 def line_kinds():
-    """Return the schema of each kind of line of `daemon.sources.read_lines`."""
-    kinds = get_args(import_module("daemon.sources.parts").Part)
+    """Return the schema of each kind of line of `daemon.notes.imports.read_lines`."""
+    kinds = get_args(import_module("daemon.notes.imports.parts").Part)
     return {each.__name__: msgspec.json.schema(each) for each in kinds}
 
 
@@ -125,7 +125,7 @@ def lines():
     tar = import_module("daemon.formats.tar")
     known = import_module("daemon.formats.records").KnownNotes()
     files = [tar.ArchivedFile(name, text.encode(), 0) for name, text in NOTES.items()]
-    written = import_module("daemon.sources.read_lines").write
+    written = import_module("daemon.notes.imports.read_lines").write
     return b"".join(written(reader.commands(files, known))).decode().splitlines()
 
 

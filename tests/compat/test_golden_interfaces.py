@@ -7,7 +7,7 @@ from functools import cache
 import msgspec
 import pytest
 
-from daemon.sources import read_lines
+from daemon.notes.imports import read_lines
 from tests.compat import growth, interfaces
 from tests.compat.fixtures import FIXTURES
 from tests.compat.programs import RELEASE_0_5, RELEASE_0_7, RELEASES

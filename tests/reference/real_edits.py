@@ -21,7 +21,7 @@ from crdt.errors import RefusedError
 from crdt.graph.commands import PatchNode
 from crdt.graph.origin import shown_metadata
 from crdt.read_model.graph_view import visible_node
-from daemon.sources.arranging.folder_tree import FolderTree
+from daemon.notes.moving.folder_tree import FolderTree
 from tests.support.replicas.mirrored import with_folders
 from tests.support.replicas.moved_vaults import ask
 

@@ -16,7 +16,7 @@ from tests.support.replicas.replicas import ON_STICK
 from tests.support.runs.requirements import require, unavailable
 
 ROOT = Path(__file__).parents[2]
-NOTES = "tests/unit/daemon/notes_folders"
+NOTES = "tests/unit/daemon/notes/folders"
 LEFT_OUT = ("editing_swarm", "merged_notes", "real_programs")
 """They take long, and are about texts."""
 # The loop device goes with the last process that has the namespace.

@@ -1,7 +1,7 @@
 """A note at the top of the vault tells people who never open the web app."""
 
 from daemon.formats.folder_marker import MARKER_FILE
-from daemon.notes_folders.note_paths import STATUS_NOTE
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.households import household, run, save, share, vault
 from tests.support.daemons.spaces import in_space

@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
-from daemon.notes_folders.other_spaces import write_marker
+from daemon.notes.folders.other_spaces import write_marker
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import (

@@ -25,7 +25,7 @@ from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
+    from daemon.notes.links.names import GraphNames
 
 _Names: TypeAlias = Annotated[
     tuple[Annotated[str, msgspec.Meta(min_length=1, max_length=255)], ...],
@@ -203,7 +203,7 @@ async def granted_folders(call: Call, paths: Sequence[str]) -> tuple[str, ...]:
     named = [tree_path(service, each) for each in paths]
 
     def find(names: "GraphNames") -> tuple[str, ...]:
-        from daemon.sources.arranging.new_notes import granted_folder  # slow to load
+        from daemon.notes.moving.new_notes import granted_folder  # slow to load
 
         return tuple(dict.fromkeys(granted_folder(names.graph, e) for e in named))
 

@@ -22,9 +22,9 @@ from daemon.circles.matching import saved_notes
 from daemon.circles.matching.topics import MemberTopic, MemberTopics
 from daemon.circles.members.circle import Circle
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
-from daemon.sources.arranging.new_notes import NewNotePlace, placing
-from daemon.sources.linking.names import LinkScope, scope_of
-from daemon.wikilinks.requests import LinkRequest
+from daemon.notes.link_tracking.requests import LinkRequest
+from daemon.notes.links.names import LinkScope, scope_of
+from daemon.notes.moving.new_notes import NewNotePlace, placing
 from fractality_client.new_keys import new_thought_key
 
 _NOT_IN_NAMES: Final = re.compile(r'[\\/:*?"<>|#^\[\]]')

@@ -27,8 +27,8 @@ from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
-    from daemon.wikilinks.requests import LinkRequest
+    from daemon.notes.link_tracking.requests import LinkRequest
+    from daemon.notes.links.names import GraphNames
 
 TreePath = Annotated[str, msgspec.Meta(min_length=1, max_length=4000)]
 
@@ -151,7 +151,7 @@ async def post_move(call: Call, body: MoveContent) -> web.Response:
     files, foreign = AttachmentsInThreads(call.service.files), await foreign_files(call)
 
     def change(request: "LinkRequest") -> MoveDocument:
-        from daemon.sources.arranging.moving import WantedMove, move
+        from daemon.notes.moving.moving import WantedMove, move
 
         wanted = WantedMove(
             body.keys, body.paths, body.to, body.name, foreign, request.scope
@@ -178,8 +178,8 @@ async def post_tree_deletion(call: Call, body: TreeDeletion) -> web.Response:
     step = secrets.token_bytes(REQUEST_BYTES)
 
     def change(replica: Replica) -> TreeDeletionDocument:
-        from daemon.sources.arranging.deleting import apply_deletion, plan_deletion
-        from daemon.sources.arranging.folder_tree import FolderTree
+        from daemon.notes.moving.deleting import apply_deletion, plan_deletion
+        from daemon.notes.moving.folder_tree import FolderTree
 
         plan = plan_deletion(FolderTree(replica), body.keys, body.paths)
         if not body.dry_run:
@@ -208,8 +208,8 @@ async def post_tree_folder(call: Call, body: TreeFolder) -> web.Response:
     call.service.owner.check_writable()
 
     def change(replica: Replica) -> str:
-        from daemon.sources.arranging.folder_tree import FolderTree
-        from daemon.sources.arranging.moving import apply_whole
+        from daemon.notes.moving.folder_tree import FolderTree
+        from daemon.notes.moving.moving import apply_whole
 
         path, commands = FolderTree(replica).making(body.path)
         apply_whole(replica, commands, call.service.wall_ms())
@@ -225,8 +225,8 @@ async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
     call.service.owner.check_writable()
 
     def change(replica: Replica) -> None:
-        from daemon.sources.arranging.folder_tree import FolderTree
-        from daemon.sources.arranging.moving import apply_whole
+        from daemon.notes.moving.folder_tree import FolderTree
+        from daemon.notes.moving.moving import apply_whole
 
         commands = FolderTree(replica).removing(query.path)
         apply_whole(replica, commands, call.service.wall_ms())
@@ -250,9 +250,9 @@ async def post_tree_note(call: Call, body: NewNote) -> web.Response:
     step, shared = secrets.token_bytes(REQUEST_BYTES), _shared_folders(call)
 
     def change(request: "LinkRequest") -> str:
-        from daemon.sources.arranging.folder_tree import FolderTree
-        from daemon.sources.arranging.moving import apply_whole
-        from daemon.sources.arranging.new_notes import (
+        from daemon.notes.moving.folder_tree import FolderTree
+        from daemon.notes.moving.moving import apply_whole
+        from daemon.notes.moving.new_notes import (
             checked_note_path,
             placing,
             usual_folder,
@@ -285,7 +285,7 @@ async def get_places(call: Call) -> web.Response:
     """Return the person's choices, and the settings of each vault."""
 
     def read(names: "GraphNames") -> PlacesDocument:
-        from daemon.sources.arranging.places import NewFilePlaces, known_sources
+        from daemon.notes.moving.places import NewFilePlaces, known_sources
 
         places = NewFilePlaces(names.graph)
         vaults = {each: places.vault(each) for each in known_sources(names.graph)}
@@ -314,8 +314,8 @@ async def put_place(call: Call, body: PlaceChoice) -> web.Response:
     """Choose a folder, on all devices."""
 
     def change(replica: Replica) -> None:
-        from daemon.sources.arranging.moving import apply_whole
-        from daemon.sources.arranging.places import choosing
+        from daemon.notes.moving.moving import apply_whole
+        from daemon.notes.moving.places import choosing
 
         command = choosing(replica, body.kind, body.folder)
         apply_whole(replica, [command], call.service.wall_ms())

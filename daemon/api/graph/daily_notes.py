@@ -23,7 +23,7 @@ from daemon.api.routing import Call, json_response, route
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
-    from daemon.wikilinks.requests import LinkRequest
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 
 class DailyNoteContent(shapes.Request, frozen=True):
@@ -101,7 +101,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
             raise InvalidError("name", detail)
 
     def find(request: "LinkRequest") -> tuple[NodeKey, bool]:
-        from daemon.sources.daily_notes import WantedDay, find_or_create  # slow to load
+        from daemon.notes.daily_notes import WantedDay, find_or_create  # slow to load
 
         key, is_created = find_or_create(
             request.linker.replica,
@@ -132,7 +132,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
 async def get_template(call: Call) -> web.Response:
     """Return the thought that the person has chosen, or the vault's own template."""
     # It is slow to load.
-    from daemon.sources.daily_notes import (
+    from daemon.notes.daily_notes import (
         chosen_template,
         daily_place,
         default_template,
@@ -170,7 +170,7 @@ async def put_template(call: Call, body: DailyTemplate) -> web.Response:
 @route("GET /v1/templates", "List the templates", {200: TemplateList}, phones=True)
 async def get_templates(call: Call) -> web.Response:
     """Return the notes in Obsidian's folder of templates, or else in `Templates`."""
-    from daemon.sources.templates import USUAL_FOLDER, find_templates  # slow to load
+    from daemon.notes.templates import USUAL_FOLDER, find_templates  # slow to load
 
     def read(request: "LinkRequest") -> TemplateList:
         found = find_templates(request.linker.replica)

@@ -163,7 +163,7 @@ async def _pending_erasures(service: Service) -> list[ErasureState]:
 
 def _set_aside(erased: Iterable[str], now_ms: int, replica: Replica) -> None:
     """Remove the placeholders and tags that only erased nodes linked to."""
-    from daemon.sources.linking.placeholders import unneeded  # slow to load
+    from daemon.notes.links.placeholders import unneeded  # slow to load
 
     keys, edges = replica.index.keys, replica.index.edges
     outgoing = (each for key in erased for each in edges.outgoing(keys.number(key)))

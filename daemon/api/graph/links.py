@@ -26,10 +26,10 @@ from daemon.api.service import Service
 from daemon.attachments.in_threads import AttachmentsInThreads
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
-    from daemon.wikilinks.relabelling import NewLabel
-    from daemon.wikilinks.requests import LinkRequest
-    from daemon.wikilinks.vault_links import VaultLinks
+    from daemon.notes.link_tracking.relabelling import NewLabel
+    from daemon.notes.link_tracking.requests import LinkRequest
+    from daemon.notes.link_tracking.vault_links import VaultLinks
+    from daemon.notes.links.names import GraphNames
 
 
 class MeantQuery(shapes.Request, frozen=True):
@@ -170,9 +170,9 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
 
     def find(names: "GraphNames") -> str | None:
         from daemon.formats.markdown.links import possible_links
-        from daemon.sources.linking.names import scope_of
-        from daemon.sources.linking.placeholders import only_stands
-        from daemon.sources.linking.rewriting import dialect_in
+        from daemon.notes.links.names import scope_of
+        from daemon.notes.links.placeholders import only_stands
+        from daemon.notes.links.rewriting import dialect_in
 
         links = possible_links(query.name, dialect_in(writer))
         found = (names.resolve_node(each, scope_of(writer)) for each in links)
@@ -206,7 +206,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     others = [node for node in nodes if node.key != writer.key]
 
     def find(names: "GraphNames") -> list[str | None]:
-        from daemon.sources.linking.names import scope_of
+        from daemon.notes.links.names import scope_of
 
         return [names.link_to(node, scope_of(writer)) for node in others]
 
@@ -282,7 +282,7 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     scope = call.holder.scope if isinstance(call.holder, Program) else EVERYTHING
 
     def find(names: "GraphNames") -> list[NodeKey]:
-        from daemon.sources.arranging.within_scope import is_hidden
+        from daemon.notes.moving.within_scope import is_hidden
 
         keys = {e for kind, e in names.graph.index.sources(node.key) if kind == "link"}
         if own is not None and node.type != "file":
@@ -294,7 +294,7 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     following = encode_cursor(later[query.limit - 1]) if later[query.limit :] else None
 
     def sentences(names: "GraphNames") -> list[tuple[Node, list[str] | None]]:
-        from daemon.wikilinks.mentions import first_mention
+        from daemon.notes.link_tracking.mentions import first_mention
 
         nodes = filter(None, map(names.node, later[: query.limit]))
         return [(each, first_mention(names, each, node.key)) for each in nodes]
@@ -336,7 +336,7 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
     files, foreign = AttachmentsInThreads(call.service.files), await foreign_files(call)
 
     def plan(names: "GraphNames") -> "NewLabel":
-        from daemon.wikilinks.relabelling import NewLabel
+        from daemon.notes.link_tracking.relabelling import NewLabel
 
         return NewLabel(names, names.node(node.key) or node, body.label, foreign)
 
@@ -370,7 +370,7 @@ async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     target = call.service.reader.node(check_key(body.to, "to")).key
 
     def change(request: "LinkRequest") -> bool:
-        from daemon.wikilinks.mentions import unlink
+        from daemon.notes.link_tracking.mentions import unlink
 
         return unlink(request, request.names.node(writer.key) or writer, target)
 

@@ -16,10 +16,10 @@ from daemon.api.graph.nodes import write
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import send_chunks
 from daemon.formats.map_export import MAP_FORMATS, MapConversion, MapFormatName
-from daemon.sources.exported_map import exported_topics
+from daemon.notes.imports.exported_map import exported_topics
 
 if TYPE_CHECKING:
-    from daemon.wikilinks.requests import LinkRequest
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 _MAX_EDITS_BYTES: Final = 16 * 1024 * 1024
 
@@ -181,8 +181,8 @@ async def post_conversion(call: Call, body: ConversionContent) -> web.Response:
     step = secrets.token_bytes(REQUEST_BYTES)
 
     def convert(request: "LinkRequest") -> MapConversion:
-        from daemon.sources.arranging.map_conversion import MapAsNote  # slow to load
-        from daemon.sources.arranging.moving import apply_whole
+        from daemon.notes.moving.map_conversion import MapAsNote  # slow to load
+        from daemon.notes.moving.moving import apply_whole
 
         note = MapAsNote(request.names, root)
         if not body.dry_run:

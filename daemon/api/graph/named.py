@@ -14,7 +14,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
+    from daemon.notes.links.names import GraphNames
 
 _MOST: Final = 1000
 
@@ -111,9 +111,9 @@ def _found(names: "GraphNames", text: str, writer: Node | None) -> NamedList:
     # These load what only notes need.
     from daemon.formats.markdown.links import find, normal_tags
     from daemon.formats.markdown.notes import Pointers
-    from daemon.sources.linking.expected import ExpectedFiles
-    from daemon.sources.linking.names import scope_of
-    from daemon.sources.linking.targets import AddedNodes, LinkTargets
+    from daemon.notes.links.expected import ExpectedFiles
+    from daemon.notes.links.names import scope_of
+    from daemon.notes.links.targets import AddedNodes, LinkTargets
 
     found, scope = find(text), scope_of(writer)
     links = [(each, 1) for each in found.links if not each.is_relative][:_MOST]

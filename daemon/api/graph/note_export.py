@@ -40,7 +40,7 @@ def _note_of(snapshot: GraphSnapshot, node: Node) -> MarkdownDocument:
     # The formats are slow to import.
     from daemon.formats.markdown.writer import one_note
     from daemon.formats.records import ExportedNode
-    from daemon.sources.exported_graph import SnapshotToExport
+    from daemon.notes.imports.exported_graph import SnapshotToExport
 
     exported = ExportedNode(
         msgspec.structs.replace(node, metadata=shown_metadata(node.metadata)),

@@ -15,7 +15,7 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.formats.chunks import gathered
 from daemon.formats.ignore_rules import IgnoreRules, decoded
-from daemon.packing.folder import Notes, has_markdown, is_ignored, is_sent
+from daemon.notes.imports.packing.folder import Notes, has_markdown, is_ignored, is_sent
 from fractality_client.messages import Message
 
 GZIP: Final = "application/gzip"
@@ -65,7 +65,7 @@ async def read_zip(request: web.Request, query: shapes.ImportQuery) -> Notes:
     Raises `InvalidError` or `RefusedError`.
     """
     from daemon.formats.code_pages import checked
-    from daemon.packing.zipped_notes import zipped_notes  # slow to load
+    from daemon.notes.imports.packing.zipped_notes import zipped_notes  # slow to load
 
     encoding = query.encoding and checked(query.encoding)
     if (request.content_length or 0) > _MAX_ZIP_BYTES:

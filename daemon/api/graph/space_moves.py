@@ -58,8 +58,8 @@ from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, is_made_key, key_stem, new_thought_key
 
 if TYPE_CHECKING:
-    from daemon.wikilinks.vault_links import VaultLinks
-    from daemon.wikilinks.vault_names import PartFile
+    from daemon.notes.link_tracking.vault_links import VaultLinks
+    from daemon.notes.link_tracking.vault_names import PartFile
 
 _SUFFIX: Final = ".md"
 _READ_ONLY: Final = Message(
@@ -150,7 +150,7 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
     to = "" if source.is_shared else body.to
     await source.owner.run(lambda replica: _trash(replica, found, to, source.wall_ms()))
     if vault and before and after and before.part.vault == after.part.vault:
-        from daemon.wikilinks.vault_moves import MovedFile  # slow to load
+        from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
         await update_personal_links(call, vault, [MovedFile(before, after)])
     return json_response(msgspec.structs.replace(moved, key=keys[key]))
@@ -222,7 +222,7 @@ def _read(replica: Replica, node: Node) -> _Note:
 def _without_paths(note: _Note) -> str:
     """Return a text without the folders of its attachments, which stay behind."""
     from daemon.formats.markdown.links import link_places, replaced  # slow to load
-    from daemon.sources.linking.rewriting import dialect_in
+    from daemon.notes.links.rewriting import dialect_in
 
     names = Counter(each.label.casefold() for each in note.files)
     places = link_places(
@@ -300,7 +300,7 @@ def _write(
 
     The file of the note goes into `source`, or else to where new notes go.
     """
-    from daemon.sources.arranging.new_notes import NewNotePlace, placing  # slow to load
+    from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load
 
     first = original.notes[0].node
     name = _file_name(first)

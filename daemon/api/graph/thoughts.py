@@ -27,12 +27,12 @@ from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
-from daemon.sources.new_thoughts import create_thought
+from daemon.notes.new_thoughts import create_thought
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 if TYPE_CHECKING:
-    from daemon.wikilinks.requests import LinkRequest
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 _ONE: Final = 10_000
 
@@ -117,7 +117,7 @@ def _add_placed(
     request: "LinkRequest",
 ) -> None:
     """Add a thought and give it its path, before a notes folder gives it another."""
-    from daemon.sources.arranging.new_notes import NewNotePlace, placing  # slow to load
+    from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load
 
     replica = request.linker.replica
     place = NewNotePlace(replica, thought.place.beside if thought.place else None)

@@ -22,7 +22,7 @@ from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import describe_unkept, hash_of
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.formats.records import KeepFile, KnownNotes
-from daemon.sources.importing import (
+from daemon.notes.imports.importing import (
     ImportProgress,
     ImportStep,
     PassedOverError,
@@ -34,7 +34,7 @@ from fractality_client.shapes import WithMessages
 
 if TYPE_CHECKING:
     from daemon.formats.formats import Format, FormatReader
-    from daemon.sources.reading import SourceReading
+    from daemon.notes.imports.reading import SourceReading
 
 _ARCHIVES: Final = (".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz")
 _MAX_LOG_BYTES: Final = 64 * 1024 * 1024
@@ -61,7 +61,7 @@ class EffectLine(msgspec.Struct, frozen=True):
 
     item: str
     effect: str
-    """See `daemon.sources.importing.ItemEffect`."""
+    """See `daemon.notes.imports.importing.ItemEffect`."""
 
 
 class RemarkLine(WithMessages, frozen=True):
@@ -105,7 +105,7 @@ async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "Format
     from daemon.formats.foreign.whole_file import ReadOptions
     from daemon.formats.formats import reader_of
     from daemon.formats.note_apps.detection import ConversionOptions
-    from daemon.sources.synced_files import synced_files
+    from daemon.notes.imports.synced_files import synced_files
 
     kind, synced = call.request.content_type, None
     if query.format != "markdown":
@@ -198,7 +198,7 @@ def _plain_steps(
 
     The set gets the hashes of its attachments.
     """
-    from daemon.sources.plain_import import PlainImport
+    from daemon.notes.imports.plain_import import PlainImport
 
     plain = PlainImport(
         call.service.wikilinks.linker,
@@ -232,7 +232,7 @@ def _is_read(call: Call, query: ImportQuery) -> bool:
 def _steps_of_lines(
     reading: "SourceReading", chunks: Iterable[bytes]
 ) -> Iterator[ImportStep]:
-    from daemon.sources import read_lines
+    from daemon.notes.imports import read_lines
 
     return reading.steps_of(read_lines.read(chunks))
 
@@ -312,7 +312,7 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
         return None
     # It is slow to import, as the formats are.
     from daemon.formats.formats import FORMATS, NOTE_FORMATS
-    from daemon.sources.reading import ReadingOptions, SourceReading
+    from daemon.notes.imports.reading import ReadingOptions, SourceReading
 
     options = ReadingOptions(
         query.file,
@@ -342,7 +342,9 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
 
     service = call.service
     file_format = await asyncio.to_thread(_load_format, query.format)
-    from daemon.sources.exported_graph import SnapshotToExport  # needs the formats
+    from daemon.notes.imports.exported_graph import (
+        SnapshotToExport,  # needs the formats
+    )
 
     response = web.StreamResponse(
         headers={

@@ -13,13 +13,13 @@ from crdt.store.programs import Program
 from crdt.unicode_forms import normalized
 from daemon.api.routing import Call
 from daemon.api.service import Service
+from daemon.notes.link_tracking.vault_parts import VaultPart
 from daemon.spaces.open_space import vault_around
-from daemon.wikilinks.vault_parts import VaultPart
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.source_names import ForeignFile
-    from daemon.wikilinks.vault_links import VaultLinks
-    from daemon.wikilinks.vault_moves import MovedFile
+    from daemon.notes.link_tracking.vault_links import VaultLinks
+    from daemon.notes.link_tracking.vault_moves import MovedFile
+    from daemon.notes.links.source_names import ForeignFile
 
 Result = TypeVar("Result")
 
@@ -80,7 +80,7 @@ def vault_links(call: Call) -> "VaultLinks | None":
     }
     if not vaults:
         return None
-    from daemon.wikilinks.vault_links import VaultLinks
+    from daemon.notes.link_tracking.vault_links import VaultLinks
 
     parts = [VaultPart(personal.space, each, each) for each in sorted(vaults)]
     parts += (each for each in shared if each.vault in vaults)
@@ -112,7 +112,7 @@ async def keeping_links(
     vault = vault_links(call) if call.service.is_shared else None
     if vault is None:
         return await change(), 0
-    from daemon.wikilinks.vault_moves import moved_files
+    from daemon.notes.link_tracking.vault_moves import moved_files
 
     before = await vault.all_files(call.service.space)
     result = await change()
@@ -124,7 +124,7 @@ async def update_personal_links(
     call: Call, vault: "VaultLinks", moves: "list[MovedFile]"
 ) -> int:
     """Let personal links follow some files; return in how many nodes."""
-    from daemon.wikilinks.vault_moves import follow_moves
+    from daemon.notes.link_tracking.vault_moves import follow_moves
 
     personal = call.service.personal or call.service
     if not moves or personal.owner.replica.is_read_only:

@@ -56,7 +56,7 @@ from daemon.embeddings.meaning import Embedding
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
+    from daemon.notes.links.names import GraphNames
 
 Answer = TypeVar("Answer")
 EmbedTitles: TypeAlias = Callable[

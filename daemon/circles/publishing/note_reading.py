@@ -21,7 +21,7 @@ from daemon.circles.publishing.note_parts import (
 from daemon.formats.markdown.links import MarkdownLink, wiki_links
 
 if TYPE_CHECKING:
-    from daemon.sources.linking.names import GraphNames
+    from daemon.notes.links.names import GraphNames
 
 _PARENT_FIELDS: Final = ("up", "parent")
 
@@ -84,7 +84,7 @@ class NoteReading:
         return self._resolved[asked]
 
     def _meant(self, node: Node | None, link: MarkdownLink) -> NodeKey | None:
-        from daemon.sources.linking.names import scope_of  # slow to load
+        from daemon.notes.links.names import scope_of  # slow to load
 
         return self._names.resolve(link, scope_of(node))
 

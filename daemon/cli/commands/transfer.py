@@ -30,7 +30,7 @@ from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.formats.chunks import gathered
 from daemon.formats.note_apps.advice import unread_kinds
-from daemon.packing.folder import Notes, missing_in, unpack
+from daemon.notes.imports.packing.folder import Notes, missing_in, unpack
 from fractality_client import platform
 from fractality_client.spaces import spaces_of_home
 

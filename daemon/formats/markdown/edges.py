@@ -53,7 +53,7 @@ class EdgeFinder:
     def edges_of(self, pointers: Pointers) -> Iterator[IfAbsent | PutEdge | ImportEdge]:
         """Yield missing nodes, then the edges of a note, with nothing between these.
 
-        `daemon.sources.read_lines` puts neighbours together.
+        `daemon.notes.imports.read_lines` puts neighbours together.
         """
         exported = {(edge.type, edge.target) for edge in pointers.edges}
         found: Counter[tuple[str, NodeKey]] = Counter()

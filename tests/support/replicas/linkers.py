@@ -1,6 +1,6 @@
 """Gives each replica one linker, as a daemon does."""
 
-from daemon.sources.linking.linker import Linker
+from daemon.notes.links.linker import Linker
 
 
 def linker_of(replica):

@@ -21,12 +21,12 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
 from daemon.attachments.described import file_metadata
-from daemon.notes_folders.cycle import CycleDeps, FolderCycle
-from daemon.notes_folders.disk.errors import ELSEWHERE, NameRefusedError
-from daemon.notes_folders.graph.folder_graph import FolderGraph
-from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.notes_folders.notes_folders import changed_keys
-from daemon.notes_folders.settled_files import EMPTIED_MS
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.notes_folders import changed_keys
+from daemon.notes.folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import Device

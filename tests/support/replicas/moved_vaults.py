@@ -13,7 +13,7 @@ from crdt.graph.commands import Undo
 from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
 from daemon.formats.markdown.links import MarkdownLink
 from daemon.formats.markdown.note_index import NoteIndex
-from daemon.sources.arranging.moving import WantedMove, move
+from daemon.notes.moving.moving import WantedMove, move
 from tests.support.replicas.linkers import linker_of
 
 NAMES = ("log", "Weir", "mill race", "Größe (alt)", "水车")

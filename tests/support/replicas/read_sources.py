@@ -19,12 +19,12 @@ from daemon.formats import tar
 from daemon.formats.foreign.whole_file import ReadOptions
 from daemon.formats.formats import reader_of
 from daemon.formats.tar import ArchivedFile
-from daemon.sources.reading import ReadingOptions, SourceReading
+from daemon.notes.imports.reading import ReadingOptions, SourceReading
 from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 if TYPE_CHECKING:
-    from daemon.sources.importing import ItemRefusal
+    from daemon.notes.imports.importing import ItemRefusal
 
 
 class Readings:

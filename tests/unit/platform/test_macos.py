@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.notes_folders.disk import flush_group
+from daemon.notes.folders.disk import flush_group
 from daemon.sync.connections.calling import Dialler
 from fractality_client import platform
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER

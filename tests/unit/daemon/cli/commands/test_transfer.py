@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.packing.folder import find_notes
+from daemon.notes.imports.packing.folder import find_notes
 from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import Answer, FakeDaemon, ndjson, problem

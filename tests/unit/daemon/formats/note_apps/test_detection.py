@@ -10,7 +10,7 @@ from crdt.errors import RefusedError
 from crdt.store.sources.notes_folders import NotesFolder, write_notes_folder
 from daemon.formats.note_apps import conversion
 from daemon.formats.note_apps.detection import ConversionOptions
-from daemon.sources.synced_files import synced_files
+from daemon.notes.imports.synced_files import synced_files
 from tests.support.replicas.app_exports import packed
 
 ARCHIVE = ConversionOptions(is_archive=True)

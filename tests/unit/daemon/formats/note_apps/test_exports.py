@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from daemon.packing.folder import find_notes
+from daemon.notes.imports.packing.folder import find_notes
 from tests.support.replicas.app_exports import joplin_item, keep_json, packed
 
 JEX = {

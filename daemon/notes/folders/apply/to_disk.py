@@ -1,0 +1,282 @@
+"""Writes, moves and removes files, so that they show their nodes.
+
+Rules of this file:
+
+1. What a file is about to become is stored before it happens. So after a kill between
+   any two steps it is known which side has changed since.
+2. A file that cannot be written costs only itself: it is named, and tried again at each
+   look at all files.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from crdt.errors import FractalityError
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    BaselineEntry,
+    FileMark,
+    PlannedWrite,
+)
+from daemon.formats.markdown.notes import is_note
+from daemon.notes.folders.apply.followup import Followup
+from daemon.notes.folders.apply.permissions import Permissions
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.errors import (
+    NAME_REFUSED,
+    BlockedFileError,
+    NameRefusedError,
+    NoteChangedError,
+)
+from daemon.notes.folders.disk.flush_group import MOST_FILES, FlushGroup
+from daemon.notes.folders.graph.file_contents import RenderedFile
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.node_modes import NEW_FILE
+from daemon.notes.folders.in_owner import in_groups
+from daemon.notes.folders.kinds.handler import Handlers
+from daemon.notes.folders.note_paths import item_at, kind_at, next_path
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.reconcile.actions import MoveFile, RemoveFile, WriteFile
+from daemon.notes.folders.reconcile.states import FolderNodes
+from daemon.notes.folders.transfers import TransferPendingError
+from fractality_client.messages import message_of
+
+
+class DiskChanges:
+    """Carries out the actions that change files. All methods block."""
+
+    def __init__(
+        self,
+        disk: NotesDisk,
+        graph: FolderGraph,
+        baseline: Baseline,
+        handlers: Handlers,
+    ) -> None:
+        """Write nothing yet."""
+        self._disk = disk
+        self._graph = graph
+        self._baseline = baseline
+        self._handlers = handlers
+        self.permissions: Final = Permissions(disk, graph.intake.modes)
+        self.refused: dict[str, NodeKey] = {}
+        """Paths that the disk does not allow."""
+        self.blocked: dict[NodeKey, tuple[str, str]] = {}
+        """The path and the reason of each file that cannot follow its node."""
+
+    def try_again(self) -> set[NodeKey]:
+        """Return the nodes whose files had something in their way: it may be gone."""
+        refused, self.refused = self.refused.values(), {}
+        return {
+            *refused,
+            *self.blocked,
+            *self._baseline.keys_at(self.permissions.failed),
+        }
+
+    def after_kill(self, entry: BaselineEntry) -> BaselineEntry | None:
+        """Return what counts as agreed if the daemon was killed while it wrote."""
+        planned = entry.planned
+        if planned is None:
+            return entry
+        entry = replace(entry, planned=None)
+        try:
+            is_done = self._disk.is_done(planned, entry.path, entry.digest)
+        except BlockedFileError:
+            is_done = False
+        if is_done and planned.digest:
+            return replace(
+                entry, digest=planned.digest, state=planned.node, file=UNMARKED
+            )
+        return self._unplanned(replace(entry, digest=b"") if is_done else entry)
+
+    def move(
+        self, actions: Sequence[MoveFile], nodes: FolderNodes, then: Followup
+    ) -> None:
+        """Give files the names of their items, which are stored before."""
+        entries = self._baseline.entries
+        moved = [(entries[e.node], nodes.visible[e.node].item) for e in actions]
+        self._graph.mend_links([each for each in moved if is_note(each[1])])
+        for entry, item in moved:
+            self._baseline.put(replace(entry, item=item), is_stored=True)
+        self._graph.save([entries[each.node] for each in actions])
+        for each in actions:
+            entry = entries[each.node]
+            to = next_path(entry.path, self._disk.spelt(each.path))
+            if self._waits(each.node, to, then):
+                continue
+            try:
+                self._disk.check_reachable(entry.path)
+                is_same = entry.file.proves(self._disk.mark(entry.path))
+                expected = entry.file if is_same else self._expected(entry)
+                self._disk.move(entry.path, to, expected)
+            except NoteChangedError as error:
+                self._failed(error, each.node, then, entry.path, to)
+            except NameRefusedError as error:
+                self._failed(error, each.node, then, to)
+            else:
+                mark = self._disk.mark(to)
+                if is_same and mark is not None and entry.file.is_renamed(mark):
+                    entry = replace(entry, file=mark)
+                self._baseline.put(replace(entry, path=to))
+                then.nodes.add(each.node)
+
+    def remove(self, actions: Sequence[RemoveFile], then: Followup) -> None:
+        """Remove the files of deleted nodes."""
+        asides: dict[str, BaselineEntry] = {}
+        for each in actions:
+            entry = self._baseline.entries[each.node]
+            try:
+                self._disk.check_reachable(entry.path)
+                asides[self._disk.aside(entry.path)] = entry
+            except BlockedFileError as error:
+                self._failed(error, each.node, then, entry.path)
+        self._graph.save(
+            [replace(e, planned=PlannedWrite(at, b"", b"")) for at, e in asides.items()]
+        )
+        for aside, entry in asides.items():
+            try:
+                self._disk.remove(entry.path, self._expected(entry), aside)
+            except NoteChangedError as error:
+                self._baseline.put(entry)
+                self._failed(error, entry.node, then, entry.path)
+            else:
+                self._baseline.forget(entry.node)
+                then.nodes.add(entry.node)
+
+    def write(
+        self, actions: Sequence[WriteFile], nodes: FolderNodes, then: Followup
+    ) -> None:
+        """Write nodes into their files."""
+        for kind, handler in self._handlers.items():
+            asked = {each.node: each for each in actions if kind_at(each.path) is kind}
+            for group in in_groups([nodes.visible[key] for key in sorted(asked)]):
+                placing = [
+                    each
+                    for some in in_groups(handler.render(group), MOST_FILES)
+                    for each in self._prepare_all(some, asked, then)
+                ]
+                texts = [
+                    (e.now.key, e.content) for _, e in placing if e.content is not None
+                ]
+                self._graph.save([entry for entry, _ in placing], texts)
+                for entry, _ in placing:
+                    self._place(entry, then)
+
+    def follow_modes(self, keys: Iterable[NodeKey], nodes: FolderNodes) -> None:
+        """Let the modes of some files and their nodes follow each other."""
+        entries, is_urgent = self._baseline.entries, False
+        known = [entries[key] for key in keys if key in entries]
+        for key, modes in self.permissions.compare(known, nodes).items():
+            is_urgent |= modes != (entries[key].modes or NEW_FILE)
+            self._baseline.put(replace(entries[key], modes=modes))
+        if is_urgent:  # else after a kill nobody knows which side has changed since
+            self._graph.record(self._baseline)
+
+    def _expected(self, entry: BaselineEntry) -> bytes | FileMark:
+        return self._handlers[kind_at(entry.path)].expected(entry)
+
+    def _prepare_all(
+        self,
+        files: Sequence[RenderedFile],
+        asked: Mapping[NodeKey, WriteFile],
+        then: Followup,
+    ) -> Iterator[tuple[BaselineEntry, RenderedFile]]:
+        with FlushGroup() as group:
+            prepared = [self._prepare(e, asked[e.now.key], group, then) for e in files]
+            failed = self._disk.flush(group)
+        for entry, file in zip(prepared, files, strict=True):
+            if entry is None or entry.planned is None:
+                continue
+            temporary = entry.planned.temporary
+            if temporary in failed:
+                self._failed(failed[temporary], entry.node, then, entry.path)
+            else:
+                self._disk.date(temporary, entry.path, file.time_ms)
+                yield entry, file
+
+    def _prepare(
+        self, file: RenderedFile, action: WriteFile, group: FlushGroup, then: Followup
+    ) -> BaselineEntry | None:
+        """Write the temporary file for a node, if it needs one; return the plan."""
+        key, now = action.node, file.now
+        known = self._baseline.entries.get(key)
+        path = known.path if known else self._disk.spelt(action.path)
+        if self._waits(key, path, then):
+            return None
+        entry = known or BaselineEntry(key, now.item, path, UNMARKED, b"", b"")
+        if action.is_gone:
+            entry = replace(entry, digest=b"")
+        if file.digest == entry.digest and self._disk.mark(path) is not None:
+            self._baseline.put(replace(entry, state=now.state))
+            return None
+        try:
+            self._disk.check_reachable(path, is_new=known is None)
+            temporary = self._handlers[kind_at(path)].prepare(path, file, group)
+        except TransferPendingError:
+            then.pending[key] = path
+            return None
+        except (NameRefusedError, BlockedFileError) as error:
+            self._failed(error, key, then, path)
+            return None
+        if not entry.digest:
+            entry = replace(entry, modes=self.permissions.written(temporary, now.mode))
+        return replace(entry, planned=PlannedWrite(temporary, file.digest, now.state))
+
+    def _waits(self, key: NodeKey, path: str, then: Followup) -> bool:
+        """Whether a file must be planned anew, as another one could not leave a path.
+
+        That may be gone from there all the same: somebody has just renamed it.
+        """
+        is_taken = self._baseline.paths.get(path, key) != key
+        if is_taken:
+            then.nodes.add(key)
+        return is_taken
+
+    def _place(self, entry: BaselineEntry, then: Followup) -> None:
+        """Give a temporary file its name, unless the file there was changed."""
+        planned = entry.planned
+        if planned is None:
+            return
+        expected = self._expected(entry) if entry.digest else None
+        entry = replace(entry, planned=None)
+        try:
+            mark = self._disk.place(planned.temporary, entry.path, expected)
+        except (NoteChangedError, NameRefusedError) as error:
+            self._unplanned(entry)
+            self._disk.discard(planned.temporary)
+            self._failed(error, entry.node, then, entry.path)
+            return
+        self._baseline.put(
+            replace(entry, file=mark, digest=planned.digest, state=planned.node)
+        )
+        then.nodes.add(entry.node)
+
+    def _unplanned(self, entry: BaselineEntry) -> BaselineEntry | None:
+        """Store that a file stays as it is; return the entry if there is a file.
+
+        Its temporary file is removed only afterwards: nobody will ask for it any more.
+        """
+        if entry.digest:
+            self._graph.save([entry])
+            return entry
+        self._graph.save([], gone=[entry.node])
+        return None
+
+    def _failed(
+        self, error: FractalityError, key: NodeKey, then: Followup, *paths: str
+    ) -> None:
+        """Let a file wait, get another path, or be looked at again."""
+        if isinstance(error, BlockedFileError):
+            self.blocked[key] = paths[0], message_of(error)
+            return
+        if isinstance(error, NoteChangedError):
+            then.changing += paths
+            then.must_walk = True
+        elif item_at(paths[0]) in self.refused:
+            self.blocked[key] = paths[0], NAME_REFUSED
+            return
+        else:
+            self.refused[item_at(paths[0])] = key
+        then.nodes.add(key)

@@ -1,0 +1,148 @@
+"""Lets nodes follow their files."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from crdt.errors import RefusedError
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import UNMARKED
+from daemon.formats.markdown.notes import is_note
+from daemon.notes.folders.apply.followup import Followup
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.errors import BlockedFileError
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.kinds.handler import (
+    Handlers,
+    IncomingFile,
+    TakenFile,
+    TakeResult,
+)
+from daemon.notes.folders.note_paths import kind_at
+from daemon.notes.folders.reconcile.actions import (
+    FileMoved,
+    GiveItem,
+    NodeRenamed,
+    RemoveNode,
+    TakeFile,
+)
+from daemon.notes.folders.reconcile.states import FileNow, FolderNodes, Scanned
+from daemon.notes.folders.transfers import TransferPendingError
+from fractality_client.messages import message_of
+
+_OTHER: Final = "its note has another file; rename this one to keep both"
+
+
+class GraphChanges:
+    """Carries out the actions that change the graph. All methods block."""
+
+    def __init__(
+        self,
+        graph: FolderGraph,
+        baseline: Baseline,
+        nodes: FolderNodes,
+        handlers: Handlers,
+    ) -> None:
+        """Change nothing yet."""
+        self._graph = graph
+        self._baseline = baseline
+        self._nodes = nodes.visible
+        self._handlers = handlers
+
+    def take(self, actions: Sequence[TakeFile], files: Scanned, then: Followup) -> None:
+        """Take new and changed files into the graph."""
+        for kind, handler in self._handlers.items():
+            asked = (each for each in actions if kind_at(each.path) is kind)
+            incoming = {each.path: each for each in self.incoming(asked, files)}
+            for path, result in handler.take([*incoming.values()]):
+                self._taken(incoming[path], result, then)
+
+    def incoming(
+        self, actions: Iterable[TakeFile], files: Scanned
+    ) -> Iterator[IncomingFile]:
+        """Yield files with all that their plan knew of them."""
+        for each in actions:
+            entry = self._baseline.entries.get(each.node) if each.node else None
+            node = self._nodes.get(each.node) if each.node else None
+            known = FileNow(entry.file, entry.digest) if entry else None
+            if (file := files.get(each.path) or known) is not None:
+                yield IncomingFile(each.path, file, each.item, entry, node)
+
+    def remove(self, actions: Sequence[RemoveNode], then: Followup) -> None:
+        """Move the nodes of deleted files to the trash."""
+        entries = [self._baseline.entries[each.node] for each in actions]
+        moved = {each.node: each.moved_to for each in actions}
+        edited = self._graph.remove(entries, moved) if entries else ()
+        for entry in entries:
+            if entry.node in edited:
+                then.changing.append(entry.path)
+            else:
+                self._baseline.forget(entry.node)
+            then.nodes.add(entry.node)
+
+    def follow_moves(
+        self, actions: Sequence[FileMoved], files: Scanned, then: Followup
+    ) -> None:
+        """Note new names of files; what their nodes follow is durable at once."""
+        entries = self._baseline.entries
+        # A file that only resembles a note may be a part of it, which lacks the rest.
+        found = ((each.node, files[each.path]) for each in actions)
+        guessed = [key for key, e in found if e and e.digest != entries[key].digest]
+        self._graph.intake.stale_saves.rule_out(guessed)
+        for each in actions:
+            entry = entries[each.node]
+            item = each.item or (self._nodes.get(each.node) or entry).item
+            self._baseline.put(replace(entry, item=item, path=each.path, file=UNMARKED))
+            then.settled.append(each.path)
+            then.nodes.add(each.node)
+        if followed := [entries[each.node] for each in actions if each.item]:
+            self._graph.rename(followed)
+
+    def pair(
+        self, given: Sequence[GiveItem], renamed: Sequence[NodeRenamed], then: Followup
+    ) -> None:
+        """Give nodes items of their own, and files the new keys of their nodes."""
+        self._graph.give_items(given)
+        then.nodes |= {key for each in given for key in (each.node, each.first) if key}
+        for each in renamed:
+            before = self._baseline.entries[each.node]
+            entry = self._graph.rename_node(before, each.to, each.item)
+            self._baseline.forget(each.node)
+            self._baseline.put(entry, is_stored=True)
+            then.nodes |= {each.node, each.to}
+        then.nodes |= self.name_anew([each.to for each in renamed])
+
+    def name_anew(self, renamed: Collection[NodeKey]) -> set[NodeKey]:
+        """Outdate and return the notes whose properties may name some renamed files."""
+        outdated = set[NodeKey]()
+        for key in self._graph.linking(renamed):
+            entry, node = self._baseline.entries.get(key), self._nodes.get(key)
+            if entry and is_note(entry.path) and (not node or node.may_name_others):
+                self._baseline.put(replace(entry, state=b""))
+                outdated.add(key)
+        return outdated
+
+    def _taken(self, file: IncomingFile, result: TakeResult, then: Followup) -> None:
+        known = file.entry.node if file.entry else file.node.key if file.node else None
+        match result:
+            case TakenFile(entry=entry):
+                if file.entry is not None and file.entry.node != entry.node:
+                    self._baseline.forget(file.entry.node)
+                self._baseline.put(entry, is_stored=result.is_stored)
+                then.nodes.update(filter(None, (entry.node, known)))
+            case TransferPendingError():
+                then.left_out[file.path] = None
+                then.pending |= {known: file.path} if known else {}
+            case BlockedFileError() | RefusedError():
+                then.left_out[file.path] = message_of(result)
+            case str() if file.entry and result in self._baseline.entries:
+                then.left_out[file.path] = _OTHER
+            case str():
+                if file.entry is not None and not is_note(file.path):
+                    self._baseline.forget(file.entry.node)  # it meets the other node
+                then.changing.append(file.path)
+                then.nodes.update(filter(None, (result, known)))
+            case _:
+                then.changing.append(file.path)
+                then.nodes.update([known] if known else [])

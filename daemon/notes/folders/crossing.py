@@ -1,0 +1,216 @@
+"""Finds the files that cross between spaces in a vault, and what their notes embed.
+
+Rules of this file:
+
+1. An ignored file is neither listed nor copied.
+2. An embedded attachment is copied, as other notes may use it. An embedded note is only
+   named: a copy would drift apart.
+"""
+
+import posixpath
+from collections.abc import Collection, Iterable, Mapping
+from itertools import filterfalse
+from pathlib import Path
+from typing import Final
+
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import UNMARKED, FileMark, content_digest
+from daemon.formats.markdown import link_paths
+from daemon.formats.markdown.links import (
+    MarkdownLink,
+    PlacedLink,
+    link_places,
+    replaced,
+)
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.notes import (
+    MAX_NOTE_BYTES,
+    SUFFIX,
+    dialect_of,
+    is_note,
+)
+from daemon.notes.folders.note_paths import is_synced, marked_path
+from daemon.notes.folders.notes_disk import NotesDisk, disk_at
+
+_COPIES: Final = "attachments"
+
+
+def files_to_share(folder: Path) -> dict[str, FileMark]:
+    """Return the files that a shared space gets of a folder, by their paths in it."""
+    if not folder.is_dir():
+        return {}
+    disk = disk_at(folder)
+    disk.ignore.read(as_shared=True)
+    return disk.scan(is_synced)
+
+
+def marked_folders(vault: Path) -> list[Path]:
+    """Return the folders of shared spaces in a vault."""
+    disk = disk_at(vault)
+    disk.scan()
+    return [vault / each for each in sorted(disk.ignore.rules.marked)]
+
+
+def index_of(paths: Iterable[str]) -> NoteIndex:
+    """Return an index in which the key of each file is its path."""
+    index = NoteIndex()
+    for path in paths:
+        index.add_attachment(path, NodeKey(path))
+    return index
+
+
+def links_in(disk: NotesDisk, note: str) -> tuple[str, list[PlacedLink]]:
+    """Return the text of a note, and its links."""
+    content = disk.contents([note], MAX_NOTE_BYTES).get(note, b"")
+    text = content.decode(errors="surrogateescape")
+    if "[" not in text or len(content) > MAX_NOTE_BYTES:
+        return text, []
+    # The same length, but without what the parser's cache could not encode.
+    plain = text.encode(errors="replace").decode()
+    return text, link_places(plain, lambda _: True, dialect_of(note, {}))
+
+
+def is_embed(text: str, place: PlacedLink) -> bool:
+    """Whether a link shows its target in the note."""
+    return text.startswith("!", place.whole[0])
+
+
+def _is_exact(link: MarkdownLink, note: str, target: str) -> bool:
+    return link_paths.joined(link.target, note) == target.removesuffix(SUFFIX)
+
+
+class VaultFiles:
+    """The files of a vault and its shared folders, as the editor sees them."""
+
+    def __init__(self, root: Path, shared: Iterable[Path] = ()) -> None:
+        """List them; `shared` are folders that may have no marker yet. This blocks."""
+        self._root, self._disk = root, disk_at(root)
+        self._disk.ignore.read()
+        self.paths: Final = {*self._disk.scan(is_synced)}
+        for folder in {*shared, *marked_folders(root)}:
+            prefix = f"{self.path_of(folder)}/"
+            self.paths.difference_update(self.below(prefix[:-1]))
+            self.paths.update(prefix + each for each in files_to_share(folder))
+        self._index = index_of(self.paths)
+
+    def path_of(self, file: Path) -> str:
+        """Return the path of a file in the vault."""
+        return "/".join(file.relative_to(self._root).parts)
+
+    def below(self, path: str) -> list[str]:
+        """Return the file at a path, or those in the folder there."""
+        return sorted(e for e in self.paths if f"{e}/".startswith(f"{path}/"))
+
+    def target(self, link: MarkdownLink, note: str) -> str | None:
+        """Return what a link means; after `mv`, only its file's name may be right."""
+        name = MarkdownLink(posixpath.basename(link.target), is_relative=False)
+        return self._index.resolve(link, note) or self._index.resolve(name, note)
+
+    def embedded(self, files: Collection[str], folder: str) -> list[str]:
+        """Return what some files embed that is neither among them nor in a folder."""
+        found: set[str | None] = set()
+        for note in filter(is_note, files):
+            text, places = links_in(self._disk, note)
+            found |= {self.target(e.link, note) for e in places if is_embed(text, e)}
+        outside = filter(None, found - {*files})
+        return sorted(each for each in outside if not each.startswith(f"{folder}/"))
+
+    def copy_into(self, folder: str, paths: Iterable[str]) -> dict[str, str]:
+        """Copy attachments into a folder unless it has them; return their new paths."""
+        copies: dict[str, str] = {}
+        for path in filterfalse(is_note, paths):
+            mark = self._disk.mark(path) or UNMARKED
+            digest = self._disk.sha256(path, mark)
+            to = f"{folder}/{_COPIES}/{posixpath.basename(path)}"
+            while (held := self._disk.mark(to)) and self._disk.sha256(
+                to, held
+            ) != digest:
+                to = marked_path(to, NodeKey(digest.hex()))
+            if held is None:
+                self._write(to, self._disk.chunks(path, mark), None)
+            copies[path] = to
+        return copies
+
+    def move(self, moves: Mapping[str, str]) -> None:
+        """Give files other paths that are free."""
+        for path, to in moves.items():
+            self._disk.move(path, to, self._disk.mark(path) or UNMARKED)
+
+    def relink(self, moves: Mapping[str, str], copies: Mapping[str, str]) -> None:
+        """Keep the embeds of notes working, in the vault and for the members.
+
+        `moves` has the former and the present path of each file, which may be equal.
+        """
+        new = {**copies, **moves}
+        after = index_of((self.paths - moves.keys()) | {*new.values()})
+        for before, note in moves.items():
+            text, places = links_in(self._disk, note) if is_note(note) else ("", [])
+            changes = []
+            for place in (each for each in places if is_embed(text, each)):
+                link, former = place.link, self.target(place.link, before)
+                if former is None:
+                    continue
+                target = new.get(former, former)
+                # A path from the top of the vault means nothing to the members.
+                has_path = "/" in link.target or link.is_relative
+                needs_path = has_path and (
+                    former in new or _is_exact(link, before, former)
+                )
+                if after.resolve(link, note) != target or (
+                    needs_path and not _is_exact(link, note, target)
+                ):
+                    path = target.removesuffix(SUFFIX)
+                    way = link_paths.relative(
+                        path, note, is_dotted=not link.is_relative
+                    )
+                    changes.append(link_paths.retargeted(text, place, way))
+            if (changed := replaced(text, filter(None, changes))) != text:
+                old, content = (
+                    e.encode(errors="surrogateescape") for e in (text, changed)
+                )
+                self._write(note, [content], content_digest(old))
+
+    def _write(self, path: str, chunks: Iterable[bytes], old: bytes | None) -> None:
+        temporary = self._disk.prepare(path, chunks)
+        try:
+            self._disk.place(temporary, path, old)
+        finally:
+            self._disk.discard(temporary)
+
+
+class MissingEmbeds:
+    """What the notes of a shared folder embed from the vault around it."""
+
+    def __init__(self, vault: Path, folder: Path) -> None:
+        """Read nothing yet."""
+        self._vault, self._folder = vault, folder
+        self._embeds: dict[tuple[str, FileMark], list[MarkdownLink]] = {}
+        self._missing: set[tuple[str, MarkdownLink]] = set()
+        self._found: list[str] = []
+
+    def find(self) -> list[str]:
+        """Return the attachments that members lack. Only changed notes are read."""
+        files = files_to_share(self._folder)
+        notes = [each for each in files.items() if is_note(each[0])]
+        self._embeds = {
+            each: self._embeds[each] if each in self._embeds else self._read(each[0])
+            for each in notes
+        }
+        index = index_of(files)
+        missing = {
+            (note, link)
+            for (note, _), links in self._embeds.items()
+            for link in links
+            if index.resolve(link, note) is None
+        }
+        if missing != self._missing:
+            vault = VaultFiles(self._vault)
+            prefix = f"{vault.path_of(self._folder)}/"
+            found = filter(None, {vault.target(e, prefix + at) for at, e in missing})
+            self._found = sorted(filterfalse(is_note, found))
+            self._missing = missing
+        return self._found
+
+    def _read(self, note: str) -> list[MarkdownLink]:
+        text, places = links_in(disk_at(self._folder), note)
+        return [each.link for each in places if is_embed(text, each)]

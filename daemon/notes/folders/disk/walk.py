@@ -1,0 +1,78 @@
+"""Lists the files of a folder."""
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from daemon.formats.folder_marker import MARKER_FILE
+from daemon.notes.folders.disk.classifier import (
+    EntryKind,
+    PathClassifier,
+    PathObstacle,
+    PathVerdict,
+    kind_of_entry,
+)
+from daemon.notes.foreign_files import is_folder_view
+
+
+def files_below(
+    classifier: PathClassifier, passed: dict[str, str], empty: set[str]
+) -> Iterator[tuple[str, os.DirEntry[str], PathVerdict]]:
+    """Yield each file in the folders that are entered, with its verdict.
+
+    `passed` gets the obstacles. Nothing counts as gone because of one: each known file
+    is looked at by its path. `empty` gets the empty folders.
+    """
+
+    def note(verdict: PathVerdict) -> None:
+        if isinstance(verdict, PathObstacle):
+            passed[verdict.path] = verdict.reason
+
+    root, waiting, entered = classifier.root, [""], list[str]()
+    unlisted: dict[str, OSError] = {}
+    while waiting:
+        folder = waiting.pop()
+        try:
+            with os.scandir(root / folder) as listing:
+                entries = list(listing)
+        except OSError as error:
+            if not folder:
+                raise
+            if not has_vanished(error, root / folder):
+                unlisted[folder] = error
+            continue
+        if folder and any(entry.name == MARKER_FILE for entry in entries):
+            classifier.rules.note_marked(folder)
+            continue
+        if folder:
+            entered.append(folder)
+            if all(is_folder_view(entry.name) for entry in entries):
+                empty.add(folder)
+        start = f"{folder}/" if folder else ""
+        for entry in entries:
+            path, kind = start + entry.name, kind_of_entry(entry)
+            verdict = classifier.of_entry(path, kind)
+            if verdict is not None:
+                note(verdict)
+            if kind is EntryKind.FILE:
+                yield path, entry, verdict
+            elif verdict is None:
+                waiting.append(path)
+    classifier.mounts.learn(entered)
+    for folder, failure in unlisted.items():
+        note(classifier.of_unlisted(folder, failure))
+    for mount in classifier.mounts.missing():  # its mount point may be gone, too
+        note(classifier.of_path(mount)[1])
+
+
+def has_vanished(error: OSError, path: Path) -> bool:
+    """Whether an error came because a file or folder was removed since it was listed.
+
+    Windows also says "not found" of a path that is too long for it.
+    """
+    if not isinstance(error, FileNotFoundError | NotADirectoryError):
+        return False
+    try:
+        return path.name not in os.listdir(path.parent) or os.path.lexists(path)
+    except OSError:
+        return True

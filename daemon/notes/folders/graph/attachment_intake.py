@@ -1,0 +1,342 @@
+"""Takes attachments into the graph, each with its entry in one transaction."""
+
+import hashlib
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from typing import Final, Protocol, TypeAlias
+
+from msgspec.structs import replace
+
+from crdt.errors import ConflictError, FractalityError, RefusedError
+from crdt.graph.commands import Executable, PutUnlisted
+from crdt.graph.conflict_copies import copy_path, original_name
+from crdt.graph.origin import is_erased
+from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.replaced_files import first_version, with_replaced
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.merge_bases import read_bases
+from crdt.store.sources.notes_folders import BaselineEntry, NotesFolder
+from daemon.attachments.described import BaseFile, DescribedFile, described_file
+from daemon.formats.markdown.notes import key_of
+from daemon.notes.folders.disk.errors import CHANGED, NO_NAME_FOR_COPY, NoteChangedError
+from daemon.notes.folders.graph.file_contents import MergedFile, StoredAttachment
+from daemon.notes.folders.graph.folder_source import FolderSource
+from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.note_paths import is_safe_item
+from daemon.notes.folders.reconcile.states import NodeNow
+from daemon.notes.folders.reconcile.versions import (
+    FileOrder,
+    FileVersion,
+    decode_version,
+    descends,
+    encode_state,
+    joined,
+    last_writer,
+    state_of_file,
+    successor,
+    supersedes,
+    version_in,
+    version_of,
+)
+
+_Result: TypeAlias = BaselineEntry | NodeKey | FractalityError
+_Changes: TypeAlias = dict[NodeKey, StoredAttachment]
+"""What nodes shall describe."""
+_MERGES: Final = "+"
+"""After a folder's mark, the name of its counter for merges and copies. Its other
+counter then grows only when a program saves the file."""
+_MOST_COPIES: Final = 3
+"""So many a folder makes if the same setting has four values on four devices."""
+
+
+class FileDescriptions(Protocol):
+    """Where the graph describes files. Only the owner's thread calls this."""
+
+    def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        """Return how a file is described, None if it is not, or is deleted."""
+
+    def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:
+        """Return a description, also a deleted one."""
+
+    def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
+        """Return the key that an item has, or else a free one."""
+
+    def describing(
+        self, replica: Replica, key: NodeKey, stored: StoredAttachment
+    ) -> Iterator[Executable]:
+        """Yield what writes a description."""
+
+    def origin(self, stored: StoredAttachment) -> FileVersion:
+        """Return the counters that a first version has beside its hash."""
+
+
+class AttachmentIntake:
+    """Takes changed and new attachments of one folder. All methods block."""
+
+    def __init__(
+        self,
+        in_owner: InOwner,
+        source: FolderSource,
+        nodes: FileDescriptions,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Take nothing yet."""
+        self._in_owner = in_owner
+        self._source = source
+        self._nodes = nodes
+        self._mark = settings.mark
+        self._wall_ms = wall_ms
+
+    def take(self, files: Sequence[StoredAttachment]) -> dict[str, _Result]:
+        """Return the results by path; a file that is refused costs only itself."""
+        try:
+            return self._in_owner(partial(self._take, files))
+        except RefusedError as error:
+            if len(files) == 1:
+                return {files[0].path: error}
+            half = len(files) // 2
+            return self.take(files[:half]) | self.take(files[half:])
+
+    def common_bases(self, stored: StoredAttachment, other: DescribedFile) -> list[str]:
+        """Return hashes of versions from which two others descend, the best first."""
+        if (entry := stored.entry) is None or not (own := version_in(entry)):
+            return []
+        common = [
+            (digest.hex(), version)
+            for digest, version in self._versions(entry)
+            if supersedes(other, digest, version)
+        ][:1]
+        if (
+            (base := other.base) is not None
+            and descends(own, base.version)
+            and not any(descends(version, base.version) for _, version in common)
+        ):
+            common.insert(0, (base.hash, base.version))
+        return [each for each, _ in common]
+
+    def unsaved_versions(self, entry: BaselineEntry) -> list[str]:
+        """Return the hashes that a file had since it was last saved, the oldest first.
+
+        The program that saved it may still have any of them in memory.
+        """
+        count = version_in(entry).get(self._mark)
+        found = (e for e, v in self._versions(entry) if v.get(self._mark) == count)
+        return [e.hex() for e in reversed([*found]) if e != entry.digest]
+
+    def version_before(self, stored: StoredAttachment) -> FileVersion:
+        """Return the version of a file, without a change that is not taken yet."""
+        if stored.entry is not None and (version := version_in(stored.entry)):
+            return version
+        first = first_version((stored.entry or stored).digest.hex())
+        return first | self._nodes.origin(stored)
+
+    def _versions(self, entry: BaselineEntry) -> Iterator[tuple[bytes, FileVersion]]:
+        """Yield the version of an entry, and the kept ones from which it descends."""
+        own = version_in(entry)
+        read = partial(read_bases, folder=self._source.folder, node=entry.node)
+        states = self._in_owner(lambda replica: replica.read_store(read))
+        for state in encode_state(entry.digest, own), *states:
+            if (version := decode_version(state)) and descends(own, version):
+                yield state[: len(entry.digest)], version
+
+    def _take(
+        self, files: Sequence[StoredAttachment], replica: Replica
+    ) -> dict[str, _Result]:
+        self._source.notes(replica).follow(())
+        for each in files:
+            if each.node is None:  # before any file of these gets a key
+                self._source.set_apart_at(replica, each.item)
+        changes: _Changes = {}
+        results = {each.path: self._stage(replica, each, changes) for each in files}
+        taken = {at: e for at, e in results.items() if isinstance(e, BaselineEntry)}
+        former = [e.entry for e in files if e.entry and e.path in taken]
+        commands = _combined(
+            command
+            for key, stored in changes.items()
+            for command in self._nodes.describing(replica, key, stored)
+        )
+        gone = [each.node for each in former if each.node != taken[each.path].node]
+        # A former entry may not be stored yet, and is the base of a later merge.
+        entries = [*(each for each in former if each.node not in gone), *taken.values()]
+        self._source.write(replica, entries, gone=gone, commands=commands)
+        self._source.notes(replica).follow(changes)
+        return results
+
+    def _stage(
+        self, replica: Replica, stored: StoredAttachment, changes: _Changes
+    ) -> _Result:
+        entry, node = stored.entry, stored.node
+        if node is not None:
+            key, stored = node.key, replace(stored, item=node.item)
+        else:
+            key = self._nodes.key_for(replica, stored.item, stored.file)
+        now = self._nodes.now(replica, key)
+        if now and node is None and (entry is None or entry.node != key):
+            return key
+        if now != node or key in changes:
+            return NoteChangedError(CHANGED)
+
+        order = stored.order
+        state = encode_state(stored.digest, {})
+        if stored.merged is not None and node is not None and node.file is not None:
+            own = self._merge(replica, key, stored, stored.merged, changes)
+            state = encode_state(stored.digest, own)
+        elif order is FileOrder.SAME and node is not None:
+            state = node.state
+        elif order is FileOrder.NEWER:
+            known = [version_in(entry)] if entry and entry.node == key else []
+            file = self._replacing(replica, key, stored.file, known)
+            if not file.version and (origin := self._nodes.origin(stored)):
+                file = replace(file, version=version_of(file) | origin)
+            if node is not None and node.file and original_name(node.item):
+                file = replace(file, base=node.file.base)  # a copy that was edited
+            changes[key], state = replace(stored, file=file), state_of_file(file)
+        elif order is FileOrder.CONCURRENT:
+            self._keep_version(replica, stored, changes)
+        modes = entry.modes if entry and entry.node == key else None
+        return BaselineEntry(
+            key,
+            stored.item,
+            stored.path,
+            stored.mark,
+            stored.digest,
+            state,
+            None,
+            modes,
+        )
+
+    def _replacing(
+        self,
+        replica: Replica,
+        key: NodeKey,
+        file: DescribedFile,
+        known: Sequence[FileVersion],
+        counter: str = "",
+    ) -> DescribedFile:
+        """Return a description that follows that of a node, and `known` versions."""
+        last = self._nodes.last_file(replica, key)
+        after = partial(successor, folder=self._mark + counter, now_ms=self._wall_ms())
+        if last is None:
+            return replace(file, version=after(known)) if known else file
+        version = after([version_of(last), *known])
+        before = with_replaced(last.hash, last.before)
+        return replace(file, before=before, version=version)
+
+    def _merge(
+        self,
+        replica: Replica,
+        key: NodeKey,
+        stored: StoredAttachment,
+        merged: MergedFile,
+        changes: _Changes,
+    ) -> FileVersion:
+        """Let a node describe a merge, and a copy its conflicts.
+
+        Returns the version of the file. The merge descends from it even if it has the
+        node's bytes, so that no third device with that version merges it again.
+        """
+        own = self.version_before(stored)
+        if stored.entry is not None and stored.entry.digest != stored.digest:
+            own = successor([own], self._mark, self._wall_ms())
+        present = self._nodes.last_file(replica, key) or merged.file
+        if (other := merged.other) is not None:
+            first, sides = merged.file, (own, version_of(present))
+            base = BaseFile(first.hash, first.size, joined(*sides), first.tree)
+            other = replace(other, base=None if merged.is_whole else base)
+            copy = replace(stored, file=replace(other, before=(), version={}))
+            if not self._renew_copy(replica, copy, merged.disputed, sides, changes):
+                self._add_copy(replica, copy, (), changes)
+        file = self._replacing(replica, key, merged.file, [own], _MERGES)
+        # By this a device of 0.5.0 or 0.6.0 that has this file follows.
+        file = replace(file, before=with_replaced(stored.file.hash, file.before))
+        # Another folder may still have to merge its edits with a settled conflict.
+        file = replace(file, base=present.base if file.hash == present.hash else None)
+        changes[key] = replace(stored, file=file, merged=None)
+        return own
+
+    def _renew_copy(
+        self,
+        replica: Replica,
+        copy: StoredAttachment,
+        disputed: str,
+        sides: tuple[FileVersion, FileVersion],
+        changes: _Changes,
+    ) -> bool:
+        """Write one of the few copies that a writer has for some `disputed` settings.
+
+        Else a plugin that writes a value all the time would pile them up. A copy is
+        outdated if both sides were written after its merge; if none is, and no name is
+        free, the oldest one goes. Returns False if none can be used.
+        """
+        writer = last_writer(sides[0]).removesuffix(_MERGES)
+        ranked: list[tuple[int, int, str, NodeKey]] = []
+        for number in range(_MOST_COPIES if disputed else 0):
+            name = hashlib.sha256(f"{writer} {number} {disputed}".encode()).hexdigest()
+            if not is_safe_item(item := copy_path(copy.item, name)):
+                return False
+            key = self._nodes.key_for(replica, item, copy.file)
+            now = self._nodes.now(replica, key)
+            if now is None or now.file is None:
+                ranked.append((0, number, item, key))
+            elif (base := now.file.base) is not None:  # else a person has kept it
+                is_outdated = now.file.hash == copy.file.hash or all(
+                    descends(each, base.version) for each in sides
+                )
+                written_ms = max(now.file.version.values(), default=1)
+                rank = -1 if is_outdated else written_ms
+                ranked.append((rank, number, item, key))
+        if ranked:
+            _, _, item, key = min(ranked)
+            file = self._replacing(
+                replica, key, copy.file, [first_version(copy.file.hash)], _MERGES
+            )
+            changes[key] = replace(copy, file=file, item=item, entry=None)
+        return bool(ranked)
+
+    def _keep_version(
+        self, replica: Replica, stored: StoredAttachment, changes: _Changes
+    ) -> None:
+        """Make a conflict copy, unless another device that had the file has made it."""
+        entry, item = stored.entry, copy_path(stored.item, stored.file.hash)
+        known = [version_in(entry)] if entry and entry.digest == stored.digest else []
+        if known and (made := any_node(replica, key_of(item))) is not None:
+            copied = described_file(made)  # it may be renamed or deleted by now
+            if is_erased(made) or (copied and descends(version_of(copied), known[0])):
+                return
+        self._add_copy(replica, stored, known, changes)
+
+    def _add_copy(
+        self,
+        replica: Replica,
+        stored: StoredAttachment,
+        known: Sequence[FileVersion],
+        changes: _Changes,
+    ) -> None:
+        """Make a conflict copy under a free name, unless it is there already."""
+        file = stored.file
+        item = copy_path(stored.item, file.hash)
+        while is_safe_item(item):
+            key = self._nodes.key_for(replica, item, file)
+            other = changes.get(key) or self._nodes.now(replica, key)
+            if other is None:
+                file = self._replacing(replica, key, file, known, _MERGES)
+                changes[key] = replace(stored, file=file, item=item, entry=None)
+            if other is None or (other.file and other.file.hash == file.hash):
+                return
+            item = copy_path(item, file.hash)
+        raise ConflictError(NO_NAME_FOR_COPY)
+
+
+def _combined(commands: Iterable[Executable]) -> list[Executable]:
+    """Join the writes to the node that lists the editor's files: each copies it."""
+    fields: Metadata = {}
+    others = []
+    for command in commands:
+        if isinstance(command, PutUnlisted) and command.key == LAND_KEY:
+            fields |= command.metadata
+        else:
+            others.append(command)
+    return [PutUnlisted(key=LAND_KEY, metadata=fields), *others] if fields else others

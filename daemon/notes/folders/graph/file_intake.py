@@ -1,0 +1,368 @@
+"""Takes the notes of a folder into the graph, in the thread that owns the replica.
+
+What a file gives and what was agreed on it are written in one transaction. So after a
+kill nothing is read twice, and no text is merged with itself.
+"""
+
+from collections.abc import Callable, Container, Iterator, Sequence
+from functools import partial
+from typing import Final, TypeAlias
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import (
+    Executable,
+    Pulse,
+    RestoreNode,
+    Revive,
+    SaidItem,
+    SetOrigin,
+)
+from crdt.graph.origin import as_dated, became, origin_of
+from crdt.graph.records import Metadata
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.given_items import read_given
+from crdt.store.sources.notes_folders import (
+    BaselineEntry,
+    NotesFolder,
+    content_digest,
+)
+from daemon.formats.markdown import reader
+from daemon.formats.markdown.note_names import folded
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.graph import first_meetings
+from daemon.notes.folders.graph.file_contents import ReadNote
+from daemon.notes.folders.graph.folder_source import FolderSource
+from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
+from daemon.notes.folders.graph.remarks import Remarks
+from daemon.notes.folders.graph.stale_saves import StaleSaves
+from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.note_paths import item_at, marked_path
+from daemon.notes.imports.changed_notes import is_as_read
+from daemon.notes.imports.reading import ReadingOptions, SourceReading
+
+_LATE_MS: Final = 2_000
+"""If a change is taken sooner, the time of its node is that of the file."""
+_SITTING_MS: Final = 3_600_000
+"""Edits of a note within this time give it one pulse."""
+_BY_HAND: Final = 3
+"""If more files change at once, a program has done it."""
+_Result: TypeAlias = BaselineEntry | NodeKey | RefusedError
+
+
+class _Staged(msgspec.Struct, frozen=True):
+    """What a file changes, before it is committed."""
+
+    read: ReadNote
+    agreed: BaselineEntry
+    commands: Sequence[Executable]
+    placeholders: Sequence[str]
+    is_alone: bool
+    """Whether only the file has changed since it was agreed on."""
+
+
+class _Transaction:
+    """Files that are committed together. None sees the changes of the others."""
+
+    def __init__(self) -> None:
+        self.files: list[_Staged] = []
+        self._keys: set[NodeKey] = set()
+        self._items: set[str] = set()
+        self._placeholders: dict[str, str] = {}
+        """Their keys, by the names that links may spell in any case."""
+
+    def conflicts(self, staged: _Staged) -> bool:
+        """Whether a file would change something else after these are committed."""
+        return (
+            staged.agreed.node in self._keys
+            or staged.agreed.item in self._items
+            or any(
+                self._placeholders.get(folded(e), e) != e for e in staged.placeholders
+            )
+        )
+
+    def add(self, staged: _Staged) -> None:
+        """Add a file that has no conflict."""
+        self.files.append(staged)
+        self._keys.add(staged.agreed.node)
+        self._items.add(staged.agreed.item)
+        self._placeholders |= {folded(each): each for each in staged.placeholders}
+
+
+class FileIntake:
+    """Takes changed and new files of one folder. All methods block."""
+
+    def __init__(
+        self,
+        in_owner: InOwner,
+        source: FolderSource,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Take nothing yet."""
+        self._in_owner = in_owner
+        self._source = source
+        self._settings = settings
+        self._wall_ms = wall_ms
+        self._pulsed_ms: dict[NodeKey, int] = {}
+        self.remarks: Final = Remarks(in_owner, source)
+        self.stale_saves: Final = StaleSaves(in_owner, source, wall_ms)
+        self.modes: Final = NodeModes(in_owner, settings, wall_ms)
+
+    def take(
+        self, read: Sequence[ReadNote], paired: Container[NodeKey]
+    ) -> list[_Result]:
+        """Take files into the graph, and agree on each, in one transaction.
+
+        If something else than the file was changed, too, `state` is empty. If a file
+        belongs to another node by now, nothing is done, and that node is returned. The
+        same holds for a new file if a node that is `paired` with another has its item.
+        """
+
+        def take(replica: Replica) -> list[_Result]:
+            self._source.notes(replica).follow(())
+            for each in read:
+                if each.agreed is None:  # before any file of these gets a key
+                    self._source.set_apart_at(replica, each.item)
+            self.stale_saves.note_lines(replica, read)
+            results: dict[str, _Result] = {}
+            transaction = _Transaction()
+            for each in read:
+                owner = self._source.notes(replica).keys().get(each.item)
+                is_paired = each.agreed is None and owner in paired
+                if owner and is_paired and visible_node(replica, owner):
+                    results[each.path] = owner
+                    continue
+                try:
+                    staged = self._stage(replica, each)
+                    if isinstance(staged, _Staged) and transaction.conflicts(staged):
+                        results |= self._commit(replica, transaction.files)
+                        transaction = _Transaction()
+                        self._source.forget_notes()  # it has given this file a key
+                        staged = self._stage(replica, each)
+                except RefusedError as error:
+                    results[each.path] = error
+                    continue
+                if isinstance(staged, _Staged):
+                    transaction.add(staged)
+                else:
+                    results[each.path] = staged
+            results |= self._commit(replica, transaction.files)
+            if len(read) <= _BY_HAND:
+                self._pulse(replica, read)
+            return [results[each.path] for each in read]
+
+        return self._in_owner(take)
+
+    def take_many(
+        self, read: Iterator[ReadNote], name: str, paired: Container[NodeKey]
+    ) -> tuple[dict[str, RefusedError], set[str]]:
+        """Take many new files of a folder called `name`; links may lead to any of them.
+
+        Returns the faults by item, also for files that are taken in spite of them, and
+        the paths that were skipped because a `paired` node has their item. `agree`
+        follows.
+        """
+        options = ReadingOptions(
+            file_name=name, source=self._source.name, has_only_notes=True
+        )
+        request = b"folder %d %d" % (self._source.folder, self._wall_ms())
+        reading = SourceReading(options, self._source.linker, self._wall_ms, request)
+        faults, skipped = dict[str, RefusedError](), set[str]()
+
+        def files() -> Iterator[ArchivedFile]:
+            for each in read:
+                if reading.node_of(each.item) in paired:
+                    skipped.add(each.path)
+                    continue
+                reading.own[each.item] = partial(self._own, each)
+                yield ArchivedFile(each.item, each.content)
+
+        for step in reading.steps(reader.commands(files(), reading.known)):
+            for refusal in self._in_owner(step).refusals:
+                faults[refusal.item] = refusal.error
+        self._source.forget_notes()  # it knows none of these
+        return faults, skipped
+
+    def agree(
+        self, read: Sequence[ReadNote], paired: Container[NodeKey]
+    ) -> list[BaselineEntry]:
+        """Agree on files that `take_many` took as they are; others are left out."""
+
+        def agree(replica: Replica) -> list[BaselineEntry]:
+            found = {k: e for e in read if (k := self._taken_by(replica, e, paired))}
+            agreed = [self._agreed(replica, each, key) for key, each in found.items()]
+            contents = [(key, each.content) for key, each in found.items()]
+            self._source.write(replica, agreed, contents)
+            return agreed
+
+        return self._in_owner(agree)
+
+    def _stage(self, replica: Replica, read: ReadNote) -> _Staged | NodeKey:
+        """Return what a file changes, or the other node to which it belongs now."""
+        notes, agreed = self._source.notes(replica), read.agreed
+        if agreed is not None:
+            self._revive(replica, agreed.node)
+        item, mixed = _item_of(replica, read), None
+        if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
+            mixed, agreed, item = agreed, None, read.item
+            self._source.set_apart_at(replica, item)
+        if agreed is not None and notes.keys().get(item) != agreed.node:
+            owner = notes.keys().get(item, agreed.node)
+            if visible_node(replica, owner) is not None:
+                return owner
+            # Several nodes of this item are in the trash; this one has the file.
+            self._source.write(replica, commands=[RestoreNode(agreed.node)])
+            if notes.keys().get(item) != agreed.node:
+                agreed = None
+        own = partial(self._own, replace(read, agreed=agreed, item=item), replica)
+        file = ArchivedFile(item, read.content)
+        taken = notes.take(file, own)
+        held = None if agreed is None else self._source.content(replica, agreed)
+        base = None if held is None else self.stale_saves.base_of(replica, read, held)
+        is_stale = base != held  # the save lacks the changes from `base` to `held`
+        said = SaidItem(source=self._source.name, item=item)
+        if base is not None:
+            said = notes.said(ArchivedFile(item, base), taken)
+        is_alone = not is_stale and self._is_as_agreed(replica, agreed)
+        if base is not None and not is_alone:
+            taken = taken.edited_from(base, is_stale=is_stale)
+        commands = [said, *taken.commands]
+        if mixed is not None:
+            commands += first_meetings.parting(
+                replica, self._source.folder, mixed, taken
+            )
+        found = _agreement(read, taken.key, item, agreed)
+        return _Staged(read, found, commands, taken.placeholders, is_alone)
+
+    def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:
+        """Write files in one transaction; one that is refused costs only itself."""
+        if not files:
+            return {}
+        try:
+            self._source.write(
+                replica,
+                [each.agreed for each in files],
+                [(each.agreed.node, each.read.content) for each in files],
+                gone=[each.read.agreed.node for each in files if each.read.agreed],
+                commands=[command for each in files for command in each.commands],
+            )
+        except RefusedError as error:
+            if len(files) == 1:
+                return {files[0].read.path: error}
+            half = len(files) // 2
+            first = self._commit(replica, files[:half])
+            return first | self._commit(replica, files[half:])
+        self._source.notes(replica).follow([each.agreed.node for each in files])
+        return {each.read.path: self._after_commit(replica, each) for each in files}
+
+    def _after_commit(self, replica: Replica, staged: _Staged) -> BaselineEntry:
+        """Return an agreement, with the state of its node if the file shows that."""
+        found, content = staged.agreed, staged.read.content
+        if is_as_read(replica, self._source.name, found.item):
+            self._source.linker(replica).note_derived([found.node])
+        now = self._source.shown.now(replica, found.node)
+        if now and (
+            staged.is_alone or self._source.shown.content(replica, now.key) == content
+        ):
+            return msgspec.structs.replace(found, state=now.state)
+        return found
+
+    def _revive(self, replica: Replica, key: NodeKey) -> None:
+        """Let a node that has become another one take the edit of its file.
+
+        The edit then follows it, as if another device had made it.
+        """
+        node, notes = any_node(replica, key), self._source.notes(replica)
+        origin = origin_of(node) if node and became(node) else None
+        if origin is None or first_meetings.has_mixture(replica, key):
+            return
+        commands: list[Executable] = [Revive(key)]
+        if visible_node(replica, notes.keys().get(origin.item, key)) is not None:
+            own = msgspec.structs.replace(origin, item=marked_path(origin.item, key))
+            commands.append(SetOrigin(key=key, origin=own))
+        self._source.write(replica, commands=commands)
+        notes.follow([key])
+
+    def _pulse(self, replica: Replica, read: Sequence[ReadNote]) -> None:
+        """Let notes come alive that somebody has edited just now."""
+        now_ms, last = self._wall_ms(), self._pulsed_ms
+        edited = [
+            each.agreed.node
+            for each in read
+            if each.agreed is not None
+            and each.agreed.digest != content_digest(each.content)
+            and abs(now_ms - each.mark.time_ns // 1_000_000) < _SITTING_MS
+            and now_ms - last.get(each.agreed.node, 0) >= _SITTING_MS
+        ]
+        if edited:
+            last |= dict.fromkeys(edited, now_ms)
+            replica.apply([Pulse(key, 1.0) for key in edited], now_ms)
+
+    def _own(self, read: ReadNote, replica: Replica, key: NodeKey) -> Metadata:
+        """Return what the node of a file learns about it, beside what it says."""
+        if read.agreed is None:
+            made = first_meetings.birth_marks(replica, self._settings, key, read.item)
+            return (
+                _dated(read)
+                | made
+                | self.modes.marks(replica, key, read.mode, NEW_FILE)
+            )
+        is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
+        edited = first_meetings.edit_marks(replica, read.agreed, read.mark)
+        edited |= self.modes.marks(replica, key, read.mode, read.agreed.modes)
+        return edited | (_dated(read) if is_late else {})
+
+    def _is_as_agreed(self, replica: Replica, agreed: BaselineEntry | None) -> bool:
+        """Whether the node of a known file has not changed since they agreed."""
+        if agreed is None:
+            return False
+        now = self._source.shown.now(replica, agreed.node)
+        return now is not None and now.state == agreed.state
+
+    def _agreed(self, replica: Replica, read: ReadNote, key: NodeKey) -> BaselineEntry:
+        """Return the agreement on a file that was just read."""
+        now = self._source.shown.now(replica, key)
+        item, digest = item_at(read.path), content_digest(read.content)
+        is_same = now is not None and is_as_read(replica, self._source.name, item)
+        state = now.state if now is not None and is_same else b""
+        return BaselineEntry(key, item, read.path, read.mark, digest, state)
+
+    def _taken_by(
+        self, replica: Replica, read: ReadNote, paired: Container[NodeKey]
+    ) -> NodeKey | None:
+        """Return the node that has taken a file with just these bytes."""
+        item = item_at(read.path)
+        given = replica.read_store(
+            partial(read_given, source=self._source.name, item=item)
+        )
+        if given is None or given.content != content_digest(read.content):
+            return None
+        key = self._source.notes(replica).keys().get(item)
+        # A node with another file may have been renamed to this item since.
+        return replica.index.keys.key(given.node) if key in paired else key
+
+
+def _agreement(
+    read: ReadNote, key: NodeKey, item: str, before: BaselineEntry | None
+) -> BaselineEntry:
+    """Return the agreement on a file whose node may have other changes, too."""
+    digest, modes = content_digest(read.content), before.modes if before else None
+    return BaselineEntry(key, item, read.path, read.mark, digest, b"", modes=modes)
+
+
+def _item_of(replica: Replica, read: ReadNote) -> str:
+    """Return the item of a file: that of its node, if it has one."""
+    if read.agreed is None:
+        return read.item
+    node = any_node(replica, read.agreed.node)
+    origin = None if node is None else origin_of(node)
+    return read.agreed.item if origin is None else origin.item
+
+
+def _dated(read: ReadNote) -> Metadata:
+    return as_dated(content_digest(read.content), read.mark.time_ns // 1_000_000)

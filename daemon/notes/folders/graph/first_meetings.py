@@ -1,0 +1,255 @@
+"""Finds out who a file is when it meets the notes of other devices for the first time.
+
+The key of a node follows from the first name of its file, so that two devices which
+write the note of one day make one node. Rules of this file:
+
+1. Files that had only their first name in common are two. Their node is a mixture: it
+   goes to the trash for good, and each device takes its own part as a new one.
+2. A file of an old copy is the node that was once like it, and changes nothing.
+
+Only the thread that owns the replica uses this.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from functools import partial
+from typing import Final
+
+import msgspec
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import (
+    DeleteNode,
+    Executable,
+    ImportNode,
+    PutBody,
+    PutNode,
+    SetOrigin,
+    TakeItem,
+)
+from crdt.graph.origin import (
+    as_made,
+    as_replaced,
+    former_items,
+    has_more_makers,
+    is_made_in,
+    is_mixture,
+    item_tag,
+    origin_of,
+    shown_metadata,
+    was_replaced,
+)
+from crdt.graph.records import Metadata, Node, is_same
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.past.node_past import NodeChange, changes_of
+from crdt.replica.replica import Replica
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.sources.notes_folders import (
+    BaselineEntry,
+    FileMark,
+    NotesFolder,
+    content_digest,
+    read_content,
+)
+from daemon.formats.markdown import notes
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.imports.changed_notes import TakenNote
+
+_LASTING_NS: Final = 600 * 10**9
+
+
+def birth_marks(
+    replica: Replica, folder: NotesFolder, key: NodeKey, item: str
+) -> Metadata:
+    """Return what the node of a new file gets; nothing if it has a file elsewhere."""
+    node = any_node(replica, key)
+    if node is not None and node.deleted_ms is None and origin_of(node) is not None:
+        return {}
+    return as_made({} if node is None else node.metadata, folder.mark, key, item)
+
+
+def edit_marks(replica: Replica, agreed: BaselineEntry, mark: FileMark) -> Metadata:
+    """Return what a node gets whose file was edited, so that old copies are known."""
+    node = any_node(replica, agreed.node)
+    has_lasted = mark.time_ns - agreed.file.time_ns >= _LASTING_NS
+    before = {} if node is None else node.metadata
+    return as_replaced(before, agreed.digest, has_lasted=has_lasted)
+
+
+def set_apart(
+    replica: Replica, source: str, keys: Iterable[NodeKey], now_ms: int
+) -> None:
+    """Move those of some nodes to the trash that are mixtures."""
+    commands: list[Executable] = []
+    for key in keys:
+        node = visible_node(replica, key)
+        origin = origin_of(node) if node is not None and is_mixture(node) else None
+        if origin is not None and origin.source == source:
+            # By this it stays a mixture, whatever names are still on their way.
+            commands += SetOrigin(key=key, origin=origin), DeleteNode(key)
+    if commands and not replica.is_read_only:
+        replica.apply(commands, now_ms)
+
+
+def has_mixture(replica: Replica, key: NodeKey) -> bool:
+    """Whether a key is that of a mixture."""
+    node = any_node(replica, key)
+    return node is not None and is_mixture(node)
+
+
+def has_own_part(replica: Replica, folder: NotesFolder, mixture: Node) -> bool:
+    """Whether a mixture has something of this device.
+
+    Else its file is a copy, which comes again from the device that wrote it.
+    """
+    past = _past(replica, mixture.key)
+    return is_made_in(mixture, folder.mark) or any(map(_is_own_edit, past))
+
+
+def _is_own_edit(change: NodeChange) -> bool:
+    return change.device == OWN_DEVICE and change.before.text is not None
+
+
+def parting(
+    replica: Replica, folder: int, mixed: BaselineEntry, taken: TakenNote
+) -> Iterator[Executable]:
+    """Yield what follows when the file of a mixture is taken as a new note."""
+    take = taken.commands[0]
+    content = replica.read_store(partial(read_content, folder=folder, note=mixed))
+    if isinstance(take, TakeItem):
+        agreed = (content or b"").decode(errors="replace")
+        text = _own_text(replica, mixed.node, take.text, agreed)
+        if text != take.text:
+            yield PutBody(taken.key, text, source=take.source)
+
+
+def _own_text(replica: Replica, key: NodeKey, text: str, agreed: str) -> str:
+    """Return the text of a file of a mixture as this device alone has made it.
+
+    The file may have got lines of the other notes before their new names came. And it
+    may lack what was just written into the node here. It had `agreed` last.
+    """
+    node = any_node(replica, key)
+    present = now = _counted(body_text(replica, key))
+    metadata, makers = {} if node is None else node.metadata, set[int]()
+    added = defaultdict[int, Counter[str]](Counter)
+    merged = set[str]()  # what was written here since the notes met
+    for each in _past(replica, key):
+        if each.before.text is not None:
+            before = _counted(each.before.text)
+            added[each.device] += now - before
+            now = before
+        if each.before.fields is not None:
+            if has_more_makers(each.before.fields.metadata, metadata):
+                makers.add(each.device)
+                merged = merged if each.device == OWN_DEVICE else {*added[OWN_DEVICE]}
+            metadata = each.before.fields.metadata
+    others = makers - {OWN_DEVICE}
+    foreign = sum((added[each] for each in others), Counter[str]())
+    has, had = _counted(text), _counted(agreed)
+    own = sum((added[each] for each in added.keys() - others), now + (has - had))
+    kept: list[str] = []
+    for line in text.splitlines(keepends=True):
+        own[name := line.rstrip("\r\n")] -= 1
+        if name not in foreign or own[name] >= 0:
+            kept.append(line)
+    came = (line for each in added.keys() - {OWN_DEVICE} for line in added[each])
+    known = "\n".join([*has, *had, *came])
+    more = [
+        f"{line}\n"
+        for line in present
+        if line in added[OWN_DEVICE] and line not in has and line not in had
+        # A line of known words only is what a merge has made.
+        if line not in merged or any(word not in known for word in line.split())
+    ]
+    return _with_lines(kept, more)
+
+
+def _with_lines(kept: list[str], more: list[str]) -> str:
+    is_open = more and kept and not kept[-1].endswith("\n")
+    return "".join([*kept, "\n" if is_open else "", *more])
+
+
+def _counted(text: str) -> Counter[str]:
+    return Counter(text.splitlines())
+
+
+def former_owners(
+    replica: Replica, keys: Collection[NodeKey]
+) -> dict[str, list[NodeKey]]:
+    """Return those of some nodes that ever changed, by the `item_tag` of each name."""
+    owners = defaultdict[str, list[NodeKey]](list)
+    for key in keys:
+        node = any_node(replica, key)
+        origin = None if node is None else origin_of(node)
+        if node is None or origin is None or is_mixture(node):
+            continue
+        past, tags = _past(replica, key), {*former_items(node.metadata)}
+        if past or tags or node.deleted_ms is not None or was_replaced(node):
+            origins = (origin_of(each) for each in _versions(node, past))
+            for tag in tags | {item_tag(each.item) for each in origins if each}:
+                owners[tag].append(key)
+    return owners
+
+
+class FormerSelf(msgspec.Struct, frozen=True):
+    """What a file of an old copy was made from."""
+
+    item: str
+    """The item that its node has now."""
+    base: bytes
+    """The part of the file that its node had once; all of it if nobody edited it."""
+
+
+def former_self(
+    replica: Replica, key: NodeKey, file: ArchivedFile
+) -> FormerSelf | None:
+    """Return how a file comes from a version of a node, None if it does not."""
+    node = any_node(replica, key)
+    origin = None if node is None else origin_of(node)
+    try:
+        put, body = notes.parse(file).commands
+    except InvalidError:
+        return None
+    if node is None or origin is None or not isinstance(put, PutNode | ImportNode):
+        return None
+    text, past = body.text if isinstance(body, PutBody) else "", _past(replica, key)
+    texts = [body_text(replica, key), *(e.before.text for e in past if e.before.text)]
+    has_old_fields = any(
+        is_same(put.metadata, shown_metadata(each.metadata))
+        for each in _versions(node, past)
+    )
+    is_in_place = node.deleted_ms is None and origin.item == file.path
+    is_old = has_old_fields and text in texts
+    if is_old or was_replaced(node, content_digest(file.content)):
+        is_known = is_in_place or bool(text.strip() or put.metadata)
+        return FormerSelf(origin.item, file.content) if is_known else None
+    if not is_in_place or not file.content.endswith(text.encode()):
+        return None
+    front = file.content[: len(file.content) - len(text.encode())]
+    common = max((_common(each, text) for each in texts), key=len)
+    return FormerSelf(origin.item, (front if has_old_fields else b"") + common.encode())
+
+
+def _common(version: str, text: str) -> str:
+    """Return the lines of a version that a text has as well."""
+    left = Counter(text.splitlines(keepends=True))
+    common: list[str] = []
+    for line in version.splitlines(keepends=True):
+        if left[line]:
+            left[line] -= 1
+            common.append(line)
+    return "".join(common)
+
+
+def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:
+    """Yield a node with the metadata that it has, and with those that it had."""
+    yield node
+    for each in past:
+        if each.before.fields is not None:
+            yield msgspec.structs.replace(node, metadata=each.before.fields.metadata)
+
+
+def _past(replica: Replica, key: NodeKey) -> list[NodeChange]:
+    return replica.read_store(partial(changes_of, node=replica.index.keys.number(key)))

@@ -1,0 +1,431 @@
+"""Reads and changes the nodes of a folder in the graph, in the owner's thread."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Final
+
+from msgspec.structs import replace
+
+from crdt.graph.commands import (
+    DeleteNode,
+    Executable,
+    KeepSubtopics,
+    RestoreNode,
+    SaidItem,
+    TrashMoved,
+)
+from crdt.graph.conflict_copies import original_name
+from crdt.graph.origin import became, file_time, is_erased, is_mixture, moved_to
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.sources.agreed_files import convert_agreed_files
+from crdt.store.sources.notes_folders import (
+    BaselineEntry,
+    FileMark,
+    NotesFolder,
+    content_digest,
+    read_agreed,
+    read_content,
+    update_notes_folder,
+)
+from daemon.attachments.editor_files import is_editor_key
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.marker_stamp import MarkerStamp
+from daemon.notes.folders.graph import first_meetings, old_copies
+from daemon.notes.folders.graph.attached_files import adopted
+from daemon.notes.folders.graph.attachment_intake import AttachmentIntake
+from daemon.notes.folders.graph.attachment_nodes import AttachmentNodes
+from daemon.notes.folders.graph.editor_entries import EditorEntries
+from daemon.notes.folders.graph.exported_thoughts import adopt_exported
+from daemon.notes.folders.graph.file_contents import RenderedFile
+from daemon.notes.folders.graph.file_intake import FileIntake
+from daemon.notes.folders.graph.folder_source import FolderSource
+from daemon.notes.folders.graph.listed_folders import ListedFolders
+from daemon.notes.folders.graph.note_names import NewNames
+from daemon.notes.folders.in_owner import InOwner, in_groups
+from daemon.notes.folders.note_paths import is_synced, item_at
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.reconcile.actions import GiveItem
+from daemon.notes.folders.reconcile.states import Absence, NodeNow
+from daemon.notes.folders.reconcile.versions import supersedes, version_in
+from daemon.notes.links.linker import GetLinker
+from daemon.notes.links.placeholders import needed_again
+from daemon.notes.moving.obsidian import VaultSettings
+from daemon.notes.moving.places import share_settings
+
+
+class FolderGraph:
+    """The nodes of one source, for one folder. All methods block."""
+
+    def __init__(
+        self,
+        in_owner: InOwner,
+        get_linker: GetLinker,
+        folder: int,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Read nothing yet; `folder` is the number of the folder in the store."""
+        self._in_owner = in_owner
+        self._settings = settings
+        self._wall_ms = wall_ms
+        self._has_editor = settings.syncs_settings or settings.syncs_plugins
+        self._source = FolderSource(get_linker, folder, settings, wall_ms)
+        self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
+        self._files = AttachmentNodes(self._source, settings, self.intake.modes)
+        self.attachments: Final = AttachmentIntake(
+            in_owner, self._source, self._files, settings, wall_ms
+        )
+        self._editor = EditorEntries(settings, self.intake.modes)
+        self.editor_files: Final = AttachmentIntake(
+            in_owner, self._source, self._editor, settings, wall_ms
+        )
+        self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
+
+    def load(self) -> list[BaselineEntry]:
+        """Return the stored baseline."""
+
+        def load(store: Connection) -> list[BaselineEntry]:
+            convert_agreed_files(store, self._source.folder)
+            return read_agreed(store, self._source.folder)
+
+        return self._in_owner(lambda replica: replica.write_store(load))
+
+    def record(self, baseline: Baseline) -> None:
+        """Store what a baseline has only in memory."""
+        unsaved, baseline.unsaved = baseline.unsaved, {}
+        gone = [key for key, each in unsaved.items() if each is None]
+        self.save([*filter(None, unsaved.values())], gone=gone)
+
+    def join(self, disk: NotesDisk) -> None:
+        """Agree on those files of a new folder that are old or exported nodes."""
+        if not self._settings.is_joining:
+            return
+        in_owner, source = self._in_owner, self._source
+        if not self.load():
+            found = old_copies.possible_nodes(
+                in_owner, source.name, disk.scan(is_synced)
+            )
+            notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
+            attachments = old_copies.old_attachments(in_owner, found, disk)
+            read = partial(disk.contents, max_bytes=MAX_NOTE_BYTES)
+            old_copies.agree_on_old_notes(in_owner, source.folder, notes, read)
+            self.save(attachments)
+        if not self._is_read_only():
+            adopt_exported(in_owner, source, disk)
+        self._update(is_joining=False)
+
+    @property
+    def marker_stamp(self) -> MarkerStamp | None:
+        """The stored stamp of a shared folder's marker."""
+        return self._settings.marker_stamp
+
+    def store_marker_stamp(self, stamp: MarkerStamp) -> None:
+        """Replace that stamp."""
+        self._update(marker_stamp=stamp)
+
+    def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
+        """Store the subfolders at which disks are mounted, if they have changed."""
+        if mounts != self._settings.inner_mounts:
+            self._update(inner_mounts=mounts)
+
+    def _update(self, **changes: object) -> None:
+        def update(store: Connection) -> None:
+            update_notes_folder(store, self._source.folder, **changes)
+
+        self._in_owner(lambda replica: replica.write_store(update))
+        self._settings = replace(self._settings, **changes)
+
+    def erased(self, new: Mapping[str, FileMark]) -> set[str]:
+        """Return those of some new files that may be old copies of erased nodes."""
+
+        def find(paths: Sequence[str], replica: Replica) -> list[str]:
+            is_old = partial(old_copies.may_be_erased, replica, self._settings)
+            return [path for path in paths if is_old(path, new[path])]
+
+        groups = in_groups([*new], 1_000)
+        return {path for e in groups for path in self._in_owner(partial(find, e))}
+
+    def share_settings(self, settings: VaultSettings) -> None:
+        """Tell all devices where the vault wants its new files."""
+        source, now_ms = self._source.name, self._wall_ms()
+        self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
+
+    def all_keys(self) -> list[NodeKey]:
+        """Return the nodes that may have a file in the folder."""
+        # Links follow a deletion or a rename only if the former names are loaded.
+        self._in_owner(lambda e: self._source.linker(e).names.source(self._source.name))
+        editor = self._in_owner(self._editor.all_keys) if self._has_editor else []
+        return self._in_owner(self._source.shown.all_keys) + editor
+
+    def changed_editor_keys(self) -> list[NodeKey]:
+        """Return the editor's files that have changed, if this device syncs any."""
+        return self._in_owner(self._editor.changed_keys) if self._has_editor else []
+
+    def nodes(
+        self, keys: Collection[NodeKey], entries: Mapping[NodeKey, BaselineEntry]
+    ) -> dict[NodeKey, NodeNow | Absence]:
+        """Return how some nodes are, if they are visible here or have an entry."""
+
+        def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
+            now_ms = self._wall_ms()
+            if self._source.linker(replica).settle(now_ms):
+                return None
+            if not replica.is_read_only and (again := needed_again(replica, keys)):
+                replica.apply(again, now_ms)
+            found: dict[NodeKey, NodeNow | Absence] = {
+                key: now for key in keys if (now := self._now(replica, key))
+            }
+            others = [key for key in keys if key not in found]
+            first_meetings.set_apart(replica, self._source.name, others, now_ms)
+            repairs = [e for key in others for e in self._files.repairing(replica, key)]
+            for key in filter(original_name, others):
+                repairs += self._editor.repairing(replica, key)
+            if repairs and replica.may_write:
+                replica.apply(repairs, now_ms, UNDO_REQUEST)
+            self._source.notes(replica).follow(keys)
+            absent = (entries[key] for key in others if key in entries)
+            return found | {each.node: self._absence(replica, each) for each in absent}
+
+        while (found := self._in_owner(find)) is None:
+            pass  # links follow the names first, in turns with others
+        return found
+
+    def heirs(self, gone: Collection[NodeKey]) -> dict[NodeKey, NodeKey]:
+        """Return which nodes have all that some nodes had that are gone, with those."""
+
+        def find(replica: Replica) -> dict[NodeKey, NodeKey]:
+            heirs: dict[NodeKey, NodeKey] = {}
+            for key in gone:
+                heir: NodeKey | None = key
+                passed = set[NodeKey]()
+                while heir is not None and heir not in passed:
+                    passed.add(heir)
+                    if visible_node(replica, heir) is not None:
+                        heirs[heir] = key
+                    node = any_node(replica, heir)
+                    heir = None if node is None else became(node)
+            return heirs
+
+        return self._in_owner(find) if gone else {}
+
+    def linking(self, keys: Collection[NodeKey]) -> set[NodeKey]:
+        """Return the nodes at which links to some nodes begin."""
+
+        def find(replica: Replica) -> set[NodeKey]:
+            return {source for key in keys for _, source in replica.index.sources(key)}
+
+        return self._in_owner(find) if keys else set()
+
+    def written(
+        self, keys: Sequence[NodeKey], agreed: Mapping[NodeKey, BaselineEntry]
+    ) -> list[RenderedFile]:
+        """Return the notes of some nodes, without those that are gone.
+
+        If the label of a node was changed, it gets into the text, or to the name of the
+        file, where the note had it before. `agreed` is what files had.
+        """
+
+        def write(replica: Replica) -> list[RenderedFile]:
+            writable = () if replica.is_read_only else keys
+            for key in writable:
+                if key in agreed:
+                    self._names(replica).relabel(agreed[key], self._source.folder)
+            files = adopted(replica, self._source.name, writable)
+            if files:
+                replica.apply(files, self._wall_ms())
+                self._source.shown.forget_names()
+            notes: list[RenderedFile] = []
+            for key in keys:
+                now, node = (
+                    self._source.shown.now(replica, key),
+                    visible_node(replica, key),
+                )
+                if now is not None and node is not None:
+                    content = self._source.shown.content(replica, key)
+                    digest = content_digest(content)
+                    time_ms = file_time(node, digest)
+                    notes.append(RenderedFile(now, digest, time_ms, content))
+            return notes
+
+        return self._in_owner(write)
+
+    def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
+        """Return those entries whose nodes are as their files, with their states."""
+
+        def with_state(replica: Replica, entry: BaselineEntry) -> BaselineEntry | None:
+            if (now := self._now(replica, entry.node)) is None:
+                return None
+            if now.file is None:
+                digest = content_digest(self._source.shown.content(replica, now.key))
+            else:
+                digest = bytes.fromhex(now.file.hash)
+            return replace(entry, state=now.state) if digest == entry.digest else None
+
+        found = self._in_owner(lambda each: [with_state(each, e) for e in entries])
+        return [*filter(None, found)]
+
+    def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]:
+        """Return the bytes that were agreed on last."""
+
+        def find(replica: Replica) -> dict[NodeKey, bytes]:
+            return replica.read_store(
+                lambda store: {
+                    each.node: read_content(store, self._source.folder, each) or b""
+                    for each in notes
+                }
+            )
+
+        return self._in_owner(find)
+
+    def save(
+        self,
+        notes: Sequence[BaselineEntry],
+        contents: Sequence[tuple[NodeKey, bytes]] = (),
+        gone: Sequence[NodeKey] = (),
+    ) -> None:
+        """Store agreements durably, and forget those on notes that are gone."""
+        if notes or gone:
+            self._in_owner(
+                lambda replica: self._source.write(replica, notes, contents, gone=gone)
+            )
+
+    def remove(
+        self, notes: Sequence[BaselineEntry], moved: Mapping[NodeKey, str | None]
+    ) -> set[NodeKey]:
+        """Move the nodes of notes to the trash, and forget what was agreed on them.
+
+        `moved` has the `moved_to` of each. Returns those that somebody has changed just
+        now; they stay.
+        """
+
+        def remove(replica: Replica) -> set[NodeKey]:
+            changed: set[NodeKey] = set()
+            commands: list[Executable] = []
+            for each in notes:
+                now = self._now(replica, each.node)
+                if now is not None and now.state != each.state:
+                    changed.add(each.node)
+                elif is_editor_key(each.node):
+                    commands += self._editor.deleting(
+                        replica, each.node, self._wall_ms()
+                    )
+                else:
+                    said = SaidItem(source=self._source.name, item=each.item)
+                    key, space = each.node, moved[each.node]
+                    trash = DeleteNode(key) if space is None else TrashMoved(key, space)
+                    commands += said, KeepSubtopics(key), trash
+            gone = [each.node for each in notes if each.node not in changed]
+            self._source.write(replica, gone=gone, commands=commands)
+            return changed
+
+        return self._in_owner(remove)
+
+    def restore(self, keys: Sequence[NodeKey]) -> list[NodeKey]:
+        """Bring nodes back from the trash; return those that are erased or expired."""
+
+        def restore(replica: Replica) -> list[NodeKey]:
+            nodes = filter(None, (any_node(replica, key) for key in keys))
+            commands: list[Executable] = [
+                RestoreNode(e.key) for e in nodes if not is_erased(e)
+            ]
+            for key in filter(is_editor_key, keys):
+                commands += self._editor.deleting(replica, key, None)
+            self._source.write(replica, commands=commands)
+            return [key for key in keys if self._now(replica, key) is None]
+
+        return self._in_owner(restore) if keys else []
+
+    def rename(self, notes: Sequence[BaselineEntry]) -> None:
+        """Give nodes the items that are agreed on now."""
+        items = {each.node: each.item for each in notes}
+
+        def rename(replica: Replica) -> None:
+            commands = [*self._names(replica).renaming(items)]
+            with self._source.linker(replica).moving(items):
+                self._source.write(replica, notes, commands=commands)
+
+        self._in_owner(rename)
+
+    def give_items(self, actions: Sequence[GiveItem]) -> None:
+        """Give nodes other items, or their first ones."""
+        if actions:
+            self._in_owner(
+                lambda replica: self._source.write(
+                    replica, commands=self._names(replica).giving(actions)
+                )
+            )
+
+    def rename_node(
+        self, agreed: BaselineEntry, key: NodeKey, item: str | None
+    ) -> BaselineEntry:
+        """Let a node with another key have a note from now on, and this item.
+
+        Without an item, the graph stays as it is.
+        """
+        state = b"" if is_note(agreed.path) else agreed.state
+        renamed = replace(agreed, node=key, item=item or agreed.item, state=state)
+
+        def rename(replica: Replica) -> None:
+            content = self._source.content(replica, agreed)
+            self._source.write(
+                replica,
+                [renamed],
+                [(key, content)] if content is not None else [],
+                gone=[agreed.node],
+                commands=self._names(replica).moving(key, item, agreed.item)
+                if item
+                else (),
+            )
+
+        self._in_owner(rename)
+        return renamed
+
+    def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
+        """Let links follow notes that got other names elsewhere: (note, new item)."""
+        if notes and not self._is_read_only():
+            self._in_owner(lambda replica: self._names(replica).mend_links(notes))
+
+    def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
+        """Say which files are about to be read, and which are not any more."""
+        items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
+        self._in_owner(
+            lambda replica: self._source.linker(replica).expected.change(*items)
+        )
+        while self._in_owner(
+            lambda each: self._source.linker(each).settle(self._wall_ms())
+        ):
+            pass
+
+    def _is_read_only(self) -> bool:
+        return self._in_owner(lambda replica: replica.is_read_only)
+
+    def _now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        if is_editor_key(key):
+            return self._editor.now(replica, key)
+        return self._source.shown.now(replica, key) or self._files.now(replica, key)
+
+    def _absence(self, replica: Replica, entry: BaselineEntry) -> Absence:
+        node, is_text = any_node(replica, entry.node), is_note(entry.path)
+        if node is not None and is_mixture(node):
+            is_own = first_meetings.has_own_part(replica, self._settings, node)
+            return Absence.MIXED if is_own or not is_text else Absence.DELETED
+        is_moved = node is not None and moved_to(node) and not replica.is_shared
+        gone = Absence.MOVED if is_moved else Absence.DELETED
+        if is_text:
+            return gone
+        if node is not None and node.deleted_ms is None:
+            return Absence.NO_FILE
+        files = self._editor if is_editor_key(entry.node) else self._files
+        file = files.last_file(replica, entry.node)
+        is_seen = file is None or supersedes(file, entry.digest, version_in(entry))
+        return gone if is_seen else Absence.UNSEEN
+
+    def _names(self, replica: Replica) -> NewNames:
+        return NewNames(
+            replica, self._source.notes(replica), self._source.shown, self._wall_ms
+        )

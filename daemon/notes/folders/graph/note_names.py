@@ -1,0 +1,160 @@
+"""Gives notes other names in the graph, and lets labels and links follow."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from posixpath import basename
+
+import msgspec
+
+from crdt.graph.commands import (
+    Executable,
+    MergeNode,
+    PatchNode,
+    PutBody,
+    SetOrigin,
+    text_tag,
+)
+from crdt.graph.origin import (
+    Origin,
+    former_items,
+    is_revived,
+    item_in,
+    item_tag,
+    origin_of,
+)
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import BaselineEntry, read_content
+from daemon.attachments.described import described_file
+from daemon.formats.labels import label_of
+from daemon.formats.markdown.note_bytes import TITLE, told_label
+from daemon.formats.markdown.note_paths import note_origin
+from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.markdown.relabelling import relabelling
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.graph.shown_notes import ShownNotes
+from daemon.notes.folders.note_paths import marked_path
+from daemon.notes.folders.reconcile.actions import GiveItem
+from daemon.notes.imports.changed_notes import SourceNotes
+from daemon.notes.links.upgrade import uses_legacy_rules
+from daemon.notes.moving.labels import label_at
+
+
+class NewNames:
+    """Renames the notes of one source, for the thread that owns the replica."""
+
+    def __init__(
+        self,
+        replica: Replica,
+        notes: SourceNotes,
+        shown: ShownNotes,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Change nothing yet."""
+        self._replica = replica
+        self._notes = notes
+        self._shown = shown
+        self._wall_ms = wall_ms
+
+    def renaming(self, items: Mapping[NodeKey, str]) -> Iterator[Executable]:
+        """Yield what gives nodes other items."""
+        for key, item in items.items():
+            node = visible_node(self._replica, key)
+            if node is not None:
+                origin = origin_of(node) or Origin(self._notes.source, item)
+                moved = msgspec.structs.replace(origin, item=item)
+                yield SetOrigin(key=key, origin=moved)
+                label = label_at(self._replica, node, item)
+                if label != node.label:
+                    yield PatchNode(key, label=label)
+
+    def giving(self, actions: Sequence[GiveItem]) -> Iterator[Executable]:
+        """Yield what gives nodes items of their own.
+
+        Equal notes with one name are one: another program has carried the file.
+        """
+        for each in actions:
+            key, first, item = each.node, each.first, each.item
+            if first and self._is_revived(first) and not self._is_revived(key):
+                # It is about to be merged again, so the other one keeps the name.
+                key, first = first, key
+                item = marked_path(self._item_of(key), key)
+            if first and self._content(first) == self._content(key) != b"":
+                yield MergeNode(key, first)
+            else:
+                yield from self.renaming({key: item})
+
+    def _is_revived(self, key: NodeKey) -> bool:
+        node = visible_node(self._replica, key)
+        return node is not None and origin_of(node) is not None and is_revived(node)
+
+    def _item_of(self, key: NodeKey) -> str:
+        node = visible_node(self._replica, key)
+        return (node and item_in(node.metadata)) or ""
+
+    def _content(self, key: NodeKey) -> bytes:
+        """Return the bytes of a note, or the hash of an attachment."""
+        if (now := self._shown.now(self._replica, key)) is not None:
+            return b"" if now.is_new else self._shown.content(self._replica, key)
+        node = visible_node(self._replica, key)
+        file = None if node is None else described_file(node)
+        return b"" if file is None else file.hash.encode()
+
+    def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
+        """Let links follow notes whose names lost against others: (note, new item).
+
+        Whoever knew the name here has done with the links what they wanted.
+        """
+        for agreed, item in notes:
+            name, former = _name_of(item), _name_of(agreed.item)
+            node = visible_node(self._replica, agreed.node)
+            if node is None or item_tag(agreed.item) in former_items(node.metadata):
+                continue
+            if name != former and self._notes.is_free(name, agreed.node):
+                commands = [*self._notes.mend_links(agreed.node, name, former)]
+                if commands:
+                    self._replica.apply(commands, self._wall_ms())
+
+    def moving(self, key: NodeKey, item: str, former: str) -> Iterator[Executable]:
+        """Yield what gives a note another item, and its name to the links to it."""
+        notes, name = self._notes, _name_of(item)
+        if notes.is_free(name, key):
+            yield from notes.relink(key, name, _name_of(former))
+        yield from self.renaming({key: item})
+
+    def relabel(self, agreed: BaselineEntry, folder: int) -> None:
+        """Bring the label of a node and the place where its note has it into step."""
+        key = agreed.node
+        node = self._shown.exported(self._replica, key)
+        origin = None if node is None else note_origin(node)
+        if node is None or origin is None or origin.source != self._notes.source:
+            return
+        path = origin.item[: -len(SUFFIX)]
+        is_legacy = uses_legacy_rules(self._replica)
+        if told_label(node, path, is_legacy=is_legacy) == label_of(node.node.label):
+            return
+        read = partial(read_content, folder=folder, note=agreed)
+        content = self._replica.read_store(read)
+        if content is None:
+            return
+        found = relabelling(
+            node, path, ArchivedFile(agreed.item, content), is_legacy=is_legacy
+        )
+        notes, commands = self._notes, list[Executable]()
+        if found.label is not None:
+            commands.append(PatchNode(key, label=found.label))
+        elif found.title is not None:
+            commands.append(PatchNode(key, metadata={TITLE: found.title}))
+        elif found.text is not None:
+            commands.append(PutBody(key, found.text, text_tag(node.body or "")))
+        elif found.path is not None and notes.is_free(basename(found.path), key):
+            item = f"{found.path}{SUFFIX}"
+            commands += self.moving(key, item, origin.item)
+        if commands:
+            self._replica.apply(commands, self._wall_ms())
+
+
+def _name_of(item: str) -> str:
+    """Return the name by which links mean a note."""
+    return basename(item)[: -len(SUFFIX)]

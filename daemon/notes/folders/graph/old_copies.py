@@ -1,0 +1,137 @@
+"""Lets a folder join that may be an old copy: it brings nothing back that is gone."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from functools import partial
+
+from crdt.graph.origin import became, is_erased, item_in, item_tag, origin_of
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.read_model.origins import item_key, item_keys
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    BaselineEntry,
+    FileMark,
+    NotesFolder,
+    content_digest,
+    write_agreed,
+)
+from daemon.attachments.described import described_file
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX, is_note, key_of
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.first_meetings import former_owners, former_self
+from daemon.notes.folders.in_owner import InOwner, in_groups
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.reconcile.versions import had_file
+
+
+def possible_nodes(
+    in_owner: InOwner, source: str, paths: Collection[str]
+) -> dict[str, list[NodeKey]]:
+    """Return the nodes of which files may be old versions, by their names.
+
+    The node that has the name now comes first. One whose present name another file has
+    is that other file.
+    """
+    if not paths:
+        return {}
+    keys = in_owner(lambda each: each.read_store(partial(item_keys, source=source)))
+    owners = defaultdict[str, list[NodeKey]](list)
+    for group in in_groups([*keys.values()], 500):
+        for tag, found in in_owner(partial(former_owners, keys=group)).items():
+            owners[tag] += found
+    present = {keys.get(item_at(path)) for path in paths}
+    possible: dict[str, list[NodeKey]] = {}
+    for path in paths if owners else ():
+        own, found = keys.get(item_at(path)), owners[item_tag(item_at(path))]
+        if nodes := [e for e in found if e == own] + [
+            e for e in found if e not in present
+        ]:
+            possible[path] = nodes
+    return possible
+
+
+def agree_on_old_notes(
+    in_owner: InOwner,
+    folder: int,
+    possible: dict[str, list[NodeKey]],
+    read: Callable[[Collection[str]], dict[str, bytes]],
+) -> None:
+    """Store that files agreed with their nodes once, as they are versions of them.
+
+    So each follows its node, as after a long pause. `read` returns what is in files.
+    """
+    taken = set[NodeKey]()
+
+    def agree(replica: Replica, contents: dict[str, bytes]) -> None:
+        notes: list[BaselineEntry] = []
+        bases: list[tuple[NodeKey, bytes]] = []
+        for path, content in contents.items():
+            file = ArchivedFile(item_at(path), content)
+            selves = [
+                (key, found)
+                for key in possible[path]
+                if key not in taken and (found := former_self(replica, key, file))
+            ]
+            if selves:
+                key, found = max(selves, key=lambda each: len(each[1].base))
+                digest = content_digest(found.base)
+                notes.append(
+                    BaselineEntry(key, found.item, path, UNMARKED, digest, b"")
+                )
+                bases.append((key, found.base))
+                taken.add(key)
+        replica.write_store(lambda store: write_agreed(store, folder, notes, bases))
+
+    for paths in in_groups(list(possible)):
+        in_owner(partial(agree, contents=read(paths)))
+
+
+def old_attachments(
+    in_owner: InOwner, possible: Mapping[str, list[NodeKey]], disk: NotesDisk
+) -> list[BaselineEntry]:
+    """Return entries for the attachments that are versions of their nodes."""
+    entries: dict[NodeKey, BaselineEntry] = {}
+    for path, keys in possible.items():
+        nodes = [*filter(None, (in_owner(partial(any_node, key=e)) for e in keys))]
+        if all(
+            not e.deleted_ms and item_in(e.metadata) == item_at(path) for e in nodes
+        ):
+            continue  # the cycle compares these, and its worker hashes them
+        with suppress(NoteChangedError):
+            mark = disk.mark(path) or UNMARKED
+            digest = disk.sha256(path, mark)
+            for node in nodes:
+                file, key = described_file(node), node.key
+                if key not in entries and file and had_file(file, digest):
+                    entry = BaselineEntry(key, item_at(path), path, mark, digest, b"")
+                    entries[key] = entry
+                    break
+    return [*entries.values()]
+
+
+def may_be_erased(
+    replica: Replica, folder: NotesFolder, path: str, mark: FileMark
+) -> bool:
+    """Whether a new file may be an old copy of an erased node.
+
+    An erasure leaves no hash. So it must have the first or last name of such a node,
+    and be older than the erasure, or have been in the folder when that was added.
+    """
+    item, source = item_at(path), folder.source
+    name = item[: -len(SUFFIX)] if is_note(item) else item
+    key = replica.read_store(partial(item_key, source=source, item=item))
+    for each in (key,) if key else (key_of(name), key_of(f"{source}/{name}")):
+        node = any_node(replica, each)
+        if node is None or not is_erased(node) or became(node):
+            continue
+        origin = origin_of(node)
+        if origin.source == source if origin else node.type in (NOTE_TYPE, FILE_TYPE):
+            until_ms = max(node.deleted_ms or 0, folder.added_ms)
+            return mark.size > 0 and mark.time_ns // 1_000_000 <= until_ms
+    return False

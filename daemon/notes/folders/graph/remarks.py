@@ -1,0 +1,68 @@
+"""Finds the notes that are synced although their front matter cannot be read.
+
+A remark follows from the bytes that were agreed on. So it is the same on each device
+and after a restart, however the note was read.
+"""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+
+from crdt.errors import InvalidError
+from crdt.graph.origin import shown_metadata
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import IGNORED, BaselineEntry
+from daemon.formats.markdown import note_text, notes
+from daemon.formats.markdown.notes import is_note
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.graph.folder_source import FolderSource
+from daemon.notes.folders.in_owner import InOwner, in_groups
+from fractality_client.messages import join_messages
+
+
+class Remarks:
+    """The remarks on the notes of one folder."""
+
+    def __init__(self, in_owner: InOwner, source: FolderSource) -> None:
+        """Know of none."""
+        self._in_owner = in_owner
+        self._source = source
+        self._faults: dict[NodeKey, str] = {}
+        self.by_path: Mapping[str, str] = {}
+
+    def update(self, baseline: Baseline) -> None:
+        """Check the notes whose bytes have changed. Blocks."""
+        agreed, keys, baseline.rewritten = baseline.entries, baseline.rewritten, set()
+        changed = [e for e in map(agreed.get, keys) if e and is_note(e.path)]
+        for group in in_groups(changed):
+            contents = self._in_owner(partial(self._without_metadata, group))
+            for each in group:
+                self._faults[each.node] = _fault(each, contents.get(each.node, b""))
+        self._faults = {k: e for k, e in self._faults.items() if e and k in agreed}
+        self.by_path = {
+            agreed[key].path: each
+            for key, each in self._faults.items()
+            if agreed[key].file != IGNORED
+        }
+
+    def _without_metadata(
+        self, agreed: Sequence[BaselineEntry], replica: Replica
+    ) -> dict[NodeKey, bytes]:
+        """Return the bytes of the notes whose front matter gave no metadata."""
+        return {
+            each.node: self._source.content(replica, each) or b""
+            for each in agreed
+            if (node := visible_node(replica, each.node)) is None
+            or not shown_metadata(node.metadata)
+        }
+
+
+def _fault(note: BaselineEntry, content: bytes) -> str:
+    with suppress(InvalidError):
+        if note_text.part(content).front:
+            faults = notes.parse(ArchivedFile(note.item, content)).faults
+            return join_messages([each.detail for each in faults], "; ")
+    return ""

@@ -1,0 +1,236 @@
+"""Shows the nodes of a source as notes, for the thread that owns the replica."""
+
+import hashlib
+from collections.abc import Iterable
+from functools import partial
+from posixpath import basename, join
+from typing import Final
+
+import msgspec
+
+from crdt.graph.derived import is_derived
+from crdt.graph.file_modes import shared_mode
+from crdt.graph.origin import (
+    Origin,
+    is_made_in,
+    is_mixture,
+    is_unused,
+    origin_of,
+    shown_metadata,
+)
+from crdt.graph.records import TOPIC_TYPE, Edge, Node
+from crdt.ids import NodeKey
+from crdt.index.graph_index import VISIBLE
+from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.origins import derived_among, read_origins
+from crdt.read_model.rows import read_edges
+from crdt.replica.replica import Replica
+from crdt.store.bodies import body_hash
+from daemon.formats.markdown.note_bytes import written_note
+from daemon.formats.markdown.note_names import NoteNames, folded
+from daemon.formats.markdown.note_paths import (
+    label_name,
+    note_origin,
+    note_paths,
+    tag_of,
+)
+from daemon.formats.markdown.notes import SUFFIX, TAGGED, is_note
+from daemon.formats.records import ExportedNode
+from daemon.notes.folders.note_paths import marked_path
+from daemon.notes.folders.reconcile.states import NodeNow
+from daemon.notes.moving.places import new_note_folder
+
+_DIGEST_BYTES: Final = 16
+_encode: Final = msgspec.json.Encoder(order="deterministic").encode
+
+
+class ShownNotes:
+    """The nodes of one source, as their notes show them."""
+
+    def __init__(self, source: str, *, has_new_thoughts: bool) -> None:
+        """Read nothing yet; with `has_new_thoughts`, those without a source, too."""
+        self._source = source
+        self._has_new_thoughts = has_new_thoughts
+        self._items: dict[NodeKey, str] = {}
+        self._names: NoteNames | None = None
+
+    def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        """Return a node, None if it is not visible or of another source."""
+        node = visible_node(replica, key)
+        origin = self._learn_item(replica, key, node)
+        if node is None or origin is None or not is_note(origin.item):
+            return None
+        number = replica.index.keys.number(key)
+        text = replica.read_store(partial(body_hash, number=number))
+        unusual, removed = _edges(replica, _unusual_edges(replica, number))
+        explicit = [each for each in unusual if not is_derived(each)]
+        edges = [(e.type, str(e.target)) for e in _without_topics(replica, explicit)]
+        edges += (("", tag) for tag in removed)
+        # If the path says it, the note needs no `title`.
+        is_named = basename(origin.item) == f"{node.label}{SUFFIX}"
+        shown = (
+            node.label,
+            shown_metadata(node.metadata),
+            (origin.front, origin.form),
+            text.hex(),
+            sorted(edges),
+            is_named,
+        )
+        digest = hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES]
+        return NodeNow(
+            key,
+            origin.item,
+            digest,
+            is_new=origin_of(node) is None,
+            is_born_as_file=is_made_in(node),
+            may_name_others=bool(explicit or removed) or origin_of(node) is None,
+            mode=shared_mode(node.metadata),
+        )
+
+    def _learn_item(
+        self, replica: Replica, key: NodeKey, node: Node | None
+    ) -> Origin | None:
+        """Return where a node has its note or file, None if it has none here."""
+        origin = (
+            None if node is None else origin_of(node) or self._place_of(replica, node)
+        )
+        if (
+            node is None
+            or not origin
+            or origin.source != self._source
+            or is_mixture(node)
+        ):
+            if self._items.pop(key, None) is not None:
+                self._names = None
+            return None
+        if self._items.get(key) != origin.item:
+            self._items[key] = origin.item
+            self._names = None
+        return origin
+
+    def forget_names(self) -> None:
+        """Read anew by which names links mean notes and files."""
+        self._names = None
+
+    def all_keys(self, replica: Replica) -> list[NodeKey]:
+        """Return the nodes of the source, and all others that may have a note."""
+        if self._has_new_thoughts:
+            index = replica.index
+            numbers = range(1, len(index.keys) + 1)
+            return [index.keys.key(n) for n in numbers if index.states[n] == VISIBLE]
+        origins = replica.read_store(partial(read_origins, source=self._source))
+        return [key for key, _ in origins]
+
+    def _place_of(self, replica: Replica, node: Node) -> Origin | None:
+        """Return where a thought gets a note that has none."""
+        is_bare_topic = node.type == TOPIC_TYPE and not node.has_body
+        if not self._has_new_thoughts or is_bare_topic:
+            return None
+        path = note_paths([ExportedNode(node)]).get(node.key)
+        if path is None:
+            return None
+        if node.type == TOPIC_TYPE:
+            path = label_name(node.label) or path  # nobody has chosen its key
+        folder = "" if "/" in path else new_note_folder(replica, self._source)
+        item = join(folder, f"{path}{SUFFIX}")
+        if node.type == TOPIC_TYPE and self._has_namesake(node.key, item):
+            item = marked_path(item, node.key)  # else it would take that note's links
+        return Origin(self._source, item)
+
+    def _has_namesake(self, key: NodeKey, item: str) -> bool:
+        """Whether another note has the same file name."""
+        name = folded(basename(item))
+        others = (each for other, each in self._items.items() if other != key)
+        return any(folded(basename(each)) == name for each in others)
+
+    def content(self, replica: Replica, key: NodeKey) -> bytes:
+        """Return the bytes of the note of a visible node."""
+        exported = self.exported(replica, key)
+        if exported is None:
+            return b""
+        number, path = replica.index.keys.number(key), self._items[key][: -len(SUFFIX)]
+        edges, removed = _edges(replica, replica.index.edges.outgoing(number))
+        edges = _without_topics(replica, edges)
+        if note_origin(exported) is not None and _shows_no_links(edges):
+            tags = [
+                each for each in edges if each.type == TAGGED and tag_of(each.target)
+            ]
+            return written_note(exported, tags, path, NoteNames({}), removed).content
+        for edge in edges:
+            if edge.target not in self._items:
+                # It may have come just now, and nobody has told of it yet.
+                self._learn_item(
+                    replica, edge.target, visible_node(replica, edge.target)
+                )
+        if self._names is None:
+            self._names = self._read_names(replica)
+        return written_note(exported, edges, path, self._names, removed).content
+
+    def exported(self, replica: Replica, key: NodeKey) -> ExportedNode | None:
+        """Return a node as an export has it, None if it is not visible."""
+        node = visible_node(replica, key)
+        if node is None:
+            return None
+        shown = msgspec.structs.replace(node, metadata=shown_metadata(node.metadata))
+        text = body_text(replica, key)
+        return ExportedNode(shown, body=text, origin=origin_of(node))
+
+    def _read_names(self, replica: Replica) -> NoteNames:
+        origins = replica.read_store(partial(read_origins, source=self._source))
+        paths = {origin.item: key for key, origin in reversed(origins)}
+        return NoteNames(
+            {key: item[: -len(SUFFIX)] for item, key in paths.items() if is_note(item)},
+            files={key: item for item, key in paths.items() if not is_note(item)},
+        )
+
+
+def _shows_no_links(edges: Iterable[Edge]) -> bool:
+    """Whether all edges follow from the text or lead to tags."""
+    return all(
+        is_derived(each) or (each.type == TAGGED and tag_of(each.target))
+        for each in edges
+    )
+
+
+def _without_topics(replica: Replica, edges: Iterable[Edge]) -> list[Edge]:
+    """Leave out explicit edges to topics without a file: their keys are random."""
+
+    def is_left_out(edge: Edge) -> bool:
+        node = None if is_derived(edge) else visible_node(replica, edge.target)
+        return node is not None and node.type == TOPIC_TYPE and origin_of(node) is None
+
+    return [each for each in edges if not is_left_out(each)]
+
+
+def _unusual_edges(replica: Replica, number: int) -> list[int]:
+    """Return the edges from a node, but for derived ones that lead to visible nodes."""
+    index = replica.index
+    numbers = index.edges.outgoing(number)
+    derived = replica.read_store(partial(derived_among, numbers=numbers))
+    return [
+        at
+        for at in numbers
+        if at not in derived or index.states[index.edges.targets[at]] != VISIBLE
+    ]
+
+
+def _edges(replica: Replica, numbers: Iterable[int]) -> tuple[list[Edge], set[str]]:
+    """Return the visible ones of some edges, and the tags that a person has removed."""
+    index = replica.index
+    edges: list[Edge] = []
+    removed: set[str] = set()
+    for edge in replica.read_store(lambda store: [*read_edges(store, index, numbers)]):
+        tag = tag_of(edge.target) if edge.type == TAGGED else None
+        if not edge.is_deleted and index.is_visible(edge.target):
+            edges.append(edge)
+        elif tag is not None and _is_removed(replica, edge):
+            removed.add(tag)
+    return edges, removed
+
+
+def _is_removed(replica: Replica, edge: Edge) -> bool:
+    """Whether a person has deleted an edge that is not visible, or its target."""
+    if edge.is_deleted:
+        return not is_derived(edge)
+    target = any_node(replica, edge.target)
+    return target is not None and not is_unused(target)

@@ -1,0 +1,123 @@
+"""Clears a shared path of personal nodes, in the personal space's thread.
+
+Rule: a node goes to the trash only if the shared folder has had all its content. Any
+other one moves to a personal folder beside it, so its text is neither lost nor shared.
+"""
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from functools import partial
+from itertools import filterfalse
+from pathlib import Path
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.graph.commands import Executable, SetOrigin, TrashMoved
+from crdt.graph.origin import MOVED, item_in, origin_of
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
+from crdt.read_model.origins import keys_below
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import (
+    BaselineEntry,
+    content_digest,
+    read_agreed,
+    read_notes_folders,
+)
+from daemon.attachments.described import described_file
+from daemon.formats.folder_marker import NOT_SHARED
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.shown_notes import ShownNotes
+from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.links.placeholders import unneeded
+
+
+class SharedPath(msgspec.Struct, frozen=True):
+    """A folder of a shared space in a vault."""
+
+    space: str
+    vault: str
+    """The source of the vault."""
+    path: str
+
+
+def twin_items(replica: Replica, place: SharedPath) -> dict[NodeKey, str]:
+    """Return the personal nodes at a shared path, with their paths in that folder."""
+    keys = replica.read_store(
+        partial(keys_below, source=place.vault, folder=place.path)
+    )
+    nodes = filter(None, (visible_node(replica, key) for key in keys))
+    return {e.key: (item_in(e.metadata) or "")[len(place.path) + 1 :] for e in nodes}
+
+
+def shared_hashes(folder: Path, paths: Iterable[str]) -> dict[str, bytes]:
+    """Return the SHA-256 of those of some files that are shared; empty if deleted."""
+    disk, found = disk_at(folder), dict[str, bytes]()
+    disk.ignore.read()
+    for path in filterfalse(disk.is_ignored, paths):
+        with suppress(NoteChangedError):
+            mark = disk.mark(spelt := disk.spelt(path))
+            found[path] = disk.sha256(spelt, mark) if mark else b""
+    return found
+
+
+def baseline_of(replica: Replica, folder: str) -> list[BaselineEntry]:
+    """Return the stored baseline of the notes folder at a path."""
+    return [
+        entry
+        for number, each in replica.read_store(read_notes_folders).items()
+        if each.path == folder
+        for entry in replica.read_store(partial(read_agreed, folder=number))
+    ]
+
+
+def clear_twins(
+    replica: Replica,
+    place: SharedPath,
+    keys: Iterable[NodeKey],
+    crossed: Mapping[NodeKey, tuple[bytes, BaselineEntry | None]],
+    now_ms: int,
+) -> None:
+    """Clear some nodes; `crossed` has the hash and the baseline of each shared file."""
+    shown = ShownNotes(place.vault, has_new_thoughts=False)
+    commands: list[Executable] = []
+    for node in filter(None, (visible_node(replica, key) for key in keys)):
+        origin = origin_of(node)
+        if origin is None or not origin.item.startswith(f"{place.path}/"):
+            continue
+        known = crossed.get(node.key)
+        if known and known[1] is None and MOVED in node.metadata:
+            known = None  # it had no file, so somebody took it out of the trash
+        if known and _has_crossed(replica, shown, node, *known):
+            commands.append(TrashMoved(node.key, place.space))
+        else:
+            item = place.path + NOT_SHARED + origin.item[len(place.path) :]
+            commands.append(SetOrigin(key=node.key, origin=replace(origin, item=item)))
+    replica.apply(commands, now_ms, UNDO_REQUEST)
+    # Else their tags and placeholders would stay.
+    index = replica.index
+    moved = (index.keys.number(e.key) for e in commands if isinstance(e, TrashMoved))
+    edges = (each for number in moved for each in index.edges.outgoing(number))
+    targets = {index.keys.key(index.edges.targets[each]) for each in edges}
+    replica.apply(unneeded(replica, targets), now_ms, UNDO_REQUEST)
+
+
+def _has_crossed(
+    replica: Replica,
+    shown: ShownNotes,
+    node: Node,
+    file: bytes,
+    entry: BaselineEntry | None,
+) -> bool:
+    if (described := described_file(node)) is not None:
+        digest = bytes.fromhex(described.hash)
+    elif (now := shown.now(replica, node.key)) is None:
+        return False
+    elif entry is not None and entry.state == now.state:
+        return True
+    else:
+        digest = content_digest(shown.content(replica, node.key))
+    return file.startswith(digest) or (entry is not None and entry.digest == digest)

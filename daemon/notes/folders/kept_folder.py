@@ -1,0 +1,117 @@
+"""Syncs one folder with three threads: a watcher, the cycle, and its worker."""
+
+import queue
+import threading
+from collections.abc import Callable, Collection, Mapping
+from pathlib import Path
+from typing import Final, TypeAlias
+
+import msgspec
+
+from crdt.ids import has_control_characters
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import NotesFolder
+from daemon.core.clocks import Clocks
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.in_owner import Answer, InOwner
+from daemon.notes.folders.kinds.file_bytes import FileBytes
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.runner import CycleRunner
+from daemon.notes.folders.watching import Watcher
+from daemon.notes.foreign_files import CONFLICT_COPY, is_conflict_copy
+from daemon.notes.links.linker import GetLinker
+
+_Jobs: TypeAlias = queue.SimpleQueue[Callable[[], None] | None]
+_END_SECONDS: Final = 3.0
+
+
+class Activity(msgspec.Struct):
+    """Grows while the threads of a folder work. If a disk hangs, it does not."""
+
+    count: int = 0
+
+    def advance(self) -> None:
+        """Note that something was done."""
+        self.count += 1
+
+
+class KeptFolder:
+    """A folder that is kept in step until `end`."""
+
+    def __init__(
+        self,
+        root: Path,
+        cycle: FolderCycle,
+        progress: Activity,
+        jobs: _Jobs,
+        editor: EditorChoice = NO_EDITOR_FILES,
+    ) -> None:
+        """Begin at once."""
+        self.progress: Final = progress
+        self.cycle: Final = cycle
+        self.runner: Final = CycleRunner(cycle)
+        self.watcher: Final = Watcher(root, self._files_changed, editor)
+        self._jobs = jobs
+        threading.Thread(target=self._work, name="attachments", daemon=True).start()
+        # Else a change after the first look could stay unseen.
+        self.runner.begin(self.watcher.wait)
+
+    @property
+    def is_in_step(self) -> bool:
+        """Whether both sides are equal: nothing waits, is unseen, or is left out."""
+        return (
+            self.watcher.is_watching
+            and self.runner.is_idle
+            and all(why == CONFLICT_COPY for why in self.runner.left_out.values())
+        )
+
+    def end(self) -> None:
+        """Stop, and wait a little for what is just being written."""
+        self.watcher.end()
+        self.runner.end(_END_SECONDS)
+        self._jobs.put(None)
+
+    def _work(self) -> None:
+        while (job := self._jobs.get()) is not None:
+            job()
+
+    def _files_changed(self, paths: Collection[str] | None) -> None:
+        if paths is not None:
+            named = self.runner.left_out
+            if any(
+                path in named or is_conflict_copy(path) or has_control_characters(path)
+                for path in paths
+            ):
+                paths = None  # looking at all names such a file, or forgets it
+        self.runner.files_changed(paths)
+
+
+def kept_folder(
+    number: int,
+    folder: NotesFolder,
+    in_owner: InOwner,
+    clocks: Clocks,
+    files: FileBytes,
+    *,
+    get_linker: GetLinker,
+    space: str | None,
+    is_read_only: Callable[[], bool],
+    neighbours: Callable[[], Mapping[str, str]] = dict,
+) -> KeptFolder:
+    """Begin to keep a folder in step; `number` is its number in the store.
+
+    `space` is the id of its shared space, None for the personal one.
+    """
+    progress = Activity()
+
+    def counted(task: Callable[[Replica], Answer]) -> Answer:
+        progress.advance()
+        return in_owner(task)
+
+    graph = FolderGraph(counted, get_linker, number, folder, clocks.wall_ms)
+    disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
+    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, neighbours)
+    cycle = FolderCycle(disk, graph, deps)
+    return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

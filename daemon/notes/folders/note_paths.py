@@ -1,0 +1,157 @@
+"""Tells which files of a folder are notes, and which paths a note may have there.
+
+Names from other devices are checked like all that comes from outside: none leads out of
+the folder, or to a hidden file other than those of `editor_paths`.
+"""
+
+import hashlib
+import re
+import unicodedata
+from collections.abc import Container, Iterable
+from enum import Enum, auto
+from pathlib import PurePosixPath
+from posixpath import splitext
+from typing import Final
+
+from crdt.ids import NodeKey
+from daemon.formats.markdown.notes import SUFFIX, is_note
+from daemon.notes.folders.editor_paths import ALL_EDITOR_FILES, EDITOR_FOLDER
+from daemon.notes.foreign_files import is_foreign, is_helper
+from fractality_client import platform
+
+STATUS_NOTE: Final = "Fractality status.md"
+"""At the top of a folder, it tells of this device alone, so it does not sync."""
+_FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f]|[. ]+(?=/|\.md$)')
+"""What Windows does not allow in a name, and so many disks that it has formatted."""
+_MISREAD: Final = re.compile(
+    r"^(con|prn|aux|nul|con(in|out)\$|(com|lpt)[\d¹²³]) *(?=\.|$)|[. ]$|~\d$",
+    re.IGNORECASE,
+)
+"""What Windows takes for a device, drops, or takes for the short name of a folder."""
+_ENDING: Final = re.compile(r"\.\w{1,20}")
+_PORTABLE_CHARACTERS: Final = 40
+_MAX_PART_BYTES: Final = 255
+_MAX_PATH_BYTES: Final = 3_000
+
+
+class SyncKind(Enum):
+    """In this order files are read, so that links find their targets."""
+
+    ATTACHMENT = auto()
+    NOTE = auto()
+    EDITOR = auto()
+
+
+def kind_at(path: str) -> SyncKind:
+    """Return the kind of a synced file."""
+    if path.startswith(f"{EDITOR_FOLDER}/"):
+        return SyncKind.EDITOR
+    return SyncKind.NOTE if is_note(path) else SyncKind.ATTACHMENT
+
+
+def is_synced(path: str) -> bool:
+    """Whether a file is synced, unless it is ignored."""
+    if ALL_EDITOR_FILES.has_file(path):
+        return is_safe_path(path) and not is_foreign(path)
+    return is_kept_note(path) or is_kept_attachment(path)
+
+
+def is_kept_note(path: str) -> bool:
+    """Whether the file at a path in the folder is a note that is kept in step."""
+    return is_note(path) and path != STATUS_NOTE and not is_foreign(path)
+
+
+def is_kept_attachment(path: str) -> bool:
+    """Whether a file is an attachment that is kept in step: whole, and not hidden."""
+    return _is_plain_attachment(path) and not is_foreign(path)
+
+
+def may_be_attachment(item: str) -> bool:
+    """Whether a node with this item is an attachment, if only of an earlier release."""
+    return _is_plain_attachment(item) and (is_helper(item) or not is_foreign(item))
+
+
+def is_device_file(path: str) -> bool:
+    """Whether a file syncs only where an earlier release has synced it."""
+    return path == STATUS_NOTE or is_helper(path)
+
+
+def _is_plain_attachment(path: str) -> bool:
+    return (
+        not is_note(path)
+        and is_safe_path(path)
+        and not any(part.startswith(".") for part in path.split("/"))
+    )
+
+
+def second_version(path: str, digest: bytes) -> str:
+    """Return the path for a version of a file that lost its name to a newer one."""
+    stem, ending = _split_ending(path)
+    return f"{stem} (conflicted copy {digest.hex()[:6]}){ending}"
+
+
+def item_at(path: str) -> str:
+    """Return the name in its source of the note at a path."""
+    return unicodedata.normalize("NFC", path)
+
+
+def is_safe_item(item: str) -> bool:
+    """Whether an item can be the path of a synced file inside a folder."""
+    return is_synced(item) and is_safe_path(item)
+
+
+def is_safe_path(path: str) -> bool:
+    """Whether a path can be that of a file inside a folder."""
+    parts = path.split("/")
+    return (
+        "\0" not in path
+        and path.encode(errors="replace").decode() == path  # no bytes but UTF-8
+        and len(path.encode()) <= _MAX_PATH_BYTES
+        and all(part and len(part.encode()) <= _MAX_PART_BYTES for part in parts)
+    )
+
+
+def folded(path: str) -> str:
+    """Return what two paths have in common that some disks take for one."""
+    return unicodedata.normalize("NFC", path).casefold()
+
+
+def portable_path(path: str) -> str:
+    """Return a path like this one that every disk allows."""
+    stem, ending = _split_ending(path)
+    parts = [
+        part[:_PORTABLE_CHARACTERS] for part in _FORBIDDEN.sub("_", stem).split("/")
+    ]
+    parts[-1] += f"~{hashlib.sha256(path.encode()).hexdigest()[:6]}{ending}"
+    return "/".join(_MISREAD.sub(r"_\g<0>_", part) for part in parts)
+
+
+def next_path(path: str, to: str) -> str:
+    """Return where a file goes on its way to another path.
+
+    If it is in its own way, as from `tea` to `tea/tea` or back, it first steps aside.
+    """
+    outer, inner = sorted((path, to), key=len)
+    return portable_path(outer) if is_any_below([inner], {outer}) else to
+
+
+def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
+    """Whether one of the `others` is the name of a folder of one of these paths."""
+    return any(str(e) in others for path in paths for e in PurePosixPath(path).parents)
+
+
+def local_path(item: str) -> str:
+    """Return an item as it is, or a path like it if this system does not allow it."""
+    return item if platform.allows_path(item) else portable_path(item)
+
+
+def marked_path(path: str, key: NodeKey) -> str:
+    """Return another path for the file of a node, the same on all devices."""
+    mark = hashlib.sha256(key.encode()).hexdigest()[:6]
+    stem, ending = _split_ending(path)
+    return f"{stem}~{mark}{ending}"
+
+
+def _split_ending(path: str) -> tuple[str, str]:
+    stem, ending = (path[: -len(SUFFIX)], SUFFIX) if is_note(path) else splitext(path)
+    return (stem, ending) if _ENDING.fullmatch(ending) else (path, "")

@@ -1,0 +1,699 @@
+"""Reads and writes the notes of one folder, beside the programs that edit them.
+
+Rules of this file:
+
+1. A note appears under its name only when it is whole and flushed.
+2. Before a file is replaced, moved or removed, it is compared with what was read. If it
+   was changed since, it stays, and `NoteChangedError` says so. What took its place is
+   compared once more: another program may have saved it in between.
+3. Nothing is read or written through a symbolic link, or by a name that the system
+   misreads, as Windows does with a backslash, `a:b` and `NUL`.
+4. What is wrong with one file or subfolder is no fault of the folder. One that the
+   system lists is never reported as gone.
+5. A temporary file is at no moment open to more people than the note will be.
+"""
+
+import hashlib
+import os
+import posixpath
+import secrets
+import stat
+import time
+import unicodedata
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path, PurePosixPath
+from typing import BinaryIO, Final
+
+from crdt.graph.file_modes import READABLE
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import (
+    YOUNG,
+    FileMark,
+    NotesFolder,
+    PlannedWrite,
+)
+from daemon.formats.folder_marker import is_marked_for
+from daemon.formats.markdown.notes import is_note
+from daemon.notes import foreign_files
+from daemon.notes.folders.disk.classifier import PathClassifier, PathVerdict
+from daemon.notes.folders.disk.errors import (
+    BLOCKS,
+    CHANGED,
+    FAULTS,
+    HELD,
+    LINKED,
+    MISSING_DISK,
+    REFUSED,
+    REFUSED_NAMES,
+    UNOPENABLE,
+    BlockedFileError,
+    NameRefusedError,
+    NameTakenError,
+    NoteChangedError,
+    changes,
+    folder_faults,
+    read_failure,
+)
+from daemon.notes.folders.disk.flush_group import FlushGroup
+from daemon.notes.folders.disk.ignore_file import IgnoreFile
+from daemon.notes.folders.disk.inner_mounts import InnerMounts
+from daemon.notes.folders.disk.marker_stamp import MarkerStamp, marker_stamp
+from daemon.notes.folders.disk.modes import PERMISSIONS, first_mode
+from daemon.notes.folders.disk.settings_files import SettingsFiles
+from daemon.notes.folders.disk.subfolders import Subfolders
+from daemon.notes.folders.disk.walk import files_below, has_vanished
+from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
+from daemon.notes.folders.note_paths import (
+    SyncKind,
+    folded,
+    item_at,
+    kind_at,
+    marked_path,
+    second_version,
+)
+from daemon.sync.store_and_forward.careful_renames import exchange, rename_if_free
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
+from fractality_client import platform
+from fractality_client.messages import message_of
+
+MAX_FILES: Final = 400_000
+_CHUNK_BYTES: Final = 1024 * 1024
+_NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
+_TICK_NS: Final = 2_100_000_000
+"""Disks with FAT note times only to two seconds."""
+
+
+class NotesDisk:
+    """The files of one folder. All methods block and raise `FolderFaultError`."""
+
+    def __init__(
+        self,
+        folder: NotesFolder,
+        advance: Callable[[], object] = bool,
+        space: str | None = None,
+    ) -> None:
+        """Touch nothing yet; `advance` is told whenever work goes on.
+
+        `space` is the id of the shared space whose marker the folder must have.
+        """
+        self._space = space
+        self._advance = advance
+        self._name = Path(folder.path).name
+        self._root = Path(platform.long_path(folder.path))
+        self._start = os.path.join(self._root, "")
+        self._moved: dict[str, str] = {}
+        """For files that seem gone, the unreadable file or folder that may be each."""
+        self._mount = folder.mount
+        self._prefix = f".fractality-{folder.mark}-"
+        self.ignore: Final = IgnoreFile(self._root, folder.shared_paths)
+        self.settings: Final = SettingsFiles(self._root)
+        self.mounts: Final = InnerMounts(folder.path, folder.inner_mounts)
+        self.folders: Final = Subfolders(self._root, self.mounts)
+        chosen = EditorChoice(folder.syncs_settings, folder.syncs_plugins)
+        self.editor: Final = chosen if space is None else NO_EDITOR_FILES
+
+    @property
+    def name(self) -> str:
+        """The name of the folder."""
+        return self._name
+
+    def check(self) -> int:
+        """Return the inode of the folder itself, if it is there."""
+        if self._mount is not None and not os.path.ismount(self._mount):
+            # An empty folder stays where a disk was: its notes were not deleted.
+            raise FolderFaultError(FolderFault.ABSENT)
+        try:
+            found = self._root.stat()
+        except PermissionError as error:
+            raise FolderFaultError(FolderFault.UNREADABLE) from error
+        except OSError as error:
+            raise FolderFaultError(FolderFault.ABSENT) from error
+        if not stat.S_ISDIR(found.st_mode):
+            raise FolderFaultError(FolderFault.ABSENT)
+        # Before its ignore file or its marker gets the blame.
+        with folder_faults(FolderFault.UNREADABLE):
+            os.scandir(self._root).close()
+        if self._space is not None and not is_marked_for(self._root, self._space):
+            # A personal notes folder around it may have put its own files here.
+            raise FolderFaultError(FolderFault.UNMARKED)
+        return found.st_ino
+
+    def marker_stamp(self) -> MarkerStamp | None:
+        """Return the stamp of a shared folder's marker; None for a personal folder."""
+        if self._space is None:
+            return None
+        if (found := marker_stamp(self._root)) is None:
+            raise FolderFaultError(FolderFault.UNMARKED)
+        return found
+
+    def is_ignored(self, path: str) -> bool:
+        """Whether this device leaves a file alone."""
+        if kind_at(path) is SyncKind.EDITOR and not self.editor.has_file(path):
+            return True
+        return self.ignore.rules.ignores(path)
+
+    def classifier(self, is_wanted: Callable[[str], bool]) -> PathClassifier:
+        """Return what judges paths by the present rules."""
+        rules = self.ignore.rules
+        return PathClassifier(self._root, rules, self.editor, self.mounts, is_wanted)
+
+    def is_folding(self) -> bool:
+        """Whether the disk takes names for one that differ only in case."""
+        try:
+            temporary = self.prepare(f"{self._prefix}probe", [])
+        except BlockedFileError as error:
+            raise FolderFaultError(FolderFault.FAILING) from error
+        try:
+            return self.has(temporary.upper())
+        finally:
+            self.discard(temporary)
+
+    def allowed_mode(self) -> int | None:
+        """Return the bits that the umask leaves, None if the disk keeps no modes."""
+        probe = self._root / self.aside("probe")
+        with folder_faults():
+            file = platform.open_file(probe, _NEW_FILE, PERMISSIONS)
+        try:
+            allowed = os.fstat(file).st_mode & PERMISSIONS
+            for mode in (0o600, 0o744):
+                platform.set_mode(file, mode)
+                if os.fstat(file).st_mode & PERMISSIONS != mode:
+                    return None
+        except OSError:
+            return None
+        finally:
+            os.close(file)
+            self.discard(probe.name)
+        return allowed
+
+    def mode(self, path: str, mark: FileMark | None = None) -> int | None:
+        """Return the mode of a file; None if there is none, or not the marked one."""
+        try:
+            found = os.lstat(self._at(path))
+        except OSError:
+            return None
+        is_same_file = stat.S_ISREG(found.st_mode) and (
+            not mark or _is_marked(found, mark)
+        )
+        return found.st_mode & PERMISSIONS if is_same_file else None
+
+    def set_mode(self, path: str, mark: FileMark, mode: int) -> None:
+        """Give the marked file a mode, or raise `NoteChangedError`."""
+        self.check_reachable(path)
+        with self._faults(), changes(), self._open(path) as file:
+            if not _is_marked(os.fstat(file.fileno()), mark):
+                raise NoteChangedError(CHANGED)
+            platform.set_mode(file.fileno(), mode)
+
+    def scan(
+        self,
+        is_wanted: Callable[[str], bool] = is_note,
+        passed: dict[str, str] | None = None,
+    ) -> dict[str, FileMark]:
+        """Return the mark of each note, or other file, by its path in the folder.
+
+        `passed` gets the files and folders that the person would miss, with reasons;
+        for that, `is_wanted` must accept all files that sync.
+        """
+        found: dict[str, FileMark] = {}
+        passed = {} if passed is None else passed
+        with folder_faults(FolderFault.UNREADABLE):
+            for path, entry, verdict in self._files(is_wanted, passed):
+                self._advance()
+                if verdict is not None:
+                    continue
+                if len(found) == MAX_FILES:
+                    raise FolderFaultError(FolderFault.CROWDED)
+                try:
+                    # On Windows, `entry.stat` lacks the inode.
+                    found[path] = _mark(entry.path, os.lstat(entry))
+                except OSError as error:
+                    if not has_vanished(error, Path(entry)):
+                        passed[path] = read_failure(error, entry.path)
+        return found
+
+    def mark(self, path: str) -> FileMark | None:
+        """Return the mark of the note at a path, None if there is none to be seen."""
+        if not platform.allows_path(path) or self._meets_link(path):
+            return None
+        if self.mounts.missing_around(path) is not None:
+            return None
+        try:
+            found = os.lstat(self._at(path))
+        except OSError as error:
+            if FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
+                raise FolderFaultError(FolderFault.ABSENT) from error
+            return None
+        is_file = stat.S_ISREG(found.st_mode)
+        return _mark(self._at(path), found) if is_file else None
+
+    def check_reachable(self, path: str, *, is_new: bool = False) -> None:
+        """Raise `BlockedFileError` if a file that cannot be seen may still be there.
+
+        A link is no reason for one that `is_new`: that gets another name.
+        """
+        self._check_mounted(path)
+        if not platform.allows_path(path):
+            return
+        whole = self._at(path)
+        if not is_new and (self._meets_link(path) or os.path.islink(whole)):
+            raise BlockedFileError(LINKED)
+        try:
+            os.lstat(whole)
+        except (FileNotFoundError, NotADirectoryError):
+            if any(map(self.has, foreign_files.placeholders_of(path))):
+                raise BlockedFileError(foreign_files.PLACEHOLDER) from None
+            if not is_new and path in self._moved:
+                if (reason := self.why_unreadable(self._moved[path])) is not None:
+                    raise BlockedFileError(reason) from None
+                del self._moved[path]
+        except OSError as error:
+            if error.errno not in REFUSED_NAMES:
+                raise BlockedFileError(read_failure(error, whole)) from error
+
+    def note_moved(self, path: str, to: str) -> None:
+        """Let `check_reachable` fail for a path as long as `to` cannot be read."""
+        self._moved[path] = to
+
+    def why_unreadable(self, path: str) -> str | None:
+        """Return why a listed file, or a folder with its final `/`, cannot be read."""
+        if not platform.allows_path(path):
+            return UNOPENABLE if self.is_listed(path) else None
+        whole = self._root / path
+        try:
+            if path.endswith("/"):
+                os.listdir(whole)
+            else:
+                with self._open(path) as file:
+                    file.read(1)
+        except BlockedFileError as error:
+            return message_of(error)
+        except OSError as error:
+            if not has_vanished(error, whole):
+                return read_failure(error, whole)
+            if any(map(self.has, foreign_files.placeholders_of(path))):
+                return foreign_files.PLACEHOLDER
+        return None
+
+    def spelt(self, path: str) -> str:
+        """Return a path in the Unicode form that its folders and its file have here."""
+        if path.isascii() or self.has(path) or not platform.allows_path(path):
+            return path
+        *folders, name = path.split("/")
+        found = ""
+        for part in folders:
+            same: list[str] = []
+            if not self.has(found + part):
+                with suppress(OSError):
+                    names = os.listdir(self._root / found)
+                    same = [each for each in names if item_at(each) == item_at(part)]
+            found += f"{min(same, default=part)}/"
+        of_a_mac = found + unicodedata.normalize("NFD", name)
+        is_other = self.has(of_a_mac) and not self.has(found + name)
+        return of_a_mac if is_other else found + name
+
+    def date(self, temporary: str, path: str, time_ms: int) -> None:
+        """Give a temporary file the time at which its content was made.
+
+        That of the file at `path` never goes back: other programs would miss a change.
+        """
+        before, own = self.mark(path), self.mark(temporary)
+        time_ns = time_ms * 1_000_000
+        if own and (before.time_ns if before else 0) < time_ns < own.time_ns:
+            with suppress(OSError):  # not all disks can
+                os.utime(self._root / temporary, ns=(own.time_ns, time_ns))
+
+    def read(self, path: str, max_bytes: int) -> tuple[FileMark, bytes] | None:
+        """Return a note as it is, None if it is gone.
+
+        Raises `NoteChangedError` if it was changed while it was read, or may not be.
+        """
+        before = self.mark(path)
+        if before is None:
+            return None
+        with self._read_faults(path):
+            try:
+                with self._open(path) as file:
+                    # For more, Python would take that much memory each time.
+                    content = file.read(min(before.size, max_bytes) + 1)
+            except FileNotFoundError:
+                return None
+        if not before.is_still(self.mark(path)):
+            message = "A note was changed while it was read. It is read again."
+            raise NoteChangedError(message)
+        return before, content
+
+    def contents(self, paths: Iterable[str], max_bytes: int) -> dict[str, bytes]:
+        """Return what is in some notes, without those that are just changing."""
+        found: dict[str, bytes] = {}
+        for path in paths:
+            with suppress(NoteChangedError):
+                read = self.read(path, max_bytes)
+                found[path] = b"" if read is None else read[1]
+        return found
+
+    def chunks(self, path: str, mark: FileMark) -> Iterator[bytes]:
+        """Yield the bytes of a large file that had this mark.
+
+        Raises `NoteChangedError` at the end if it has another one now.
+        """
+        with self._read_faults(path), changes():
+            if mark.is_still(self.mark(path)):
+                with self._open(path) as file:
+                    while chunk := file.read(_CHUNK_BYTES):
+                        self._advance()
+                        yield chunk
+        self._check_same(path, mark)
+
+    def sha256(self, path: str, mark: FileMark) -> bytes:
+        """Return the hash of a file that has this mark, or raise `NoteChangedError`."""
+        hashed = hashlib.sha256()
+        for chunk in self.chunks(path, mark):
+            hashed.update(chunk)
+        return hashed.digest()
+
+    def prepare(
+        self,
+        path: str,
+        chunks: Iterable[bytes],
+        shared: int = READABLE,
+        group: FlushGroup | None = None,
+    ) -> str:
+        """Write a temporary file beside a path; return its path.
+
+        It is flushed at once, or with its `group`. It has the mode of the file there,
+        as far as the `shared` mode allows.
+        """
+        temporary, folder = self.aside(path), PurePosixPath(path).parent
+        self._check_way(path)
+        if platform.is_held(self._root / path):  # before all is written in vain
+            raise BlockedFileError(HELD)
+        with self._faults():
+            self._make_folder(folder)
+            try:
+                with self._create(temporary, self.mode(path), shared) as file:
+                    for chunk in chunks:
+                        self._advance()
+                        file.write(chunk)
+                    file.flush()
+                    if group is None:
+                        platform.flush(file.fileno())
+                    else:
+                        group.add(temporary, file.fileno())
+            except BaseException:
+                self.discard(temporary)
+                raise
+        return temporary
+
+    def flush(self, group: FlushGroup) -> dict[str, BlockedFileError]:
+        """Flush temporary files; discard and return those that failed."""
+        failed: dict[str, BlockedFileError] = {}
+        for temporary, error in group.flush().items():
+            self.discard(temporary)
+            try:
+                with self._faults():
+                    raise error
+            except BlockedFileError as blocked:
+                failed[temporary] = blocked
+        return failed
+
+    def place(
+        self, temporary: str, path: str, expected: bytes | FileMark | None
+    ) -> FileMark:
+        """Give a temporary file its name; return its mark.
+
+        The file that it replaces must have the digest or mark `expected`; None: there
+        is none.
+        """
+        before = self._check_same(path, expected)
+        if before is not None:
+            platform.copy_attributes(self._at(path), self._at(temporary))
+            platform.copy_creation_time(self._at(path), self._at(temporary))
+            self._narrow(temporary, path)
+        # Not afterwards: somebody may have written another file there by then.
+        found = self.mark(temporary)
+        if found is None:
+            message = "A note is gone since it was written. The folder is read again."
+            raise NoteChangedError(message)
+        here, there = self._at(temporary), self._at(path)
+        with self._faults(), changes():
+            if before is None:
+                _rename_to_new(here, there)
+            elif not exchange(here, there):
+                os.replace(here, there)
+            elif before.is_renamed(self.mark(temporary)):
+                self.discard(temporary)
+            else:
+                exchange(here, there)
+                if not found.is_renamed(self.mark(temporary)):  # saved once more
+                    exchange(here, there)
+                raise NoteChangedError(CHANGED)
+        placed = self.mark(path)
+        return placed if placed and found.is_renamed(placed) else found
+
+    def is_done(self, planned: PlannedWrite, path: str, replaced: bytes) -> bool:
+        """Whether the file at `path` was replaced or removed before a kill.
+
+        Then the file that had the name is the temporary one, or gone. If that is not
+        the one with the digest `replaced`, another program had just saved it: it gets
+        its name back, or another one if there is a newer file by now.
+        """
+        size = len(planned.digest or replaced)
+        aside = self._digest(planned.temporary)[:size]
+        if aside in (b"", planned.digest, replaced):
+            is_removal = not aside and not planned.digest
+            return not self.has(path) if is_removal else aside != planned.digest
+        here, there = self._at(planned.temporary), self._at(path)
+        with self._faults():
+            if planned.digest:
+                is_placed = self._digest(path)[:size] == planned.digest
+                if is_placed and exchange(here, there):
+                    return False
+            else:
+                with suppress(FileExistsError):
+                    rename_if_free(here, there)
+                    return False
+            with suppress(FileExistsError):  # then it has the same bytes
+                rename_if_free(here, self._at(second_version(path, aside)))
+        return True
+
+    def discard(self, temporary: str) -> None:
+        """Remove a temporary file, if it is there."""
+        with suppress(OSError):
+            (self._root / temporary).unlink()
+
+    def has(self, path: str) -> bool:
+        """Whether there is anything at a path."""
+        return platform.allows_path(path) and os.path.lexists(self._at(path))
+
+    def is_listed(self, path: str) -> bool:
+        """Whether a file has this very name, and not only one in another case."""
+        folder = self._root
+        try:
+            for part in path.split("/"):
+                if item_at(part) not in map(item_at, os.listdir(folder)):
+                    return False
+                folder /= part
+        except OSError:
+            return False
+        return True
+
+    def move(self, path: str, to: str, expected: bytes | FileMark) -> None:
+        """Give a file another name that is free."""
+        self._check_same(path, expected)
+        self._check_way(to)
+        before, after = self._at(path), self._at(to)
+        with self._faults():
+            self._make_folder(PurePosixPath(to).parent)
+            with changes():
+                is_same = folded(to) == folded(path) and (
+                    _are_one(before, after) or (self.has(to) and not self.is_listed(to))
+                )
+                (os.rename if is_same else _rename_to_new)(before, after)
+                if is_same and self.is_listed(path) and not self.is_listed(to):
+                    # Some systems ignore a rename that changes only the case.
+                    between = self._at(marked_path(to, NodeKey(to)))
+                    _rename_to_new(before, between)
+                    _rename_to_new(between, after)
+            self.folders.prune(posixpath.dirname(path))
+
+    def remove(
+        self, path: str, expected: bytes | FileMark, leaving: str | None = None
+    ) -> None:
+        """Remove a file, and the folders that are empty then.
+
+        It first gets the name `leaving`. If that is stored before, `is_done` says after
+        a kill what became of it.
+        """
+        before, leaving = self._check_same(path, expected), leaving or self.aside(path)
+        with self._faults(), changes():
+            os.rename(self._root / path, self._root / leaving)
+            if before is None or not before.is_renamed(self.mark(leaving)):
+                with suppress(FileExistsError):  # it was saved once more meanwhile
+                    rename_if_free(self._at(leaving), self._at(path))
+                raise NoteChangedError(CHANGED)
+            self.discard(leaving)
+            self.folders.prune(posixpath.dirname(path))
+
+    def remove_leftovers(self) -> None:
+        """Remove temporary files that a kill left."""
+        with folder_faults():
+            for path, entry, _ in self._files(bool, {}):
+                # Until 0.6.0, those of attachments had one more letter.
+                if entry.name.startswith(self._prefix.removesuffix("-")):
+                    self.discard(path)
+
+    def _files(
+        self, is_wanted: Callable[[str], bool], passed: dict[str, str]
+    ) -> Iterator[tuple[str, os.DirEntry[str], PathVerdict]]:
+        empty = self.folders.empty = set()
+        return files_below(self.classifier(is_wanted), passed, empty)
+
+    def _check_mounted(self, path: str) -> None:
+        if self.mounts.missing_around(path) is not None:
+            raise BlockedFileError(MISSING_DISK)
+
+    def _at(self, path: str) -> str:
+        """Return a path in the folder as the system needs it; quicker than `Path`."""
+        return self._start + path.replace("/", os.sep)
+
+    def _open(self, path: str) -> BinaryIO:
+        flags = os.O_RDONLY | platform.NO_FOLLOW
+        try:
+            return open(platform.open_file(self._at(path), flags), "rb")
+        except PermissionError as error:
+            raise BlockedFileError(read_failure(error, self._at(path))) from error
+
+    def _make_folder(self, folder: PurePosixPath) -> None:
+        try:
+            (self._root / folder).mkdir(parents=True, exist_ok=True)
+        except FileNotFoundError as error:  # see `_rename_to_new`
+            raise NameRefusedError(REFUSED) from error
+
+    @contextmanager
+    def _faults(self) -> Iterator[None]:
+        """Raise errors for one file, unless the whole folder has the fault."""
+        self._advance()
+        with folder_faults():
+            try:
+                yield
+            except OSError as error:
+                is_held = platform.means_held(error)
+                reason = HELD if is_held else BLOCKS.get(error.errno or 0)
+                if reason and platform.may_change(self._root):
+                    raise BlockedFileError(reason) from error
+                raise
+
+    @contextmanager
+    def _read_faults(self, path: str) -> Iterator[None]:
+        """Raise an error for one file, whatever failed, unless its disk is gone."""
+        self._advance()
+        try:
+            yield
+        except OSError as error:
+            if FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
+                raise FolderFaultError(FolderFault.ABSENT) from error
+            raise BlockedFileError(read_failure(error, self._at(path))) from error
+
+    def _digest(self, path: str) -> bytes:
+        """Return the hash of a file, an empty one if there is none."""
+        mark = self.mark(path)
+        return b"" if mark is None else self.sha256(path, mark)
+
+    def _create(self, path: str, replaced: int | None, shared: int) -> BinaryIO:
+        mode = first_mode(replaced, shared)
+        file = platform.open_file(self._root / path, _NEW_FILE, mode)
+        if replaced is not None:  # it may have more than the umask leaves
+            with suppress(OSError):  # not all disks keep modes
+                platform.set_mode(file, mode)
+        return open(file, "wb")
+
+    def _narrow(self, temporary: str, path: str) -> None:
+        """Keep a `chmod` that took something away since a file was prepared."""
+        own, other = self.mode(temporary), self.mode(path)
+        if own and other and own & ~other and (mark := self.mark(temporary)):
+            self.set_mode(temporary, mark, own & other)
+
+    def aside(self, path: str) -> str:
+        """Return a path for a temporary file beside another file.
+
+        No name comes twice, because the store knows some of them after a kill.
+        """
+        name = f"{self._prefix}{secrets.token_hex(8)}.tmp"
+        return str(PurePosixPath(path).parent / name)
+
+    def _check_same(
+        self, path: str, expected: bytes | FileMark | None
+    ) -> FileMark | None:
+        """Return the mark of a file that is as expected."""
+        if expected is None:
+            mark, is_same = None, not self.has(path)
+        elif isinstance(expected, FileMark):
+            mark = self.mark(path)
+            is_same = expected.is_still(mark)
+        else:
+            mark = self.mark(path)
+            digest = self.sha256(path, mark) if mark else None
+            is_same = bool(digest and expected and digest.startswith(expected))
+        if not is_same:
+            raise NoteChangedError(CHANGED)
+        return mark
+
+    def _check_way(self, path: str) -> None:
+        """Raise `NameRefusedError` if no file can be at a path.
+
+        There may be a folder or a link, or a file in place of the folder around it.
+        """
+        self._check_mounted(path)
+        if not platform.allows_path(path):
+            raise NameRefusedError(REFUSED)
+        folders = list(PurePosixPath(path).parents)[:-1]
+        kinds = {path: stat.S_ISREG, **{str(each): stat.S_ISDIR for each in folders}}
+        for each, is_right in kinds.items():
+            with self._faults(), suppress(FileNotFoundError, NotADirectoryError):
+                if not is_right(os.lstat(self._root / each).st_mode):
+                    message = "Something else has the name of a note, or of its folder."
+                    raise NameTakenError(message)
+
+    def _meets_link(self, path: str) -> bool:
+        """Whether a folder on the way to a file is a symbolic link."""
+        end = path.rfind("/")
+        while end > 0:
+            if os.path.islink(self._at(path[:end])):
+                return True
+            end = path.rfind("/", 0, end)
+        return False
+
+
+def disk_at(folder: Path) -> NotesDisk:
+    """Return the files of a folder for a single job; no ignore file is read yet."""
+    return NotesDisk(NotesFolder(str(folder), "", "-"))
+
+
+def _rename_to_new(path: str, to: str) -> None:
+    """Give a file a free name. exfat-fuse refuses one by saying "no such file"."""
+    try:
+        rename_if_free(path, to)
+    except FileNotFoundError as error:
+        if os.path.lexists(path) and os.path.isdir(os.path.dirname(to)):
+            raise NameRefusedError(REFUSED) from error
+        raise
+
+
+def _are_one(path: str, other: str) -> bool:
+    """Whether the disk takes two names for that of one file."""
+    return os.path.lexists(other) and os.path.samestat(os.lstat(path), os.lstat(other))
+
+
+def _is_marked(found: os.stat_result, mark: FileMark) -> bool:
+    """Whether a file is the marked one, whatever its name and its mode are now."""
+    now = FileMark(found.st_size, found.st_mtime_ns, found.st_ino % 2**64)
+    return mark.is_renamed(now)
+
+
+def _mark(file: str, found: os.stat_result) -> FileMark:
+    changed_ns = found.st_mtime_ns
+    is_young = not changed_ns % 10**9 and abs(time.time_ns() - changed_ns) < _TICK_NS
+    touched_ns = YOUNG if is_young else platform.touched_ns(file, found)
+    return FileMark(found.st_size, changed_ns, found.st_ino % 2**64, touched_ns)

@@ -1,0 +1,512 @@
+"""The folders of this device that are kept in step with the graph.
+
+Which folders these are is a setting of this device alone; the notes belong to all. The
+parts that read files are imported when there is a folder.
+"""
+
+import asyncio
+import os
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, TypeVar
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import (
+    ConflictError,
+    FractalityError,
+    InvalidError,
+    NotFoundError,
+    StoreError,
+)
+from crdt.graph.records import LAND_KEY, UNLISTED
+from crdt.ids import NodeKey, has_control_characters
+from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
+from crdt.store.database import Connection
+from crdt.store.sources.notes_folders import (
+    NotesFolder,
+    delete_notes_folder,
+    read_notes_folders,
+    write_notes_folder,
+)
+from daemon.attachments.in_threads import AttachmentsInThreads
+from daemon.core.clocks import Clocks
+from daemon.core.home.space_folders import home_of
+from daemon.core.writer.owner import Owner
+from daemon.formats.folder_marker import has_marker
+from daemon.notes.folders.disk.marker_stamp import MarkerStamp
+from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
+from daemon.notes.folders.report import NotesFolderReport, report_of, scan_report
+from daemon.sync.store_and_forward.scan_report import ScanReport
+from fractality_client.messages import Message
+from fractality_client.platform import quote
+from transport.lifetime import RunningPart
+
+if TYPE_CHECKING:
+    from daemon.notes.folders.kept_folder import KeptFolder
+    from daemon.notes.folders.runner import Scan
+    from daemon.notes.links.linker import GetLinker
+
+Answer = TypeVar("Answer")
+_MARK_BYTES: Final = 4
+_MAX_NAME: Final = 100
+_LOOK_SECONDS: Final = 0.01
+
+
+class _Used(msgspec.Struct, eq=False):
+    """A folder, and what keeps it in step unless it is paused."""
+
+    number: int
+    folder: NotesFolder
+    kept: "KeptFolder | None" = None
+    scan: "Scan | None" = None
+    """The last one that somebody asked for."""
+    progress: tuple[int, int] = (0, 0)
+    """How far it was when somebody last waited for it, and since when."""
+
+
+class NotesFolders(RunningPart):
+    """Keeps folders in step while its context is open."""
+
+    def __init__(
+        self,
+        home: Path,
+        owner: Owner,
+        clocks: Clocks,
+        files: AttachmentsInThreads,
+        get_linker: "GetLinker",
+    ) -> None:
+        """Use no folder yet. `home` may be the folder of a shared space."""
+        self._home = home_of(home)
+        self._space = None if home == self._home else home.name
+        self._owner = owner
+        self._clocks = clocks
+        self._files = files
+        self._get_linker = get_linker
+        self._used: dict[str, _Used] = {}
+        self._changing = asyncio.Lock()
+        self.neighbours: Callable[[], Mapping[str, str]] = dict
+        """See `CycleDeps`; any thread may call it."""
+        self.wants_status_note: Final = asyncio.Event()
+        """Set from the first folder on that has one."""
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Begin with the stored folders."""
+        self._loop = asyncio.get_running_loop()
+        parts.push_async_callback(self._stop)
+        stored = await self._owner.run(lambda each: each.read_store(read_notes_folders))
+        for number, folder in stored.items():
+            self._begin(_Used(number, folder))
+
+    async def _stop(self) -> None:
+        """Stop; what is half written is known at the next start."""
+        await asyncio.gather(*(self._end(each) for each in self._used.values()))
+
+    def committed(self, committed: Committed) -> None:
+        """Look at the nodes that a commit changed."""
+        if not self._used:
+            return
+        keys = changed_keys(committed)
+        for each in self._used.values():
+            if keys and each.kept is not None:
+                each.kept.runner.nodes_changed(keys)
+
+    def reports(self) -> list[NotesFolderReport]:
+        """Return how each folder is."""
+        return [report_of(each.folder, each.kept) for each in self._used.values()]
+
+    def running(self) -> "list[tuple[NotesFolder, KeptFolder | None]]":
+        """Return each folder, with what keeps it in step unless it is paused."""
+        return [(each.folder, each.kept) for each in self._used.values()]
+
+    def scan(self) -> None:
+        """Begin to read all that was saved in the folders until now."""
+        for each in self._used.values():
+            each.scan = None
+            self._scan(each)
+
+    async def scanned(self, most_ms: int, silent_ms: int) -> list[ScanReport]:
+        """Return how far `scan` is when no folder is busy, or after `most_ms`.
+
+        A folder in which nothing goes on for `silent_ms` is not waited for.
+        """
+        until_ms = self._clocks.awake_ms() + most_ms
+        while True:
+            reports = [self._scanned(each, silent_ms) for each in self._used.values()]
+            is_late = self._clocks.awake_ms() >= until_ms
+            if is_late or not any(each.is_busy for each in reports):
+                return reports
+            await asyncio.sleep(_LOOK_SECONDS)
+
+    def _scan(self, used: _Used) -> None:
+        if used.kept is not None and used.scan is None:
+            used.scan = used.kept.runner.scan()
+            used.progress = used.kept.progress.count, self._clocks.awake_ms()
+
+    def _scanned(self, used: _Used, silent_ms: int) -> ScanReport:
+        self._scan(used)  # it may have been added or resumed since
+        now_ms = self._clocks.awake_ms()
+        if used.kept is not None and used.kept.progress.count != used.progress[0]:
+            used.progress = used.kept.progress.count, now_ms
+        is_silent = now_ms - used.progress[1] >= silent_ms
+        return scan_report(used.folder, used.kept, used.scan, is_silent=is_silent)
+
+    async def add(
+        self,
+        text: str,
+        source: str | None,
+        *,
+        has_new_thoughts: bool,
+        others: "Sequence[NotesFolders]",
+        ignore: Sequence[str] = (),
+        shares_existing: bool = False,
+        editor: EditorChoice = NO_EDITOR_FILES,
+        has_status_note: bool = False,
+    ) -> NotesFolderReport:
+        """Keep a folder in step from now on; `ignore` is added to its ignore file.
+
+        It takes the place of a restored folder that has its path, or that has its
+        source and is not there. `others` are the folders of the other spaces. Inside
+        one of those it must be empty, unless it `shares_existing` files.
+        Raises `InvalidError` or `ConflictError`.
+        """
+        from daemon.notes.folders import folder_checks as checks
+        from daemon.notes.folders.sources import sampled_notes, source_of
+
+        if source is not None and not is_source_name(source):
+            raise InvalidError(
+                "source", Message("notes_folder.invalid_source", "must be a short name")
+            )
+        self._check_editor(editor)
+        self._check_status_note(is_wanted=has_status_note)
+        known = [e.folder for e in self._used.values() if not e.folder.is_restored]
+        foreign = [Path(path) for each in others for path in each.paths]
+        around = checks.OtherFolders(self._home, self._space, known, foreign)
+        found = await asyncio.to_thread(
+            checks.checked_folder,
+            Path(text),
+            around,
+            ignore,
+            shares_existing=shares_existing,
+        )
+        self._check_new(found.path)
+        if source is None and found.path in self._used:
+            source = self._used[found.path].folder.source
+        if source is None:
+            items = await asyncio.to_thread(sampled_notes, found)
+            kept = [each.source for each in known]
+            source = await self._owner.run(lambda e: source_of(e, found, items, kept))
+        await asyncio.to_thread(checks.write_patterns, found, ignore)
+        folder = NotesFolder(
+            path=found.path,
+            source=source,
+            mark=self._clocks.randomness(_MARK_BYTES).hex(),
+            mount=found.mount,
+            has_new_thoughts=has_new_thoughts,
+            is_joining=True,
+            syncs_settings=editor.settings,
+            syncs_plugins=editor.plugins,
+            added_ms=(now_ms := self._clocks.wall_ms()),
+            settings_since_ms=now_ms,
+            plugins_since_ms=now_ms,
+            has_status_note=has_status_note,
+        )
+        if self._space is None:
+            return await self._store_new(folder)
+        async with AsyncExitStack() as halted:
+            for each in others:
+                await halted.enter_async_context(each.halted_around(found.path))
+            return await self._store_marked(folder, self._space)
+
+    async def _store_marked(self, folder: NotesFolder, space: str) -> NotesFolderReport:
+        """After a kill between the two steps, the vault reports the marked folder."""
+        from daemon.notes.folders.folder_checks import mark_shared, unmark
+
+        path = Path(folder.path)
+        had_marker = await asyncio.to_thread(has_marker, path)
+        stamp = await asyncio.to_thread(mark_shared, path, space)
+        try:
+            return await self._store_new(replace(folder, marker_stamp=stamp))
+        except StoreError:
+            if not had_marker:
+                await asyncio.to_thread(unmark, path)
+            raise
+
+    @property
+    def paths(self) -> list[str]:
+        """The paths of all folders, also of paused ones."""
+        return [*self._used]
+
+    @asynccontextmanager
+    async def halted_around(self, path: str) -> AsyncIterator[None]:
+        """Stop the folder that contains a path; afterwards it looks at all anew."""
+        parents = Path(path).parents
+        around = [
+            each
+            for each in self._used.values()
+            if each.kept is not None and Path(each.folder.path) in parents
+        ]
+        try:
+            for each in around:
+                await self._end(each)
+            stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
+            for each in around:
+                each.folder = stored.get(each.number, each.folder)
+            yield
+        finally:
+            for each in around:
+                if each.kept is None and self._used.get(each.folder.path) is each:
+                    self._begin(each)
+
+    async def _store_new(self, folder: NotesFolder) -> NotesFolderReport:
+        async with self._changing:
+            self._check_new(folder.path)  # another request may have added it meanwhile
+            gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
+
+            def store(connection: Connection) -> int:
+                for each in gone:
+                    delete_notes_folder(connection, each.number)
+                return write_notes_folder(connection, folder)
+
+            used = _Used(await self._owner.run(lambda e: e.write_store(store)), folder)
+            for each in gone:
+                self._used.pop(each.folder.path, None)
+            self._begin(used)
+        return report_of(folder, used.kept)
+
+    def _check_new(self, path: str) -> None:
+        if path in self._used and not self._used[path].folder.is_restored:
+            message = Message(
+                "notes_folder.already_synced", "This device already syncs that folder."
+            )
+            raise ConflictError(message)
+
+    async def remove(self, path: str) -> None:
+        """Keep a folder in step no longer; its files stay. Raises `NotFoundError`."""
+        used = await self._find(path)
+        delete = partial(delete_notes_folder, number=used.number)
+        async with self._changing:
+            await self._end(used)
+            try:
+                await self._owner.run(lambda each: each.write_store(delete))
+            except StoreError:  # it would be back after the next start
+                self._begin(used)
+                raise
+            self._used.pop(used.folder.path, None)
+        if used.folder.has_status_note:
+            await _remove_status_note(used.folder)
+
+    async def pause(
+        self, path: str, *, is_paused: bool, others: "Sequence[NotesFolders]"
+    ) -> NotesFolderReport:
+        """Stop to follow a folder, or go on. Raises `NotFoundError`."""
+        used = await self._find(path)
+        if used.folder.is_restored and not is_paused:
+            return await self._add_restored(used.folder, others)
+        if used.folder.is_paused != is_paused:
+            await self._restart(used, is_paused=is_paused)
+        return report_of(used.folder, used.kept)
+
+    async def configure(
+        self, path: str, *, settings: bool | None, plugins: bool | None
+    ) -> NotesFolderReport:
+        """Choose which files of the editor sync; None changes nothing.
+
+        Raises `NotFoundError` or `InvalidError`.
+        """
+        used = await self._find(path)
+        self._check_editor(EditorChoice(bool(settings), bool(plugins)))
+        asked: dict[str, object] = {
+            "syncs_settings": settings,
+            "syncs_plugins": plugins,
+        }
+        if settings and not used.folder.syncs_settings:
+            asked["settings_since_ms"] = self._clocks.wall_ms()
+        if plugins and not used.folder.syncs_plugins:
+            asked["plugins_since_ms"] = self._clocks.wall_ms()
+        if changes := {name: each for name, each in asked.items() if each is not None}:
+            await self._restart(used, **changes)
+        return report_of(used.folder, used.kept)
+
+    async def choose_status_note(self, path: str, *, is_wanted: bool) -> None:
+        """Raises `NotFoundError` or `InvalidError`."""
+        used = await self._find(path)
+        self._check_status_note(is_wanted=is_wanted)
+        if used.folder.has_status_note != is_wanted:
+            await self._restart(used, has_status_note=is_wanted)
+        if not is_wanted:
+            await _remove_status_note(used.folder)
+
+    def _check_status_note(self, *, is_wanted: bool) -> None:
+        if is_wanted and self._space is not None:
+            detail = Message(
+                "notes_folder.status_in_space",
+                "must be off in a shared space: that of your vault covers it",
+            )
+            raise InvalidError("status_note", detail)
+
+    async def reserve(self, path: str, shared_paths: tuple[str, ...]) -> None:
+        """Let a vault skip these subfolders, with or without their markers."""
+        await self._restart(await self._find(path), shared_paths=shared_paths)
+
+    async def marker_stamp(self, path: str) -> MarkerStamp | None:
+        """Return the stored stamp of a shared folder's marker."""
+        used = await self._find(path)
+        stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
+        return stored.get(used.number, used.folder).marker_stamp
+
+    async def relocate(self, path: str, to: str, move: Callable[[], object]) -> None:
+        """Give a folder another path, and keep its baseline; `move` runs meanwhile."""
+        used = await self._find(path)
+        await self._restart(used, move, path=to)
+
+    def _check_editor(self, editor: EditorChoice) -> None:
+        if self._space is not None and editor != NO_EDITOR_FILES:
+            detail = Message(
+                "notes_folder.editor_in_space",
+                "must be off in a shared space: other members could change your editor",
+            )
+            raise InvalidError("plugins" if editor.plugins else "settings", detail)
+
+    async def _restart(
+        self, used: _Used, meanwhile: Callable[[], object] = bool, /, **changes: object
+    ) -> None:
+        def change(store: Connection) -> NotesFolder:
+            folder = replace(read_notes_folders(store)[used.number], **changes)
+            write_notes_folder(store, folder, used.number)
+            return folder
+
+        async with self._changing:  # else two cycles could run for one folder
+            if self._used.get(used.folder.path) is not used:
+                return  # it was removed meanwhile
+            await self._end(used)
+            former = used.folder.path
+            try:
+                await asyncio.to_thread(meanwhile)
+                used.folder = await self._owner.run(lambda e: e.write_store(change))
+            finally:
+                if used.folder.path != former:
+                    del self._used[former]
+                self._begin(used)
+
+    async def _add_restored(
+        self, folder: NotesFolder, others: "Sequence[NotesFolders]"
+    ) -> NotesFolderReport:
+        """Add a folder anew: this may be another machine, and it an older copy."""
+        if not await asyncio.to_thread(os.path.isdir, folder.path):
+            command = f"fractality folder add FOLDER --source {quote(folder.source)}"
+            message = Message(
+                "notes_folder.absent_on_resume",
+                "The folder is not there, so it stays paused. Connect its disk, or"
+                " name a folder for these notes, which may be a new one: {command}",
+                command=command,
+            )
+            raise ConflictError(message)
+        return await self.add(
+            folder.path,
+            folder.source,
+            has_new_thoughts=folder.has_new_thoughts,
+            others=others,
+            editor=EditorChoice(folder.syncs_settings, folder.syncs_plugins),
+            has_status_note=folder.has_status_note,
+        )
+
+    async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
+        """Say what happened to notes whose files are gone. Raises `NotFoundError`."""
+        if not are_deleted:
+            self._owner.check_writable()
+        used = await self._find(path)
+        if used.kept is not None:
+            used.kept.runner.answer(are_deleted=are_deleted)
+        return report_of(used.folder, used.kept)
+
+    async def answer_erased(self, path: str, *, are_deleted: bool) -> None:
+        """Delete old copies of erased files, or sync them. Raises `NotFoundError`."""
+        if not are_deleted:
+            self._owner.check_writable()
+        if (kept := (await self._find(path)).kept) is not None:
+            kept.runner.answer_erased(are_deleted=are_deleted)
+
+    async def _find(self, path: str) -> _Used:
+        if path not in self._used:
+            path = str(await asyncio.to_thread(Path(path).resolve))
+        if path not in self._used:
+            message = Message(
+                "notes_folder.not_synced",
+                "This device does not sync that folder: see 'fractality folder list'.",
+            )
+            raise NotFoundError(message)
+        return self._used[path]
+
+    def _begin(self, used: _Used) -> None:
+        self._used[used.folder.path] = used
+        if used.folder.has_status_note:
+            self.wants_status_note.set()
+        if used.folder.is_paused:
+            return
+        from daemon.notes.folders.kept_folder import kept_folder
+
+        used.kept = kept_folder(
+            used.number,
+            used.folder,
+            self.in_owner,
+            self._clocks,
+            self._files,
+            get_linker=self._get_linker,
+            space=self._space,
+            is_read_only=self._is_read_only,
+            neighbours=lambda: self.neighbours(),  # noqa: PLW0108  # it is set later
+        )
+
+    def _is_read_only(self) -> bool:
+        return self._owner.replica.is_read_only
+
+    async def _end(self, used: _Used) -> None:
+        kept, used.kept, used.scan = used.kept, None, None
+        if kept is not None:
+            await asyncio.to_thread(kept.end)
+
+    def in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
+        """Run a task for another thread, and wait for it."""
+        asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
+        return asked.result()
+
+
+async def _remove_status_note(folder: NotesFolder) -> None:
+    from daemon.notes.folders.status_note import write_status
+
+    with suppress(FractalityError):  # its disk may be gone
+        await asyncio.to_thread(write_status, Path(folder.path), None)
+
+
+def changed_keys(committed: Committed) -> set[NodeKey]:
+    """Return the nodes of a commit that may concern a folder."""
+    return {
+        NodeKey(each.source or each.key or LAND_KEY)
+        for each in committed.events
+        if each.type.startswith(("node.", "edge.", UNLISTED[LAND_KEY]))
+    }
+
+
+def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:
+    """Return the restored folders whose place a new one takes; this asks the disk."""
+    return [
+        each
+        for each in known
+        if each.folder.is_restored
+        and (
+            os.path.realpath(each.folder.path) == new.path
+            or (
+                each.folder.source == new.source and not os.path.isdir(each.folder.path)
+            )
+        )
+    ]
+
+
+def is_source_name(name: str) -> bool:
+    """Whether a text can be the name of a source."""
+    return 0 < len(name) <= _MAX_NAME and not has_control_characters(name)

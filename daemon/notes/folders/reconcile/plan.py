@@ -1,0 +1,260 @@
+"""Decides what to do with each file, from the baseline, the disk and the graph.
+
+Rules of this file:
+
+1. The side that did not change follows the other one. If both changed, the file is read
+   first: its kind merges both, and the file follows in the next round.
+2. Who deletes a file loses against who edits it.
+3. Nothing is written over a file that the plan does not know.
+4. An ignored file is neither read, written, moved nor removed. Ignoring deletes
+   nothing, not even later: a side that is gone by then comes back from the other one.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+
+from msgspec.structs import replace
+
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import IGNORED, BaselineEntry
+from daemon.notes.folders.disk.errors import ERASED, NAME_REFUSED, NO_FILE
+from daemon.notes.folders.note_paths import (
+    folded,
+    is_device_file,
+    is_safe_item,
+    is_safe_path,
+    is_synced,
+    item_at,
+    kind_at,
+    local_path,
+    marked_path,
+    may_be_attachment,
+    portable_path,
+)
+from daemon.notes.folders.reconcile.actions import (
+    FileAction,
+    Forget,
+    LeaveOut,
+    MoveFile,
+    RemoveFile,
+    RemoveNode,
+    TakeFile,
+    UpdateEntry,
+    WriteFile,
+)
+from daemon.notes.folders.reconcile.renames import (
+    clashes,
+    file_moved,
+    moved_files,
+    renamed_nodes,
+)
+from daemon.notes.folders.reconcile.states import (
+    Absence,
+    FileNow,
+    Known,
+    NodeNow,
+    Scanned,
+)
+from daemon.notes.folders.reconcile.versions import has_more
+
+
+def plan(known: Known, files: Scanned, touched: Iterable[NodeKey]) -> list[FileAction]:
+    """Return the next actions; `touched` are the nodes that may have changed.
+
+    Later actions for the same file follow from another plan.
+    """
+    paths = known.baseline.paths
+    found = {at: file for at, file in files.items() if file and at not in paths}
+    moved = {} if known.is_read_only else moved_files(known, files, found)
+    concerned = _concerned(known, files, touched)
+    planner = _Planner(known, files, moved)
+    actions = [each for key in concerned for each in planner.known_file(key)]
+    reached = {*moved.values()}
+    new = [path for path in found if path not in reached]
+    return [*actions, *planner.new_files(new, concerned)]
+
+
+def plan_identities(
+    known: Known, files: Scanned, touched: Iterable[NodeKey]
+) -> list[FileAction]:
+    """Return what pairs files and nodes anew. `plan` waits until there is nothing."""
+    concerned = _concerned(known, files, touched)
+    if known.is_read_only:
+        return [*renamed_nodes(known, concerned)]
+    if known.displaced:
+        return [file_moved(known, key, at) for at, key in known.displaced.items()]
+    return [*renamed_nodes(known, concerned), *clashes(known.nodes, concerned)]
+
+
+def _concerned(
+    known: Known, files: Scanned, touched: Iterable[NodeKey]
+) -> Collection[NodeKey]:
+    paths = known.baseline.paths
+    changed = (paths[at] for at in files if at in paths)
+    new = (item_at(at) for at in files if at not in paths)
+    met = (node.key for item in new for node in known.nodes.with_item(item))
+    unpaired = (key for key in met if key not in known.baseline.entries)
+    return dict.fromkeys((*changed, *sorted(touched), *unpaired))
+
+
+class _Planner:
+    """Compares the three states of files."""
+
+    def __init__(
+        self, known: Known, files: Scanned, moved: Mapping[NodeKey, str]
+    ) -> None:
+        self._known = known
+        self._baseline = known.baseline
+        self._nodes = known.nodes
+        self._files = files
+        self._moved = moved
+        self._fold = folded if known.is_folding else item_at
+        self._taken = {self._fold(at): True for at, file in files.items() if file}
+        """Paths that the plan takes or frees. Of the others the baseline tells."""
+
+    def known_file(self, key: NodeKey) -> Iterator[FileAction]:
+        """Yield what to do with a file of the baseline."""
+        entry, node = self._baseline.entries.get(key), self._nodes.visible.get(key)
+        if entry is None:
+            return
+        if node is not None and kind_at(node.item) is not kind_at(entry.path):
+            node = None
+        file = self._files.get(entry.path)
+        if self._known.is_ignored(entry.path):
+            is_moved = self._nodes.absent.get(key) is Absence.MOVED
+            if is_moved or (node and self._better_path(node, entry.path) is not None):
+                yield Forget(key)
+        elif key in self._moved:
+            yield file_moved(self._known, key, self._moved[key])
+        elif file is None and entry.path in self._files:
+            yield self._without_file(entry, node)
+        elif file is not None and file.digest != entry.digest:
+            yield self._taking(entry.path, key)
+        elif node is None and entry.file == IGNORED:
+            yield Forget(key)
+        else:
+            yield from self._unchanged_file(entry, file, node)
+
+    def new_files(
+        self, paths: Iterable[str], touched: Iterable[NodeKey]
+    ) -> Iterator[FileAction]:
+        """Yield what to do with files and nodes that the baseline does not have."""
+        fresh = (key for key in touched if key not in self._baseline.entries)
+        nodes = {e.key: e for e in map(self._nodes.visible.get, fresh) if e}
+        keys = {
+            local_path(each.item) if each.file else each.item: key
+            for key, each in reversed(nodes.items())
+        }
+        for path in paths:
+            if (key := keys.pop(item_at(path), None)) is not None:
+                del nodes[key]
+            is_held = key is None and path in self._known.erased
+            yield LeaveOut(path, ERASED) if is_held else self._taking(path, key)
+        for node in nodes.values():
+            if (wanted := self._path_of(node)) is not None:
+                path = self._take_path(wanted, node)
+                if not self._known.is_ignored(path):
+                    yield WriteFile(node.key, path)
+                    continue
+            # Its own path is too long or refused, and the substitute would not sync.
+            is_refused = wanted is not None or not is_safe_path(node.item)
+            is_expected = is_synced(node.item) and not self._known.is_ignored(node.item)
+            if is_refused and is_expected:
+                yield LeaveOut(node.item, NAME_REFUSED, node.key)
+
+    def _unchanged_file(
+        self, before: BaselineEntry, file: FileNow | None, node: NodeNow | None
+    ) -> Iterator[FileAction]:
+        entry = before if file is None else replace(before, file=file.mark)
+        if node is not None and (
+            self._known.is_ignored(node.item) or self._is_held_back(node, entry.path)
+        ):
+            entry = replace(entry, item=node.item)  # it keeps its path here
+        if entry != before:
+            yield UpdateEntry(entry)
+        if node is None:
+            yield self._without_node(entry)
+        elif (path := self._better_path(node, entry.path)) is not None:
+            yield MoveFile(node.key, path)
+        elif node.file and not self._known.is_read_only and has_more(entry, node.file):
+            yield self._taking(entry.path, node.key)
+        elif node.state != entry.state:
+            yield WriteFile(node.key, entry.path)
+
+    def _without_node(self, entry: BaselineEntry) -> FileAction:
+        match self._nodes.absent.get(entry.node):
+            case Absence.NO_FILE:
+                return LeaveOut(entry.path, NO_FILE)
+            case Absence.MIXED | Absence.UNSEEN if not self._known.is_read_only:
+                return self._taking(entry.path, entry.node)
+            case _:
+                return RemoveFile(entry.node)
+
+    def _without_file(self, entry: BaselineEntry, node: NodeNow | None) -> FileAction:
+        if node is None or entry.file == IGNORED:
+            return Forget(entry.node)
+        is_same = (node.item, node.state) == (entry.item, entry.state)
+        if is_same and not self._known.is_read_only:
+            return RemoveNode(entry.node)
+        return WriteFile(entry.node, entry.path, is_gone=True)
+
+    def _taking(self, path: str, key: NodeKey | None) -> TakeFile:
+        # A known file may have got this item elsewhere, and have another path here.
+        item = item_at(path)
+        named = (each.key for each in self._nodes.with_item(item))
+        others = {*named, *self._baseline.by_item[item]} - {key}
+        if any(each in self._baseline.entries for each in others):
+            item = marked_path(item, NodeKey(path))
+        return TakeFile(path, key, item)
+
+    def _better_path(self, node: NodeNow, present: str) -> str | None:
+        """Return a path that is nearer to the one of a node than the present one."""
+        wanted = self._path_of(node, present)
+        if wanted is None:
+            return None
+        self._taken[self._fold(present)] = False
+        path = self._take_path(wanted, node)
+        if item_at(path) == item_at(present) or self._known.is_ignored(path):
+            self._taken[self._fold(present)] = True
+            return None
+        return path
+
+    def _path_of(self, node: NodeNow, present: str = "") -> str | None:
+        """Return the path that a node should get, None if it has it or can have none.
+
+        Of several nodes with one item, the first has it as its path.
+        """
+        name, named = self._fold(node.item), self._nodes.named(node.item)
+        is_first = node.key == min(e.key for e in named if self._fold(e.item) == name)
+        path = node.item if is_first else marked_path(node.item, node.key)
+        if item_at(path) in self._known.refused:
+            path = portable_path(path)
+        if item_at(path) == item_at(present):
+            return None
+        if not is_safe_item(node.item) and not self._follows(node, present):
+            return None
+        return None if self._known.is_ignored(node.item) else path
+
+    def _follows(self, node: NodeNow, present: str) -> bool:
+        """Whether a helper file that was synced before can move with its folder."""
+        return (
+            is_device_file(present)
+            and may_be_attachment(node.item)
+            and not self._known.has(node.item)
+        )
+
+    def _is_held_back(self, node: NodeNow, present: str) -> bool:
+        """Whether the new name of a file is one that stays free for this device."""
+        return is_device_file(node.item) and not self._follows(node, present)
+
+    def _take_path(self, wanted: str, node: NodeNow) -> str:
+        """Return a free path; the wanted one may be free in the next round."""
+        path = wanted
+        while self._is_taken(path):
+            path = marked_path(path, node.key)
+        self._taken[self._fold(path)] = True
+        return path
+
+    def _is_taken(self, path: str) -> bool:
+        keys, name = self._baseline.by_folded_path[folded(path)], self._fold(path)
+        known = (self._fold(self._baseline.entries[key].path) for key in keys)
+        return self._taken.get(name, name in known)

@@ -1,0 +1,133 @@
+"""Finds files that have only other paths, and nodes that have only other keys."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import islice
+from typing import Final
+
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import BaselineEntry
+from daemon.formats.markdown.notes import SUFFIX
+from daemon.notes.folders.note_paths import (
+    SyncKind,
+    is_kept_note,
+    is_safe_path,
+    item_at,
+    kind_at,
+    marked_path,
+)
+from daemon.notes.folders.reconcile.actions import FileMoved, GiveItem, NodeRenamed
+from daemon.notes.folders.reconcile.states import (
+    Absence,
+    FileNow,
+    FolderNodes,
+    Known,
+    Scanned,
+)
+
+_COMPARED: Final = 100
+
+
+def file_moved(known: Known, key: NodeKey, path: str) -> FileMoved:
+    """Return what follows if a file has another path; a new name of its node wins."""
+    node = known.nodes.visible.get(key)
+    is_followed = node is not None and node.item == known.baseline.entries[key].item
+    return FileMoved(key, path, item_at(path) if is_followed else None)
+
+
+def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
+    """Yield the files whose nodes got other keys.
+
+    A note that was called like its node follows it.
+    """
+    entries = known.baseline.entries
+    left = {
+        entries[key].item: entries[key]
+        for key, why in known.nodes.absent.items()
+        if key in entries and why is not Absence.MIXED
+    }
+    for key in touched:
+        node = known.nodes.visible.get(key)
+        if node is None or key in entries:
+            continue
+        former = entries.get(known.heirs.get(key, key))
+        entry = left.pop(node.item if former is None else former.item, None)
+        if entry is None:
+            continue
+        if node.file and former is None and node.file.hash != entry.digest.hex():
+            continue  # the versions of two attachments cannot be compared
+        item = f"{key}{SUFFIX}"
+        is_named = entry.item == f"{entry.node}{SUFFIX}" and is_kept_note(item)
+        is_named = is_named and is_safe_path(item) and not node.is_born_as_file
+        if node.item != entry.item or known.is_read_only or node.file:
+            yield NodeRenamed(entry.node, key, None)
+        else:
+            yield NodeRenamed(entry.node, key, item if is_named else entry.item)
+
+
+def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem]:
+    """Yield items for new nodes, and for those that have the same as another one.
+
+    The first one keeps it. Two devices may have given it to two files while apart.
+    """
+    for item in sorted({nodes.visible[e].item for e in touched if e in nodes.visible}):
+        first, *others = sorted(nodes.with_item(item), key=lambda e: (e.is_new, e.key))
+        if first.is_new:
+            yield GiveItem(first.key, item)
+        for each in others:
+            yield GiveItem(each.key, marked_path(item, each.key), first.key)
+
+
+def moved_files(
+    known: Known, files: Scanned, found: Mapping[str, FileNow]
+) -> dict[NodeKey, str]:
+    """Return the new paths of files that have only another name.
+
+    It can be the former name of a file that was renamed as well, and so on.
+    """
+    entries, keys = known.baseline.entries, known.baseline.paths
+    gone: list[BaselineEntry] = []
+    same = defaultdict[bytes, dict[str, None]](dict)
+    passed_on = defaultdict[bytes, list[str]](list)
+    for path, file in files.items():
+        if kind_at(path) is SyncKind.EDITOR:
+            continue  # its path is its identity
+        if path not in keys:
+            if file is not None:
+                same[file.digest][path] = None
+        elif file is None:
+            gone.append(entries[keys[path]])
+        elif file.digest != entries[keys[path]].digest:
+            passed_on[file.digest].append(path)
+    inodes = {file.mark.inode: path for path, file in found.items()}
+    moved: dict[NodeKey, str] = {}
+    chains: dict[NodeKey, dict[NodeKey, str]] = {}
+    for each in gone:
+        entry, others = each, dict[NodeKey, str]()
+        while not same[entry.digest] and passed_on[entry.digest]:
+            path = others[entry.node] = passed_on[entry.digest].pop()
+            entry = entries[keys[path]]
+        paths = same[entry.digest]
+        if paths:
+            best = _best(entry, paths, inodes)
+            del paths[best]
+            moved |= others
+            moved[entry.node] = best
+        else:
+            chains[entry.node] = others
+    reached = {*moved.values()}
+    for path, key in known.likely.items():
+        if path in found and key not in moved and path not in reached:
+            moved |= chains.get(key, {}) | {key: path}
+    return moved
+
+
+def _best(
+    entry: BaselineEntry, paths: Collection[str], inodes: Mapping[int, str]
+) -> str:
+    """Return which of some files with the bytes of a file is most likely its own."""
+    same_file = inodes.get(entry.file.inode, "")
+    if same_file in paths:
+        return same_file
+    name = entry.path.rpartition("/")[2]
+    return max(islice(paths, _COMPARED), key=lambda e: e.rpartition("/")[2] == name)

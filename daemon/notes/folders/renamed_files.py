@@ -1,0 +1,113 @@
+"""Compares files with known notes, to find those that only have new names."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import BaselineEntry, FileMark
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.note_paths import is_synced
+from daemon.notes.folders.notes_disk import NotesDisk, disk_at
+from daemon.notes.folders.reconcile.actions import FileAction, RemoveNode
+from daemon.notes.folders.reconcile.states import Scanned
+from daemon.notes.imports.renames import BY_LINES, similar
+from daemon.sync.store_and_forward.disk import FolderFaultError
+
+
+class RenamedFiles:
+    """Reads what is needed to tell a renamed note from a new one."""
+
+    def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
+        """Read nothing yet."""
+        self._disk = disk
+        self._graph = graph
+        self._baseline = baseline
+
+    def likely(self, notes: Scanned) -> dict[str, NodeKey]:
+        """Return which new files may be notes that are gone, by their lines."""
+        found = [path for path in notes if path not in self._baseline.paths]
+        gone = _gone(notes, self._baseline) if found else []
+        return self._likely(self._graph.contents(gone), found) if gone else {}
+
+    def displaced(self, notes: Scanned) -> dict[str, NodeKey]:
+        """Return notes with new paths, while files with other text got their old ones.
+
+        Those files may be other notes that were renamed. Some editors keep the old text
+        of a note under another name. Then what has its name now is the note.
+        """
+        found = [path for path in notes if path not in self._baseline.paths]
+        known = ((self._baseline.at(path), file) for path, file in notes.items())
+        changed = [e for e, file in known if e and file and e.digest != file.digest]
+        if not (changed and found):
+            return {}
+        before = self._graph.contents(changed)
+        now = self._disk.contents([each.path for each in changed], MAX_NOTE_BYTES)
+        others = {
+            each.node: before[each.node]
+            for each in changed
+            if each.path in now
+            and not BY_LINES.holds(_text(before[each.node]), _text(now[each.path]))
+        }
+        return self._likely(others, found) if others else {}
+
+    def with_moves(
+        self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
+    ) -> list[FileAction]:
+        """Return a plan that knows which missing files other spaces have got."""
+        if not any(isinstance(each, RemoveNode) for each in actions):
+            return actions
+        spaces: dict[FileMark, str] = {}
+        for path, space in neighbours().items():
+            with suppress(FolderFaultError):
+                marks = disk_at(Path(path)).scan(is_synced).values()
+                spaces |= {replace(mark, touched_ns=0): space for mark in marks}
+
+        def located(key: NodeKey) -> RemoveNode:
+            mark = replace(self._baseline.entries[key].file, touched_ns=0)
+            return RemoveNode(key, spaces.get(mark))
+
+        return [located(e.node) if isinstance(e, RemoveNode) else e for e in actions]
+
+    def _likely(
+        self, gone: Mapping[NodeKey, bytes], paths: Iterable[str]
+    ) -> dict[str, NodeKey]:
+        """Return which new files hold most of the lines of notes that are gone."""
+        found = self._disk.contents(paths, MAX_NOTE_BYTES)
+        before = {key: _text(content) for key, content in gone.items()}
+        now = {path: _text(content) for path, content in found.items()}
+        return {path: key for key, path in similar(before, now, BY_LINES).items()}
+
+
+def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
+    """Return the notes whose bytes are at no path any more.
+
+    A note whose name another one got is gone, too.
+    """
+    new = defaultdict[bytes, list[BaselineEntry | None]](list)
+    missing: list[BaselineEntry | None] = []
+    for path, file in files.items():
+        note = baseline.at(path)
+        if file is None:
+            missing.append(note)
+        elif note is None or file.digest != note.digest:
+            new[file.digest].append(note)
+    gone: list[BaselineEntry] = []
+    while missing:
+        if (note := missing.pop()) is None:
+            continue
+        if note.digest in new:
+            missing += new[note.digest]
+            new[note.digest] = []
+        else:
+            gone.append(note)
+    return gone
+
+
+def _text(content: bytes) -> str:
+    return content.decode(errors="replace")

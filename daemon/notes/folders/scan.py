@@ -1,0 +1,307 @@
+"""Reads the files that have changed, those together that may be one renamed file.
+
+A file is present or absent only when it has settled. One that cannot be read is
+neither, and is reported. Kinds do not wait for each other.
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from posixpath import basename
+from typing import Final
+
+import msgspec
+
+from crdt.store.sources.notes_folders import UNMARKED, BaselineEntry, FileMark
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.classifier import PathObstacle
+from daemon.notes.folders.disk.errors import BlockedFileError, NoteChangedError
+from daemon.notes.folders.kinds.handler import FileHandler, Handlers
+from daemon.notes.folders.note_paths import SyncKind, folded, is_synced, kind_at
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.reconcile.states import FileNow, Scanned
+from daemon.notes.folders.settled_files import SettlingFiles
+from daemon.notes.folders.transfers import TransferPendingError, Transfers
+from daemon.notes.folders.unreadable_files import still_listed
+from daemon.notes.foreign_files import is_helper
+from daemon.sync.store_and_forward.disk import FolderFaultError
+from fractality_client.messages import message_of
+
+_MOVED_MS: Final = 10_000
+
+
+class _Search(msgspec.Struct, frozen=True):
+    """A search for files that are gone."""
+
+    since_ms: int
+    found: Mapping[str, FileMark] = {}
+    """The unknown files that it saw last."""
+
+
+class FolderScanner(SettlingFiles):
+    """The files of a folder that may have changed."""
+
+    def __init__(
+        self,
+        disk: NotesDisk,
+        baseline: Baseline,
+        handlers: Handlers,
+        transfers: Transfers,
+        awake_ms: Callable[[], int],
+    ) -> None:
+        """Know of none."""
+        super().__init__(disk, baseline.mark_at, awake_ms)
+        self._baseline = baseline
+        self._handlers = handlers
+        self._transfers = transfers
+        self._searches: dict[SyncKind, _Search] = {}
+        self.is_folding = False
+        """Whether the disk takes names for one that differ only in case."""
+        self.left_out: dict[str, str] = {}
+        """Files that cannot be taken into the graph, with the reasons."""
+        self.skipped: dict[str, str] = {}
+        """Files and folders that are not even read, with the reasons."""
+
+    def __contains__(self, path: object) -> bool:
+        """Whether a file has still to settle, or the worker has it."""
+        return path in self.seen or path in self._transfers.pending
+
+    def is_wanted(self, path: str) -> bool:
+        """Whether a file is synced; one stays so if former rules have made it so."""
+        is_kept = (
+            path in self._baseline.paths
+            or is_synced(path)
+            or self._is_moved_helper(path)
+        )
+        return is_kept and not self._disk.is_ignored(path)
+
+    def has_obstacle(self, paths: Iterable[str]) -> bool:
+        """Whether a walk would report one of some new paths."""
+        classifier = self._disk.classifier(self.is_wanted)
+        new = (path for path in paths if path not in self._baseline.paths)
+        return any(isinstance(classifier.of_path(e)[1], PathObstacle) for e in new)
+
+    def _is_moved_helper(self, path: str) -> bool:
+        """Whether a helper file is a known one whose folder was renamed."""
+        with suppress(FolderFaultError):
+            if is_helper(path) and (mark := self._disk.mark(path)) is not None:
+                entry = self._baseline.by_inode.get(mark.inode)
+                return (
+                    entry is not None
+                    and basename(entry.path) == basename(path)
+                    and entry.file.is_renamed(mark)
+                )
+        return False
+
+    def walk(self) -> dict[str, FileMark | None]:
+        """Look at all files; return the marks that differ from the baseline."""
+        skipped: dict[str, str] = {}
+        found = self._disk.scan(self.is_wanted, skipped)
+        self.skipped = {at: why for at, why in skipped.items() if at not in found}
+        self.left_out = {at: why for at, why in self.left_out.items() if at in found}
+        unplugged = tuple(f"{each}/" for each in self._disk.mounts.missing())
+        unseen = self._baseline.paths.keys() - found.keys()
+        missing = (
+            e for e in unseen if not e.startswith(unplugged) and self.is_wanted(e)
+        )
+        changed = {
+            at: e for at, e in found.items() if not e.proves(self._agreed_mark(at))
+        }
+        return {**dict.fromkeys(sorted(missing)), **changed}
+
+    def add_again(self, files: Scanned) -> None:
+        """Look once more at files that were just taken."""
+        self.add_settled(
+            {at: file.mark if file else None for at, file in files.items()}
+        )
+
+    def recheck(self, entry: BaselineEntry) -> None:
+        """Stop reporting a file that is as in the baseline; a plan may do it anew."""
+        if entry.path in self.left_out and entry.file.proves(
+            self._disk.mark(entry.path)
+        ):
+            del self.left_out[entry.path]
+
+    def unread(self) -> set[str]:
+        """Return the files that are still to be read."""
+        jobs = self._transfers.pending.values()
+        return {*self.seen, *(job.path for job in jobs if not job.is_write)}
+
+    def vanishing(self) -> set[str]:
+        """Return the known files that are gone or empty, but are not read yet."""
+        marks = {at: e.mark for at, e in self._transfers.pending.items() if e.mark}
+        looked = {**marks, **{at: each.mark for at, each in self.seen.items() if each}}
+        gone = (at for at, mark in looked.items() if mark is None or not mark.size)
+        return {at for at in gone if at in self._baseline.paths}
+
+    def take(self) -> Scanned:
+        """Return how the files are that have settled.
+
+        What is new at a path waits while a known file leaves, and the other way round:
+        it may be the same file under a new name, also under that of another one.
+        """
+        now_ms, taken = self._awake_ms(), dict[str, FileNow | None]()
+        for kind, handler in self._handlers.items():
+            paths = [path for path in self.seen if kind_at(path) is kind]
+            if not (files := self._read(self._ready(paths, now_ms), handler)):
+                continue
+            if self._awaits_hash(files, kind) or self._search_gone(files, kind, now_ms):
+                self.add_again(files)
+                continue
+            self._follow_case(files)
+            if self._finds_leaving(files):
+                self.add_again(files)
+            else:
+                taken |= files
+        return taken
+
+    def _ready(self, paths: Iterable[str], now_ms: int) -> list[str]:
+        known = self._baseline.paths
+        ready: list[str] = []
+        displaced = set[int]()
+        """Inodes of files whose paths have files that are still being written."""
+        is_leaving = is_coming = False
+        for path in paths:
+            seen = self.seen[path]
+            mark, is_settled = self.look(path, now_ms)
+            if (
+                seen is None
+                and mark is not None
+                and mark.proves(self._agreed_mark(path))
+            ):
+                # The system also reports what this program has written.
+                del self.seen[path]
+                continue
+            if mark is None and path in known and self._is_hidden(path):
+                del self.seen[path]
+                continue
+            if is_settled:
+                ready.append(path)
+            elif mark is None:
+                is_leaving = True
+            else:
+                is_coming = True
+                agreed = self._agreed_mark(path)
+                if agreed is not None and agreed.inode != mark.inode:
+                    displaced.add(agreed.inode)
+        gone = [path for path in ready if self._inode(path) is None]
+        # What has to wait is still to come for those that have left.
+        is_coming = is_coming or (is_leaving and len(gone) < len(ready))
+        moving = {
+            path
+            for path in gone
+            if is_coming and path in known and self._may_move(path, now_ms)
+        }
+        if is_leaving or moving:
+            ready = [path for path in gone if path not in moving]
+        return [path for path in ready if self._inode(path) not in displaced]
+
+    def _read(
+        self, paths: Iterable[str], handler: FileHandler
+    ) -> dict[str, FileNow | None]:
+        files: dict[str, FileNow | None] = {}
+        for path in paths:
+            seen = self.seen.pop(path)
+            try:
+                if seen is not None and seen.mark is not None:
+                    files[path] = handler.read(path, seen.mark)
+                elif path in self._baseline.paths:
+                    files[path] = None
+                else:
+                    self.left_out.pop(path, None)
+            except TransferPendingError:
+                pass
+            except BlockedFileError as error:
+                self.left_out[path] = message_of(error)
+            except NoteChangedError:
+                self.add([path])
+        return files
+
+    def _awaits_hash(self, files: Scanned, kind: SyncKind) -> bool:
+        """Whether a file that is gone may be one that the worker has."""
+        marks = (self._agreed_mark(path) for path, file in files.items() if not file)
+        sizes = {mark.size for mark in marks if mark}
+        return bool(sizes) and any(
+            job.mark.size in sizes or UNMARKED.size in sizes
+            for job in self._transfers.pending.values()
+            if job.mark and not job.is_write and kind_at(job.path) is kind
+        )
+
+    def _search_gone(
+        self, files: dict[str, FileNow | None], kind: SyncKind, now_ms: int
+    ) -> bool:
+        """Look at all files before one counts as deleted; return if there are new ones.
+
+        It may just have been renamed once more, and the system has not told yet. If it
+        may be a file that cannot be read, it is removed from `files`.
+        """
+        inodes = {file.mark.inode for file in files.values() if file is not None}
+        marks = ((at, self._agreed_mark(at)) for at in files if files[at] is None)
+        gone = {at: mark for at, mark in marks if mark and mark.inode not in inodes}
+        search = self._searches.pop(kind, _Search(now_ms))
+        if not gone:
+            return False
+        skipped: dict[str, str] = {}
+        is_known = self._baseline.paths.__contains__
+        found = {
+            path: mark
+            for path, mark in self._disk.scan(self.is_wanted, skipped).items()
+            if path not in files and not is_known(path) and kind_at(path) is kind
+        }
+        # What was found before and is still not read cannot be read.
+        new = [path for path in found if found[path] != search.found.get(path)]
+        if new and now_ms - search.since_ms < _MOVED_MS:
+            self._searches[kind] = _Search(search.since_ms, found)
+            self.add(new)
+            return True
+        for path, why in still_listed(
+            self._disk, gone, found, skipped, is_known
+        ).items():
+            self.left_out[path] = why
+            del files[path]
+        return False
+
+    def _follow_case(self, files: dict[str, FileNow | None]) -> None:
+        """Of two names that the disk takes for one, the unlisted one is gone."""
+        for path in [
+            e for e in files if self.is_folding and e not in self._baseline.paths
+        ]:
+            for key in self._baseline.by_folded_path[folded(path)][:1]:
+                if self._disk.is_listed(path):
+                    files[self._baseline.entries[key].path] = None
+                else:
+                    del files[path]
+
+    def _finds_leaving(self, files: Scanned) -> bool:
+        """Look at the known files that some new ones were; return if there are any.
+
+        The news that a file has left its old name may come later.
+        """
+        left = [
+            entry.path
+            for path, file in files.items()
+            if file is not None and path not in self._baseline.paths
+            if (entry := self._baseline.by_inode.get(file.mark.inode)) is not None
+            if entry.path not in files and entry.path not in self.left_out
+            if kind_at(entry.path) is kind_at(path) and not self._disk.has(entry.path)
+        ]
+        self.add(left)
+        return bool(left)
+
+    def _is_hidden(self, path: str) -> bool:
+        """Whether a file that cannot be seen may still be there; then it is named."""
+        try:
+            self._disk.check_reachable(path)
+        except BlockedFileError as error:
+            self.left_out[path] = message_of(error)
+            return True
+        return False
+
+    def _inode(self, path: str) -> int | None:
+        """Return the inode that a file had when somebody last looked."""
+        seen = self.seen[path]
+        return None if seen is None or seen.mark is None else seen.mark.inode
+
+    def _may_move(self, path: str, now_ms: int) -> bool:
+        """Whether a file left so lately that it may come under another name."""
+        seen = self.seen[path]
+        return seen is not None and now_ms - seen.since_ms < _MOVED_MS

@@ -1,0 +1,277 @@
+"""Takes single notes of a folder into the graph, as soon as they change.
+
+Only notes that changed are read. What their links mean follows from the nodes of the
+source, so no other file is needed. The thread that owns the replica uses this.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import partial
+
+import msgspec
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import Executable, SaidItem, TakeItem, TakeLinks, text_tag
+from crdt.graph.items import ItemFields
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Metadata, is_same
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.origins import item_key, read_items
+from crdt.replica.replica import Replica
+from crdt.store.bodies import body_hash
+from crdt.store.sources.given_items import read_given
+from daemon.formats.markdown import notes
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex
+from daemon.formats.markdown.reader import place_of
+from daemon.formats.markdown.relabelling import is_mixed
+from daemon.formats.records import RecordFailure
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.imports.items import link_taking, taking
+from daemon.notes.imports.parts import ReadItem, parts
+from daemon.notes.imports.source_keys import SourceIdentity, SourceKeys
+from daemon.notes.links.linker import Linker
+from daemon.notes.links.names import LinkScope, scope_of
+from daemon.notes.links.rewriting import renaming, rewritten
+from daemon.notes.links.upgrade import uses_legacy_rules
+from fractality_client.messages import Message
+
+
+class TakenNote(msgspec.Struct, frozen=True):
+    """What a note changes. Carry out all commands in one `Replica.apply`."""
+
+    key: NodeKey
+    """The node of the note; it may be a new one."""
+    commands: Sequence[Executable]
+    faults: Sequence[RecordFailure] = ()
+    """What could not be taken as it was meant, for the person."""
+    pointers: notes.Pointers | None = None
+
+    def edited_from(self, base: bytes, *, is_stale: bool) -> "TakenNote":
+        """Return the same for a note whose node has changed since it was `base`."""
+        front = notes.text_of(base).front
+        commands = [
+            msgspec.structs.replace(each, base_front=front, is_stale=is_stale)
+            if isinstance(each, TakeItem)
+            else each
+            for each in self.commands
+        ]
+        return msgspec.structs.replace(self, commands=commands)
+
+    @property
+    def placeholders(self) -> list[str]:
+        """The keys of the placeholders that its links need."""
+        return [
+            node.key
+            for each in self.commands
+            if isinstance(each, TakeLinks)
+            for node in each.missing
+            if node.type == notes.PLACEHOLDER_TYPE
+        ]
+
+
+class SourceNotes:
+    """The notes of one source, which change one by one."""
+
+    def __init__(self, linker: Linker, source: str) -> None:
+        """Read nothing yet."""
+        self.source = source
+        self._replica = linker.replica
+        self._events = -1
+        self._linker = linker
+        self._known: dict[NodeKey, str] = {}
+        """The item of each visible node."""
+        self._shared: set[str] = set()
+        """Items that several nodes have, visible or in the trash."""
+
+    @property
+    def _index(self) -> NoteIndex:
+        return self._linker.names.source(self.source).index
+
+    def take(
+        self, file: ArchivedFile, own: Callable[[NodeKey], Metadata] = lambda _: {}
+    ) -> TakenNote:
+        """Return what a new or changed note changes; its path is the name of the item.
+
+        If the daemon wrote the file itself, this changes nothing, but it is noted what
+        the file says. `own` returns metadata of the program for its node. Raises
+        `InvalidError` if it cannot be a node.
+        """
+        return self._take(file, own)
+
+    def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
+        """Return what notes that a note was like this before it became `later`."""
+        take, links, *_ = self._take(file, lambda _: {}, later).commands
+        return SaidItem(
+            source=self.source,
+            item=file.path,
+            take=take if isinstance(take, TakeItem) else None,
+            links=links if isinstance(links, TakeLinks) else None,
+        )
+
+    def _take(
+        self,
+        file: ArchivedFile,
+        own: Callable[[NodeKey], Metadata],
+        other: TakenNote | None = None,
+    ) -> TakenNote:
+        """Do what `take` does; `other` is another version that was just taken."""
+        self._refresh()
+        note = notes.parse(file, is_legacy=uses_legacy_rules(self._replica))
+        place = place_of(file, note)
+        if place is None:
+            detail = Message(
+                "note.of_an_export",
+                "it belongs to an export; 'fractality import' reads it",
+            )
+            raise InvalidError("note", detail)
+        read = parts([place, *note.commands])
+        (item,) = (part for part in read if isinstance(part, ReadItem))
+        key = self._keys.of_item(item)
+        take, _ = taking(self.source, item, key, own(key))
+        if other is not None and (other.key, other.pointers) == (key, note.pointers):
+            links = other.commands[1]
+        else:
+            scope = LinkScope(key, self.source, note.pointers.path)
+            edges = self._linker.deriver.edges_of(note.pointers, scope)
+            links = link_taking(self.source, item.name, key, edges, is_note=True)
+        return TakenNote(key, [take, links], note.faults, note.pointers)
+
+    def follow(self, keys: Iterable[NodeKey]) -> None:
+        """Learn which nodes have changed, so that not all names are read anew.
+
+        Whoever calls this is told of all changes, though perhaps a moment later.
+        """
+        if self._events < 0:
+            return
+        for key in keys:
+            node = visible_node(self._replica, key)
+            origin = None if node is None else origin_of(node)
+            known = origin.item if origin and origin.source == self.source else None
+            if known == self._known.get(key):
+                continue
+            former = self._known.get(key)
+            by_item = self._keys.by_item
+            if (
+                known is None
+                or former in self._shared
+                or by_item.get(known, key) != key
+            ):
+                self._events = -1  # the store tells which of several nodes has an item
+                return
+            if former is not None:
+                by_item.pop(former, None)
+            self._keys.by_item[known], self._known[key] = key, known
+        self._events = self._replica.totals.events
+
+    def find_untold(self, item: str) -> None:
+        """Read all names anew if an item has a node of which `follow` was not told.
+
+        Another device may have given it; a new file must not become a second one.
+        """
+        key = self._replica.read_store(partial(item_key, source=self.source, item=item))
+        known = self.keys().get(item)
+        if key != known and (key is not None or known in self._known):
+            self._events = -1
+        elif key is None and known is not None and any_node(self._replica, known):
+            self._keys.forget(item)  # its node has expired in the trash
+
+    def key_of(self, item: ReadItem) -> NodeKey:
+        """Return the key of an item's node; a new one gets a free key."""
+        self._refresh()
+        return self._keys.of_item(item)
+
+    def keys(self) -> Mapping[str, NodeKey]:
+        """Return the node of each item."""
+        self._refresh()
+        return self._keys.by_item
+
+    def is_free(self, name: str, key: NodeKey) -> bool:
+        """Whether no link by this name means another note or file than this one."""
+        found = self._index.resolve(MarkdownLink(name, is_relative=False), "")
+        return found in (None, key)
+
+    def relink(self, key: NodeKey, name: str, former: str) -> Iterator[Executable]:
+        """Yield what changes in the notes that link to one which gets another name.
+
+        `former` is its last name on this device, as in `mend_links`.
+        """
+
+        def is_match(link: MarkdownLink, found: NodeKey | None) -> bool:
+            return found == key or (found is None and is_mixed(link, former, name))
+
+        return self._relinked(key, name, former, is_match)
+
+    def mend_links(self, key: NodeKey, name: str, former: str) -> Iterator[Executable]:
+        """Yield what changes in the notes that link to one which has another name now.
+
+        Their links may still have its last name on this device, `former`. If two
+        devices gave it names while they were apart, a link may have both at once.
+        """
+
+        def is_match(link: MarkdownLink, found: NodeKey | None) -> bool:
+            return found is None and is_mixed(link, former, name)
+
+        return self._relinked(key, name, former, is_match)
+
+    def _relinked(
+        self,
+        key: NodeKey,
+        name: str,
+        former: str,
+        is_match: Callable[[MarkdownLink, NodeKey | None], bool],
+    ) -> Iterator[Executable]:
+        """Yield what gives links to a note a name.
+
+        `is_match` tells them by what they say and which note that is.
+        """
+        names = self._linker.names
+        # A link that has lost its note leads to a placeholder by now.
+        lost = [
+            each
+            for each in names.all_absent()
+            if is_mixed(MarkdownLink(each, is_relative=False), former, name)
+        ]
+        sources = self._replica.index.sources
+        ends = {end for target in (key, *lost) for _, end in sources(target)}
+        for node in filter(None, map(names.node, sorted({key, *ends}))):
+            scope = scope_of(node)
+
+            def is_wanted(link: MarkdownLink, path: str = scope.path) -> bool:
+                return is_match(link, self._index.resolve(link, path))
+
+            if scope.source == self.source:
+                yield from rewritten(
+                    self._replica, node, is_wanted, renaming(name), may_be_merged=True
+                )
+
+    def _refresh(self) -> None:
+        """Read the keys of all notes anew if anything in the graph has changed."""
+        events = self._replica.totals.events
+        if events == self._events:
+            return
+        self._events = events
+        self._keys = SourceKeys(self._replica, SourceIdentity(self.source))
+        rows = self._replica.read_store(partial(read_items, source=self.source))
+        self._known = {key: item for item, key, is_visible in rows if is_visible}
+        self._shared = {
+            item
+            for item, count in Counter(item for item, *_ in rows).items()
+            if count > 1
+        }
+
+
+def is_as_read(replica: Replica, source: str, item: str) -> bool:
+    """Whether the node of an item is still as the item gave it."""
+    given = replica.read_store(partial(read_given, source=source, item=item))
+    if given is None:
+        return False
+    node = visible_node(replica, replica.index.keys.key(given.node))
+    if node is None:
+        return False
+    metadata = shown_metadata(node.metadata)
+    fields = ItemFields(node.label, node.type, node.network, metadata)
+    text_hash = replica.read_store(partial(body_hash, number=given.node)).hex()
+    tag = text_hash[: len(given.tag)] or text_tag("")
+    return tag == given.tag and is_same(fields, given.fields)

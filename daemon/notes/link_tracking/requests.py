@@ -1,0 +1,93 @@
+"""Lets a request change texts and their edges, so that all is undone together."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import DeleteNode, Executable, Once, PatchNode, PutNode
+from crdt.graph.scope import EVERYTHING, NodeScope
+from crdt.ids import NodeKey
+from crdt.replica.commands.outcome import Outcome
+from daemon.formats.markdown.notes import Pointers
+from daemon.notes.links.deriving import LinkOptions
+from daemon.notes.links.linker import Linker
+from daemon.notes.links.program_pointers import noting
+from daemon.notes.moving.within_scope import LinksToNode
+
+
+class LinkRequest:
+    """One request, in the thread that owns the replica."""
+
+    def __init__(
+        self, linker: Linker, now_ms: int, request: bytes, scope: NodeScope = EVERYTHING
+    ) -> None:
+        """`scope` is that of the program that asks."""
+        self.linker = linker
+        self.names = linker.names
+        self.now_ms = now_ms
+        self.id = request
+        self.scope = scope
+
+    def apply(self, commands: Sequence[Executable]) -> None:
+        """Carry out commands; those that are refused change nothing."""
+        self.linker.apply(commands, self.now_ms, self.id)
+
+    def write_for_program(
+        self, command: Executable, keys: Iterable[str]
+    ) -> Outcome | RefusedError:
+        """Carry out a command, and note the links and tags that it adds to some nodes.
+
+        They are known only afterwards, because a text may be merged. No edge is derived
+        in between, as that happens in this thread.
+        """
+        read = self.linker.deriver.read
+        nodes = {key: self.names.node(key) for key in keys}
+        before = {key: read(node).pointers for key, node in nodes.items() if node}
+        inner = command.command if isinstance(command, Once) else command
+        incoming = None
+        if isinstance(inner, DeleteNode | PatchNode | PutNode):
+            incoming = LinksToNode(self.linker, inner.key, self.scope)
+        (outcome,) = self.linker.replica.apply([command], self.now_ms, self.id)
+        if isinstance(outcome, Outcome):
+            self._mark_links(nodes, before)
+            self.apply([*incoming.marking_lost()] if incoming else ())
+        return outcome
+
+    def link_created(self, key: NodeKey) -> None:
+        """Give a node that this request has created its edges, and those to it."""
+        self._mark_links([key], {})
+        self.derive([key])
+        self.follow_name(key)
+
+    def _mark_links(self, keys: Iterable[str], before: Mapping[str, Pointers]) -> None:
+        read = self.linker.deriver.read
+        nodes = filter(None, map(self.names.node, keys))
+        self.apply(
+            [
+                each
+                for node in (() if self.scope == EVERYTHING else nodes)
+                for each in noting(
+                    node, self.scope, before.get(node.key), read(node).pointers
+                )
+            ]
+        )
+
+    def derive(
+        self,
+        keys: Iterable[NodeKey],
+        *,
+        placeholders: bool = True,
+        former: str | None = None,
+    ) -> None:
+        """Give nodes the edges of their texts; `former` is a text before its edit."""
+        within = None if self.scope == EVERYTHING else self.scope
+        options = LinkOptions(placeholders=placeholders, within=within)
+        self.linker.derive(keys, options, self.now_ms, self.id, former)
+
+    def remove_lost(self, key: NodeKey, former: str) -> None:
+        """Remove the edges of the links and tags that a text has lost."""
+        options = LinkOptions(placeholders=False, links=False)
+        self.linker.derive([key], options, self.now_ms, self.id, former)
+
+    def follow_name(self, key: NodeKey) -> None:
+        """Let the links that mean a node now lead to it."""
+        self.linker.follow_name(key, self.now_ms, self.id)

@@ -1,0 +1,280 @@
+"""Follows the commits and the editors, so that links and edges say the same.
+
+What reads notes is slow to load, so it is loaded when it is first needed.
+"""
+
+import asyncio
+import logging
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from functools import partial
+from typing import TYPE_CHECKING, Final, TypeVar
+
+from crdt.errors import FractalityError, ReadOnlyError
+from crdt.graph.derived import is_derived
+from crdt.graph.scope import EVERYTHING, NodeScope
+from crdt.ids import NodeKey
+from crdt.read_model.origins import has_notes
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.rows import read_edges, read_node
+from crdt.read_model.text_search.names import awaited_names, labels_with_links
+from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
+from daemon.core.clocks import Clocks
+from daemon.core.faults import logged
+from daemon.core.writer.owner import Owner
+from daemon.notes.link_tracking.note_upgrade import NoteUpgrade
+from transport.lifetime import RunningPart, run_apart
+
+if TYPE_CHECKING:
+    from crdt.graph.events import Event
+    from daemon.notes.link_tracking.edited_text import EditedText
+    from daemon.notes.link_tracking.requests import LinkRequest
+    from daemon.notes.links.linker import Linker
+
+logger = logging.getLogger(__name__)
+Result = TypeVar("Result")
+
+_REST_SECONDS: Final = 1.0
+_GATHER_SECONDS: Final = 0.2
+_MOST_GATHERINGS: Final = 15
+_BULK: Final = 20
+_MANY: Final = 200
+"""So many changes at once are an import or a first sync, whose end is awaited."""
+_FOLLOWED: Final = "node.", "edge.deleted"
+_REQUEST_BYTES: Final = 16
+
+
+class _Editing:
+    """A text that editors have open."""
+
+    def __init__(self, key: NodeKey, text: str) -> None:
+        self.key = key
+        self.changed = asyncio.Event()
+        self.is_left = False
+        self.is_written = False
+        """Whether it has changed since the writer last rested."""
+        self._first = text
+        self._text: EditedText | None = None
+
+    async def next_change(self) -> bool:
+        """Wait for a change or the end; return False if the writer rests before."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_REST_SECONDS if self.is_written else None):
+                await self.changed.wait()
+        has_changed = self.changed.is_set()
+        self.changed.clear()
+        return has_changed
+
+    def look(self, request: "LinkRequest", *, has_rested: bool) -> None:
+        from daemon.notes.link_tracking.edited_text import EditedText
+
+        self._text = self._text or EditedText(self.key, self._first)
+        if has_rested:
+            self._text.rested(request)
+        else:
+            self._text.changed(request)
+
+
+class Wikilinks(RunningPart):
+    """Keeps links and edges in step while its context is open."""
+
+    def __init__(self, owner: Owner, clocks: Clocks) -> None:
+        """Read nothing yet."""
+        self._owner = owner
+        self._clocks = clocks
+        self.upgrade: Final = NoteUpgrade(owner, clocks, self.linker)
+        self._linker: Linker | None = None
+        self._events: list[Event] = []
+        """Changes that were not looked at yet, up to one more than `_MANY`."""
+        self._has_events = asyncio.Event()
+        self._heard = 0
+        """How many events there have been."""
+        self._typing: set[NodeKey] = set()
+        self._editing: dict[NodeKey, _Editing] = {}
+        self._editors = Counter[NodeKey]()
+        self._tasks: set[asyncio.Task[None]] = set()
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        await parts.enter_async_context(self.upgrade)
+        run_apart(parts, self._follow_changes())
+        parts.push_async_callback(lambda: asyncio.gather(*self._tasks))
+
+    def committed(self, committed: Committed) -> None:
+        """Note which nodes a commit has changed."""
+        self.upgrade.committed(committed)
+        self._heard += len(committed.events)
+        for each in committed.bodies if self._editing else ():
+            if (editing := self._editing.get(each.node)) is not None:
+                self._typing.add(editing.key)
+                editing.is_written = True
+                editing.changed.set()
+        for event in committed.events:
+            if event.type.startswith(_FOLLOWED) and event.key not in self._typing:
+                self._has_events.set()
+                if len(self._events) > _MANY:
+                    break
+                self._events.append(event)
+
+    def linker(self, replica: Replica) -> "Linker":
+        """Return the linker, in the owner's thread. It then follows all changes."""
+        if self._linker is None:
+            from daemon.notes.links.linker import Linker
+
+            linker, missed = Linker(replica), [*self._events]
+            if len(missed) > _MANY:
+                linker.names.forget()
+            linker.names.note_events(missed)
+            linker.note_events(missed)
+            linker.typing, self._linker = self._typing, linker
+        return self._linker
+
+    async def run(
+        self,
+        work: Callable[["LinkRequest"], Result],
+        request: bytes | None = None,
+        scope: NodeScope = EVERYTHING,
+    ) -> Result:
+        """Do something with links in the owner's thread, as a part of a request."""
+        request = request or self._clocks.randomness(_REQUEST_BYTES)
+
+        def begin(replica: Replica) -> Result:
+            from daemon.notes.link_tracking.requests import LinkRequest
+
+            linker = self.linker(replica)
+            return work(LinkRequest(linker, self._clocks.wall_ms(), request, scope))
+
+        return await self._owner.run(begin)
+
+    async def link_new(
+        self, key: NodeKey, text: str, request: bytes, *, placeholders: bool
+    ) -> None:
+        """Give a new thought its edges, and the links that waited for its name."""
+
+        def link(each: "LinkRequest") -> None:
+            each.derive([key], placeholders=placeholders)
+            each.follow_name(key)
+
+        has_signs = "[" in text or "#" in text
+        if has_signs or await self._owner.run(partial(_may_be_linked, keys=[key])):
+            await self.run(link, request)
+
+    async def link_edited(
+        self,
+        key: NodeKey,
+        former: str | None,
+        *,
+        placeholders: bool,
+        within: NodeScope = EVERYTHING,
+    ) -> None:
+        """Give a text its edges after an edit; `former` is what it was before."""
+        await self._attempt(
+            lambda each: each.derive([key], placeholders=placeholders, former=former),
+            within,
+        )
+
+    async def link_reverted(self, keys: Sequence[NodeKey]) -> None:
+        """Let derived edges follow texts that an undo has changed."""
+        for key in keys:
+            types = await self._owner.run(partial(_linked_types, key=key))
+            if types:
+                await self.link_edited(key, None, placeholders="placeholder" in types)
+
+    @asynccontextmanager
+    async def edited(self, key: NodeKey, text: str) -> AsyncIterator[None]:
+        """Follow the links of a node while an editor has it open, from `text` on."""
+        self._editors[key] += 1
+        try:
+            if key not in self._editing:
+                editing = self._editing[key] = _Editing(key, text)
+                task = asyncio.create_task(self._follow_text(editing))
+                self._tasks.add(task)
+                task.add_done_callback(self._tasks.discard)
+            yield
+        finally:
+            self._editors[key] -= 1
+            if not self._editors[key]:
+                del self._editors[key]
+                editing = self._editing.pop(key)
+                editing.is_left = True
+                editing.changed.set()
+
+    async def _follow_text(self, editing: _Editing) -> None:
+        await self._attempt(lambda _: None)  # so the linker knows who is typing
+        while editing.is_written or not editing.is_left:
+            has_rested = editing.is_left or not await editing.next_change()
+            if editing.is_written:
+                editing.is_written = not has_rested
+                await self._attempt(partial(editing.look, has_rested=has_rested))
+            if not editing.is_written:
+                self._typing.discard(editing.key)
+
+    async def _follow_changes(self) -> None:
+        while True:
+            await self._has_events.wait()
+            await self._gather()
+            if len(self._events) > _MANY and self._owner.is_busy():
+                continue
+            self._has_events.clear()
+            keys = [NodeKey(each.key) for each in self._events]
+            with suppress(FractalityError):  # the store takes no work now
+                if self._linker is not None or await self._owner.run(
+                    partial(_is_needed, keys=keys)
+                ):
+                    await self._settle()
+            del self._events[: len(keys)]
+
+    async def _gather(self) -> None:
+        """Wait for the rest of a bulk change, which may concern one text many times."""
+        for _ in range(_MOST_GATHERINGS):
+            before = self._heard
+            await asyncio.sleep(_GATHER_SECONDS)
+            if self._heard - before < _BULK:
+                return
+
+    async def _settle(self) -> None:
+        while await self._attempt(lambda each: each.linker.settle(each.now_ms)):
+            pass
+        if await self._attempt(lambda each: each.linker.is_paused):
+            self._has_events.set()
+
+    async def _attempt(
+        self, work: Callable[["LinkRequest"], Result], scope: NodeScope = EVERYTHING
+    ) -> Result | None:
+        """Do work that a person did not ask for, and shall not undo."""
+        try:
+            return await self.run(work, UNDO_REQUEST, scope)
+        except ReadOnlyError:
+            return None  # the device that changed the text derives its edges
+        except Exception as error:  # noqa: BLE001  # the next text must be followed
+            logger.warning("could not create edges for links: %s", logged(error))
+            return None
+
+
+def _linked_types(replica: Replica, key: NodeKey) -> set[str]:
+    """Return the types of the nodes to which a text has or had derived edges."""
+    index = replica.index
+    numbers = index.edges.outgoing(index.keys.number(key))
+    edges = replica.read_store(lambda store: [*read_edges(store, index, numbers)])
+    targets = (index.keys.number(each.target) for each in edges if is_derived(each))
+    nodes = (replica.read_store(partial(read_node, number=each)) for each in targets)
+    return {node.type for node in nodes if node is not None}
+
+
+def _is_needed(replica: Replica, keys: Sequence[NodeKey]) -> bool:
+    """Whether changes of some nodes may change an edge."""
+    return replica.read_store(has_notes) or _may_be_linked(replica, keys[:_MANY])
+
+
+def _may_be_linked(replica: Replica, keys: Sequence[NodeKey]) -> bool:
+    """Whether a link may wait for the name of one of some nodes."""
+    if replica.read_store(awaited_names):
+        return True
+    numbers = map(replica.index.keys.number, keys)
+    nodes = (replica.read_store(partial(read_node, number=each)) for each in numbers)
+    return any(
+        replica.read_store(partial(labels_with_links, name=node.label))
+        for node in nodes
+        if node is not None
+    )

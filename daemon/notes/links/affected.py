@@ -1,0 +1,246 @@
+"""Finds the texts whose links may mean something else after names have changed.
+
+Most are found by their edges: these lead to a placeholder, to a namesake, or to the
+node itself. Links without an edge, such as references to blocks, are found by words.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from functools import partial
+from typing import Final
+from urllib.parse import quote
+
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import body_text
+from crdt.read_model.origins import is_changed_here
+from crdt.read_model.text_search.names import labels_with_links, mentioning
+from daemon.formats.markdown import links, logseq, notes, properties
+from daemon.formats.markdown.attachments import FILE_TYPE
+from daemon.formats.markdown.edges import tag_key
+from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.note_index import NoteIndex, absolute_target
+from daemon.formats.markdown.note_names import last_name
+from daemon.notes.links.names import (
+    GraphNames,
+    LinkScope,
+    NameChange,
+    scope_of,
+)
+from daemon.notes.links.source_names import SourceFile
+from daemon.notes.links.thought_names import last_names, thoughts_named
+
+_MOST_SOUGHT: Final = 200
+"""With more new names it takes less time to look at each text or placeholder."""
+_DEFINITION: Final = re.compile(r"\]:[ \t]*<?([^\s<>]+)")
+
+
+class AffectedTexts:
+    """One search."""
+
+    def __init__(self, names: GraphNames, current: Collection[NodeKey] = ()) -> None:
+        """`current` are notes that got their edges after the changes."""
+        self._names = names
+        self._graph = names.graph
+        self._current = current
+        self.found: dict[NodeKey, bool] = {}
+        """The nodes, and whether a link of each may have lost its target."""
+
+    def add(self, changes: Mapping[NodeKey, NameChange], *, has_more: bool) -> None:
+        """Find the texts for some changes; `has_more` if not all of them are known."""
+        is_few = len(changes) <= _MOST_SOUGHT and not has_more
+        new_files = defaultdict[tuple[str, bool], set[NodeKey]](set)
+        moved = defaultdict[tuple[str, bool], dict[NodeKey, set[str]]](dict)
+        others: list[Node] = []
+        for key, change in changes.items():
+            node = self._names.node(key)
+            if node is not None and node.type == notes.PLACEHOLDER_TYPE:
+                others += [] if change.is_local else [node]
+                continue
+            source, file = self._file_of(node)
+            if change.had_links or change.before not in (None, file):
+                self._add_own_sources(key, change, file)
+            if file is not None:
+                self._add_displaced(key, file, source, is_few=is_few)
+                before = change.before
+                if is_few or not before or not file.last_names() <= before.last_names():
+                    new_files[source, change.is_local].add(key)
+                elif folders := _new_folders(before, file):
+                    moved[source, change.is_local][key] = folders
+            if (
+                node is not None
+                and node.type != notes.TAG_TYPE
+                and (is_few or not file)
+            ):
+                others.append(node)
+        for (source, is_local), keys in new_files.items():
+            self._add_mentions(source, keys, is_local=is_local)
+        for (source, is_local), files in moved.items():
+            # Only a link that names a new folder can have begun to mean such a file.
+            names = {name for each in files.values() for name in each}
+            self._add_mentions(source, {*files}, is_local=is_local, names=names)
+        if is_few:
+            for node in others:
+                self._add_by_label(node)
+        elif others or has_more:
+            for key in self._names.all_absent():
+                self._if_named(key)
+
+    def add_moved(self, former: Mapping[NodeKey, str]) -> None:
+        """Add the moved notes whose links meant something else at `former` paths."""
+        for node in filter(None, map(self._names.node, former.keys() - self.found)):
+            scope, path = scope_of(node), former[node.key]
+            if not scope.source:
+                continue
+            index = self._names.source(scope.source).index
+            if logseq.is_page(path) != logseq.is_page(scope.path) or any(
+                _meaning(index, link, path) != _meaning(index, link, scope.path)
+                for link in {*self._likely_links(node, scope.path)}
+            ):
+                self.found[node.key] = False
+
+    def _file_of(self, node: Node | None) -> tuple[str, SourceFile | None]:
+        """Return the source of a note or file, and its names there."""
+        origin = None if node is None else origin_of(node)
+        if node and origin and (notes.is_note(origin.item) or node.type == FILE_TYPE):
+            return origin.source, self._names.source(origin.source).files.get(node.key)
+        return "", None
+
+    def _add_sources(
+        self, target: str, cause: NodeKey, *, may_lose: bool = False
+    ) -> None:
+        """Add its sources, but not those that were read together with `cause`."""
+        for _, source in self._graph.index.sources(target):
+            if not (cause in self._current and source in self._current):
+                self.found[source] = may_lose or self.found.get(source, False)
+
+    def _add_own_sources(
+        self, key: NodeKey, change: NameChange, file: SourceFile | None
+    ) -> None:
+        before = change.before
+        if before and file and before.last_names() <= file.last_names():
+            is_first_move = file.item != before.item == f"{key}{notes.SUFFIX}"
+            if is_first_move and not change.had_links:
+                return  # its key keeps the old path as a name
+        self._add_sources(key, key, may_lose=before is not None)
+
+    def _add_displaced(
+        self, key: NodeKey, file: SourceFile, source: str, *, is_few: bool
+    ) -> None:
+        """Add the texts whose links lead to others with a name of this file."""
+        for name in file.last_names():
+            namesakes = self._names.source(source).called(name)
+            if len(namesakes) > 1:
+                for each in namesakes:
+                    self._add_sources(each, key)
+            for each in self._names.absent(name):
+                self._add_sources(each, key)
+            for node in thoughts_named(self._graph, name) if is_few else ():
+                self._add_sources(node.key, key)
+        is_page = file.note is not None and logseq.is_page(file.note.path)
+        for name in file.note.names if file.note and is_page else ():
+            for tag in links.normal_tags([name]):  # in Logseq a tag is a link, too
+                self._add_sources(tag_key(tag), key)
+
+    def _add_by_label(self, node: Node) -> None:
+        """Add the texts that may mean a node by its key or label."""
+        if node.type == notes.PLACEHOLDER_TYPE:
+            self._if_named(node.key)  # its author may not have known its node
+            return
+        for name in last_names(node):
+            for each in self._names.absent(name):
+                self._add_sources(each, node.key)
+        read = partial(labels_with_links, name=node.label)
+        for writer in self._graph.read_store(read):
+            self.found.setdefault(writer.key, False)
+
+    def _if_named(self, placeholder: NodeKey) -> None:
+        """Add the sources of a placeholder for which its name means a node."""
+        by_source = defaultdict[str, list[NodeKey]](list)
+        for _, key in self._graph.index.sources(placeholder):
+            by_source[scope_of(self._names.node(key)).source].append(key)
+        name = last_name(placeholder)
+        for source, keys in by_source.items():
+            link, scope = (
+                MarkdownLink(placeholder, is_relative=False),
+                LinkScope("", source),
+            )
+            is_named = source and self._names.source(source).called(name)
+            if is_named or self._names.resolve(link, scope) is not None:
+                for key in keys:
+                    self.found.setdefault(key, False)
+
+    def _add_mentions(
+        self,
+        source: str,
+        keys: set[NodeKey],
+        *,
+        is_local: bool,
+        names: set[str] | None = None,
+    ) -> None:
+        """Add the notes that name some files, but have no edge to them.
+
+        Such a note has one of the `names` in it, by default one of those of the files.
+
+        If another device made the files, these are only notes that were written here.
+        The edges of others may still be on their way.
+        """
+        known = self._names.source(source)
+        candidates: Collection[NodeKey] = known.files
+        sought = len(keys if names is None else names)
+        if sought < len(candidates) and sought <= _MOST_SOUGHT:
+            names = names or {e for key in keys for e in known.files[key].last_names()}
+            names |= {form for name in names for form in _encoded(name)}
+            reads = (partial(mentioning, name=name) for name in names)
+            candidates = {key for e in reads for key in self._graph.read_store(e)}
+        candidates = [
+            key
+            for key in candidates
+            if key in known.files and known.files[key].note is not None
+            if key not in self._current and key not in self.found
+            if is_local or self._is_written_here(key)
+        ]
+        for node in filter(None, map(self._names.node, candidates)):
+            path = scope_of(node).path
+            linked = {key for _, key in self._graph.index.targets(node.key)}
+            resolved = {
+                known.index.resolve(e, path) for e in self._likely_links(node, path)
+            }
+            if (resolved & keys) - linked - {node.key}:
+                self.found.setdefault(node.key, False)
+
+    def _is_written_here(self, key: NodeKey) -> bool:
+        number = self._graph.index.keys.number(key)
+        return self._graph.read_store(partial(is_changed_here, number=number))
+
+    def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:
+        """Yield all that looks like a link: that is much faster than parsing."""
+        text, fields = body_text(self._graph, node.key), shown_metadata(node.metadata)
+        dialect = notes.dialect_of(path, fields)
+        yield from (link for *_, link in links.named_places(text, dialect))
+        yield from properties.links(fields.values())
+        for target in _DEFINITION.findall(text):
+            yield from links.possible_links(target, dialect)
+        for block in logseq.block_references(text):
+            yield MarkdownLink(block, is_relative=False)
+
+
+def _new_folders(before: SourceFile, file: SourceFile) -> set[str]:
+    """Return the names of the folders on a file's path that it was not in before."""
+    former, present = (each.item.split("/")[:-1] for each in (before, file))
+    if former == present:
+        return set()
+    return {*map(last_name, {*present} - {*former} or present[-1:])}
+
+
+def _meaning(index: NoteIndex, link: MarkdownLink, path: str) -> tuple[str, str]:
+    """Return the file that a link at a path means, or else the name that it seeks."""
+    key = index.resolve(link, path)
+    return ("", absolute_target(link, path)) if key is None else (key, "")
+
+
+def _encoded(name: str) -> tuple[str, str]:
+    """Return how a name may stand in a Markdown link."""
+    return name.replace(" ", "%20"), quote(name)

@@ -1,0 +1,54 @@
+"""Finds, by name, the nodes to which one text has edges already."""
+
+from functools import cached_property
+
+from crdt.graph.origin import is_unused, origin_of
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import GraphView, any_node, visible_node
+from daemon.formats.markdown.note_names import folded, last_name
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
+from daemon.formats.markdown.properties import aliases
+from daemon.notes.links.thought_names import last_names
+
+
+class LinkedNodes:
+    """The targets of one node, read once for all of its links. A commit outdates it."""
+
+    def __init__(self, graph: GraphView, key: str) -> None:
+        """Read the keys of the targets."""
+        self._graph = graph
+        self._targets = sorted(graph.index.targets(key))
+        self.keys = {target for _, target in self._targets}
+
+    def former_note(self, name: str) -> Node | None:
+        """Return a thought that had a name as a note, before it was exported."""
+        return self._former_notes.get(folded(name))
+
+    def deleted(self, name: str) -> NodeKey | None:
+        """Return the node in the trash that has a name."""
+        return self._deleted.get(last_name(name))
+
+    @cached_property
+    def _former_notes(self) -> dict[str, Node]:
+        """The thoughts by each end of their keys and aliases, read as paths."""
+        found: dict[str, Node] = {}
+        for key in sorted(self.keys):
+            node = visible_node(self._graph, key)
+            if node and node.type != PLACEHOLDER_TYPE and origin_of(node) is None:
+                for path in (node.key, *aliases(node.metadata)):
+                    parts = folded(path.strip()).split("/")
+                    for first in range(len(parts)):
+                        found.setdefault("/".join(parts[first:]), node)
+        return found
+
+    @cached_property
+    def _deleted(self) -> dict[str, NodeKey]:
+        found: dict[str, NodeKey] = {}
+        for _, key in self._targets:
+            is_visible = self._graph.index.is_visible(key)
+            node = None if is_visible else any_node(self._graph, key)
+            if node and not is_unused(node):
+                for name in last_names(node):
+                    found.setdefault(name, key)
+        return found

@@ -1,0 +1,224 @@
+"""Gives texts their edges, and again when a text or a name changes.
+
+Rules of this file:
+1. The device that changes a text derives its edges. Each device derives those anew that
+   a changed name concerns: the author of a link may not have known the name.
+2. The edges of a note always follow its text. Those of a thought do if somebody asks.
+3. A link to a file that is about to be read gets no placeholder.
+4. What is done in the background is no step for an undo.
+
+Only the thread that owns the replica uses this.
+"""
+
+from collections.abc import (
+    Callable,
+    Collection,
+    Container,
+    Iterable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
+from contextlib import contextmanager
+from itertools import islice
+from typing import Final, TypeAlias
+from weakref import WeakSet
+
+from crdt.graph.commands import DeriveEdges, Executable
+from crdt.graph.events import LOCAL, Event
+from crdt.ids import NodeKey
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.replica import Replica
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
+from daemon.notes.links.affected import AffectedTexts
+from daemon.notes.links.deriving import Deriver, LinkOptions
+from daemon.notes.links.expected import ExpectedFiles
+from daemon.notes.links.names import (
+    MOST_CHANGES,
+    GraphNames,
+    NameChange,
+    scope_of,
+)
+from daemon.notes.links.placeholders import (
+    orphaned,
+    unneeded,
+)
+
+_GROUP: Final = 50
+"""So many texts get their edges in one transaction."""
+
+
+class Linker:
+    """Derives the edges of the texts in one graph, which must have only one."""
+
+    def __init__(self, replica: Replica) -> None:
+        """Read nothing yet, but begin to follow all changes."""
+        self.replica = replica
+        self.names = GraphNames(replica)
+        self.expected = ExpectedFiles(self.names)
+        self.deriver = Deriver(replica, self.names, self.expected)
+        self.readings = WeakSet[object]()
+        """Imports that are under way. Their notes get their edges only at the end."""
+        self.typing: Container[NodeKey] = ()
+        """Texts that somebody is typing in. They get their edges at a pause."""
+        self._written: set[NodeKey] = set()
+        """Nodes that this device has changed since it derived their edges."""
+        self._moved: dict[NodeKey, str] = {}
+        """The former paths of notes that this device has only moved since then."""
+        self._unlinked: set[str] = set()
+        """Nodes to which another device has deleted an edge."""
+        self._current: set[NodeKey] = set()
+        """Notes of an import that has ended."""
+        self._queue: dict[NodeKey, bool] = {}
+        replica.observe(self.names.note_events)
+        replica.observe(self.note_events)
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether the graph lacks names that are about to come."""
+        return bool(self.readings) or self.replica.installation is not None
+
+    def note_derived(
+        self, keys: Collection[NodeKey], *, together: bool = False
+    ) -> None:
+        """Learn that notes got their edges with their texts, perhaps all `together`."""
+        self._written.difference_update(keys)
+        if together:
+            self._current.update(keys)
+
+    @contextmanager
+    def moving(self, keys: Iterable[NodeKey]) -> Iterator[None]:
+        """Learn that the block changes only the paths and labels of some notes."""
+        nodes = (self.names.node(key) for key in keys if key not in self._written)
+        paths = {node.key: scope_of(node).path for node in filter(None, nodes)}
+        yield
+        moved = {key: path for key, path in paths.items() if path}
+        self._written -= moved.keys()
+        self._moved = moved | self._moved
+
+    def derive(
+        self,
+        keys: Iterable[NodeKey],
+        options: LinkOptions,
+        now_ms: int,
+        request: bytes,
+        former: str | None = None,
+    ) -> None:
+        """Give nodes their edges, as a part of a request."""
+        commands: list[Executable] = []
+        nodes = [*filter(None, map(self.names.node, keys))]
+        for node in nodes:
+            own = self.deriver.deriving(node, options, former)
+            commands += own
+            if any(map(_adds_placeholder, own)):  # the next text may mean it
+                self.apply(commands, now_ms, request)
+                commands = []
+        self.apply(commands, now_ms, request)
+        self._written.difference_update(node.key for node in nodes)
+
+    def read_again(self, keys: Iterable[NodeKey], now_ms: int) -> None:
+        """Give notes the edges and labels of the rules that hold now."""
+        nodes = filter(None, map(self.names.node, keys))
+        commands = [e for node in nodes for e in self.deriver.deriving_again(node)]
+        self.apply(commands, now_ms, UNDO_REQUEST)
+
+    def settle(self, now_ms: int, request: bytes = UNDO_REQUEST) -> bool:
+        """Derive some of the edges that changes concern; return if more are left."""
+        if self.is_paused:
+            return False
+        has_news = self.names.has_changes or self.expected.has_changed
+        has_news = has_news or bool(self._written or self._moved or self._unlinked)
+        if has_news and not self._queue:
+            self._fill_queue(now_ms)
+        group = dict(islice(self._queue.items(), _GROUP))
+        for key in group:
+            del self._queue[key]
+        self._derive_affected(group, now_ms, request)
+        return bool(self._queue)
+
+    def follow_name(self, key: NodeKey, now_ms: int, request: bytes) -> None:
+        """Derive at once the edges that the name of one node concerns."""
+        affected = AffectedTexts(self.names)
+        affected.add({key: NameChange(is_local=True)}, has_more=False)
+        self._derive_affected(affected.found, now_ms, request)
+
+    def _derive_affected(
+        self, found: Mapping[NodeKey, bool], now_ms: int, request: bytes
+    ) -> None:
+        commands: list[Executable] = []
+        keys = (key for key in found if key not in self.typing)
+        for node in filter(None, map(self.names.node, keys)):
+            is_note = bool(scope_of(node).source)
+            options = LinkOptions(placeholders=is_note or found[node.key], tags=is_note)
+            commands += self.deriver.deriving(node, options)
+        self.apply(commands if self.replica.may_write else (), now_ms, request)
+
+    def apply(
+        self, commands: Sequence[Executable], now_ms: int, request: bytes
+    ) -> None:
+        """Carry out commands, then remove placeholders that lost their last link."""
+        outcomes = self.replica.apply(commands, now_ms, request) if commands else ()
+        unlinked = [
+            key for e in outcomes if isinstance(e, Outcome) for key in e.unlinked
+        ]
+        if unused := unneeded(self.replica, unlinked):
+            self.replica.apply(unused, now_ms, request)
+
+    def _fill_queue(self, now_ms: int) -> None:
+        changes, has_more = self.names.take_changes()
+        if self.replica.may_write:
+            commands = self._tidying(changes, has_more=has_more)
+            self.apply(commands, now_ms, UNDO_REQUEST)
+        affected = AffectedTexts(self.names, self._current)
+        affected.add(changes, has_more=has_more)
+        affected.add_moved(self._moved)
+        written = filter(None, map(self.names.node, self._written))
+        keys = [node.key for node in written if scope_of(node).source]
+        keys += self.expected.take_released()
+        self._queue = dict(
+            sorted((dict.fromkeys(keys, False) | affected.found).items())
+        )
+        self._written, self._current, self._unlinked = set(), set(), set()
+        self._moved = {}
+
+    def _tidying(
+        self, changes: Mapping[NodeKey, NameChange], *, has_more: bool
+    ) -> list[Executable]:
+        """Return what removes placeholders and tags that nothing needs any more."""
+        absent = [e for e in self.names.all_absent() if has_more or e in changes]
+        nodes = filter(None, map(self.names.node, absent))
+        index = self.replica.index
+        of_deleted_notes = {
+            target
+            for key, change in changes.items()
+            if change.is_local and change.before and not index.is_visible(key)
+            for _, target in index.targets(key)
+        }
+        return [
+            *(each for node in nodes for each in self.deriver.restoring(node)),
+            *orphaned(self.replica, {*self._unlinked, *absent} - of_deleted_notes),
+            *unneeded(self.replica, of_deleted_notes),
+        ]
+
+    def note_events(self, events: Sequence[Event]) -> None:
+        """Learn which nodes this device has changed, and which edges others deleted."""
+        for each in events:
+            if each.origin == LOCAL:
+                if each.type == "node.changed":
+                    self._written.add(NodeKey(each.key))
+            elif each.type == "edge.deleted" and each.target:
+                self._unlinked.add(each.target)
+        for keys in self._written, self._unlinked:
+            if len(keys) > MOST_CHANGES:
+                keys.clear()
+
+
+def _adds_placeholder(command: Executable) -> bool:
+    return isinstance(command, DeriveEdges) and any(
+        node.type == PLACEHOLDER_TYPE for node in command.missing
+    )
+
+
+GetLinker: TypeAlias = Callable[[Replica], Linker]
+"""Returns the one linker of a graph, in its owner's thread."""

@@ -1,0 +1,158 @@
+"""Lets the cards of canvases follow the files that a move gives other paths.
+
+A card names a file by its path in the vault. The links in a text card follow the rules
+of `relinking`. A canvas whose bytes are not on this device stays as it is.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Final, Protocol
+
+from crdt.graph.commands import Executable, PatchNode
+from crdt.graph.origin import origin_of
+from crdt.graph.records import Metadata, Node
+from crdt.graph.replaced_files import as_successor
+from crdt.graph.scope import EVERYTHING, NodeScope
+from crdt.ids import NodeKey
+from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas
+from crdt.read_model.origins import read_files
+from crdt.unicode_forms import normalized
+from daemon.formats.markdown.attachments import media_type_of
+from daemon.formats.markdown.links import Dialect, link_places, replaced
+from daemon.notes.links.linker import Linker
+from daemon.notes.links.names import GraphNames, LinkScope
+from daemon.notes.moving.canvas_strings import card_strings
+from daemon.notes.moving.folder_tree import folders_of
+from daemon.notes.moving.relinking import KeptLinks
+
+_PATH_FIELDS: Final = ("file", "background")
+_MARK_DIGITS: Final = 16
+
+
+class CanvasFiles(Protocol):
+    """Where the bytes of canvases are kept."""
+
+    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
+        """Store a file durably; return the metadata for its node."""
+
+    def held(self, hash_: str, max_bytes: int) -> bytes | None:
+        """Return a small file, None if it is not here."""
+
+
+def relink_canvases(
+    linker: Linker,
+    files: CanvasFiles,
+    moved: Sequence[Node],
+    follow: Callable[[str], str],
+    now_ms: int,
+    *,
+    within: NodeScope = EVERYTHING,
+) -> dict[NodeKey, list[Executable]]:
+    """Store the canvases that must change; return what gives them to their nodes.
+
+    The other arguments and the errors are those of `relinking.relink`. A program may
+    read any canvas, as the attachment of a note.
+    """
+    names = linker.names
+    origins = [(node.key, origin) for node in moved if (origin := origin_of(node))]
+    after = {key: f"{origin.source}/{origin.item}" for key, origin in origins}
+    paths = {
+        path: key
+        for source in {origin.source for _, origin in origins}
+        for path, key in names.graph.read_store(
+            partial(read_files, prefix=f"{source}/")
+        )
+    }
+    canvases = [
+        _Canvas(names, node, path, text, follow, within=within)
+        for path, key in paths.items()
+        if is_canvas(path) and (node := names.node(key))
+        if (text := _text_of(node, files))
+    ]
+    if not canvases:
+        return {}
+    moves = {path: after.get(key, path) for path, key in paths.items()}
+    with names.assuming(moved):
+        changed = [(each.node, each.relinked(moves)) for each in canvases]
+    writer = linker.replica.identity.device.hex()[:_MARK_DIGITS]
+    found: dict[NodeKey, list[Executable]] = {}
+    for node, text in changed:
+        if text is not None:
+            stored = files.add([text.encode()], media_type_of(".canvas"))["file"]
+            file = as_successor(stored, node.metadata["file"], writer, now_ms)
+            found[node.key] = [PatchNode(node.key, metadata={"file": file})]
+    return found
+
+
+def _text_of(node: Node, files: CanvasFiles) -> str | None:
+    match node.metadata.get("file"):
+        case {"hash": str(hash_)} if content := files.held(hash_, MAX_CANVAS_BYTES):
+            try:
+                return content.decode()
+            except UnicodeDecodeError:
+                return None
+        case _:
+            return None
+
+
+class _Canvas:
+    """One canvas, and what its links mean before the move."""
+
+    def __init__(
+        self,
+        names: GraphNames,
+        node: Node,
+        path: str,
+        text: str,
+        follow: Callable[[str], str],
+        *,
+        within: NodeScope,
+    ) -> None:
+        self.node, self._path, self._text, self._follow = node, path, text, follow
+        self._strings = [*card_strings(text)]
+        texts = (each.value for each in self._strings if each.field == "text")
+        scope = self._scope_at(path)
+        self._links = KeptLinks(
+            names, scope, texts, Dialect.OBSIDIAN, follow, within=within
+        )
+
+    def relinked(self, moves: Mapping[str, str]) -> str | None:
+        """Return its new text, None if it stays. `moves` has the paths of all files."""
+        broken = self._links.broken_at(self._scope_at(moves[self._path]))
+        changes = []
+        for each in self._strings:
+            if each.field in _PATH_FIELDS:
+                inner = [*self._path_changes(each.value, moves)]
+            elif each.field == "text" and broken:
+                places = link_places(
+                    each.value,
+                    broken.__contains__,
+                    Dialect.OBSIDIAN,
+                    with_definitions=True,
+                )
+                inner = [
+                    e for at in places for e in self._links.rewrite(each.value, at)
+                ]
+            else:
+                continue
+            if inner:
+                changes.append(each.edited(inner))
+        text = replaced(self._text, changes)
+        return None if text == self._text else text
+
+    def _path_changes(
+        self, written: str, moves: Mapping[str, str]
+    ) -> Iterator[tuple[int, int, str]]:
+        """Yield what lets a path follow its file. The vault may be a subfolder."""
+        for vault in reversed([*folders_of(self._path)]):
+            path = f"{vault}/{normalized('NFC', written)}"
+            if path in moves:
+                top = f"{self._follow(vault)}/"
+                new = moves[path].removeprefix(top)
+                if moves[path].startswith(top) and f"{vault}/{new}" != path:
+                    yield 0, len(written), new
+                return
+
+    def _scope_at(self, path: str) -> LinkScope:
+        source, _, item = path.partition("/")
+        return LinkScope(self.node.key, source, item)

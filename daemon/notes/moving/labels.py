@@ -1,0 +1,40 @@
+"""Says which label a node has when its file gets another path."""
+
+from posixpath import basename
+
+from crdt.graph.origin import origin_of
+from crdt.graph.records import Node
+from crdt.read_model.graph_view import body_text
+from crdt.replica.replica import Replica
+from crdt.unicode_forms import normalized
+from daemon.formats.labels import label_of
+from daemon.formats.markdown import logseq, notes
+from daemon.notes.links.upgrade import uses_legacy_rules
+
+
+def label_at(replica: Replica, node: Node, item: str) -> str:
+    """Return the label at another item. It changes only if it is what the path says."""
+    origin = origin_of(node)
+    if origin is None or _naming(origin.item) == _naming(item):
+        return node.label
+    if not notes.is_note(origin.item):
+        return file_label(item) if node.label == file_label(origin.item) else node.label
+    content = (origin.front or "") + body_text(replica, node.key)
+    text = notes.text_of(content.encode())
+    if not notes.gives_label(_path_of(origin.item), text, node.label):
+        return node.label
+    return notes.label_in(_path_of(item), text, is_legacy=uses_legacy_rules(replica))
+
+
+def file_label(item: str) -> str:
+    """Return the label of a file that is no note."""
+    return label_of(basename(item)) or item
+
+
+def _path_of(item: str) -> str:
+    return normalized("NFC", item)[: -len(notes.SUFFIX)]
+
+
+def _naming(item: str) -> tuple[str, bool]:
+    """Return all of a path that a label can follow from."""
+    return basename(item), logseq.is_page(_path_of(item))

@@ -1,0 +1,124 @@
+"""Says where new notes, daily notes and attachments go.
+
+The person's choice comes first, then the settings of the vault. Both are fields in the
+metadata of the land's node, so a device without `.obsidian` agrees with the others.
+"""
+
+import posixpath
+from typing import Final, Literal, TypeAlias, get_args
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import PutUnlisted
+from crdt.graph.records import LAND_KEY, Metadata
+from crdt.ids import key_hash
+from crdt.read_model.graph_view import GraphView, any_node
+from crdt.read_model.origins import note_sources
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import read_notes_folders
+from daemon.notes.moving.file_names import checked_name, inner_path
+from daemon.notes.moving.folder_tree import FolderTree
+from daemon.notes.moving.obsidian import BESIDE, VaultSettings, folder_setting
+from fractality_client.messages import Message
+
+PlaceKind: TypeAlias = Literal["notes", "daily", "attachments"]
+PLACE_KINDS: Final[tuple[PlaceKind, ...]] = get_args(PlaceKind)
+_CHOSEN: Final = "place."
+"""Before a kind. The value begins with a source, or with `BESIDE`."""
+_VAULT: Final = "vault."
+"""Before the hash of a source."""
+
+
+class NewFilePlaces:
+    """The choices and settings as they are now. Another device may write anything."""
+
+    def __init__(self, graph: GraphView) -> None:
+        """Read them."""
+        land = any_node(graph, LAND_KEY)
+        self._fields = {} if land is None else land.metadata
+
+    def chosen(self, kind: PlaceKind) -> str | None:
+        """Return the person's choice, None if there is none."""
+        value = self._fields.get(_CHOSEN + kind)
+        if not isinstance(value, str):
+            return None
+        if value.startswith(BESIDE):
+            return None if kind == "daily" else folder_setting(value)
+        source, _, folder = value.partition("/")
+        return value if source and inner_path(folder) == folder else None
+
+    def vault(self, source: str) -> VaultSettings:
+        """Return the settings of a vault, as a device with its files last read them."""
+        try:
+            found = msgspec.convert(self._fields.get(_name(source), {}), VaultSettings)
+        except msgspec.ValidationError:
+            return VaultSettings()
+        return replace(
+            found,
+            notes=folder_setting(found.notes) or "",
+            attachments=folder_setting(found.attachments) or "",
+            daily=inner_path(found.daily),
+        )
+
+    def folder(self, kind: PlaceKind, source: str, beside: str = "") -> str:
+        """Return the folder in a source for a new file; `beside` is a note's item."""
+        chosen = self.chosen(kind) or ""
+        chosen_source, _, folder = chosen.partition("/")
+        if chosen.startswith(BESIDE):
+            folder = chosen
+        elif chosen_source != source:
+            folder = getattr(self.vault(source), kind) or ""
+        if folder.startswith(BESIDE):
+            below = folder.removeprefix(BESIDE)
+            return posixpath.join(posixpath.dirname(beside), below).rstrip("/")
+        return folder
+
+    def chosen_source(self, kind: PlaceKind) -> str | None:
+        """Return the source of the person's choice, None if it names none."""
+        chosen = self.chosen(kind)
+        return None if not chosen or chosen.startswith(BESIDE) else chosen.split("/")[0]
+
+
+def new_note_folder(graph: GraphView, source: str) -> str:
+    """Return the folder in a source for a thought that has no file yet."""
+    return NewFilePlaces(graph).folder("notes", source)
+
+
+def known_sources(graph: GraphView) -> list[str]:
+    """Return the sources that have notes, or a notes folder on this device."""
+    local = graph.read_store(read_notes_folders).values()
+    return sorted(graph.read_store(note_sources) | {each.source for each in local})
+
+
+def choosing(graph: GraphView, kind: PlaceKind, folder: str | None) -> PutUnlisted:
+    """Return what chooses a folder, which need not exist. Raises a `RefusedError`."""
+    if folder is not None and not folder.startswith(BESIDE):
+        folder = FolderTree(graph).checked_folder(folder, "folder")
+    elif folder is not None:
+        if kind == "daily" or folder_setting(folder) is None:
+            detail = Message("place.not_a_folder", "must be a folder in a notes folder")
+            raise InvalidError("folder", detail)
+        parts = filter(None, folder.removeprefix(BESIDE).split("/"))
+        folder = BESIDE + "/".join(checked_name(each, "folder") for each in parts)
+    return PutUnlisted(key=LAND_KEY, metadata=encode_choice(kind, folder))
+
+
+def encode_choice(kind: PlaceKind, folder: str | None) -> Metadata:
+    """Return the metadata that choose a folder, or with None the vault's own."""
+    return {_CHOSEN + kind: folder}
+
+
+def share_settings(
+    replica: Replica, source: str, settings: VaultSettings, now_ms: int
+) -> None:
+    """Tell all devices of the settings of a vault, if they have changed."""
+    if replica.may_write and NewFilePlaces(replica).vault(source) != settings:
+        fields = msgspec.json.decode(msgspec.json.encode(settings))
+        change = PutUnlisted(key=LAND_KEY, metadata={_name(source): fields or None})
+        replica.apply([change], now_ms)
+
+
+def _name(source: str) -> str:
+    return f"{_VAULT}{key_hash(source):016x}"

@@ -1,0 +1,288 @@
+"""Changes the links that would mean something else after a move, and no others.
+
+Each link is resolved before the move and after it. It is changed if
+1. it would mean another node, or none;
+2. only Fractality would still resolve it, by a key; or
+3. it is a Markdown link with the exact path of its file, and would no longer be one:
+   many programs resolve nothing else.
+
+Of a link that has no target, only a path that begins with `./` or `../` is changed, so
+that it names the same place.
+
+In a text that the moving program can read, a link out of its scope is treated as one
+without a target: the new form would tell it a path, or at least that there is one.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from typing import Any, Final
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import ConflictError
+from crdt.graph.commands import Executable
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node
+from crdt.graph.scope import EVERYTHING, NodeScope
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import body_text
+from crdt.read_model.text_search.names import labels_with_links, mentioning
+from daemon.formats.markdown import link_paths, logseq
+from daemon.formats.markdown.links import (
+    Dialect,
+    MarkdownLink,
+    PlacedLink,
+    named_places,
+)
+from daemon.formats.markdown.notes import SUFFIX, is_note
+from daemon.notes.links.linker import Linker
+from daemon.notes.links.names import GraphNames, LinkScope, scope_of
+from daemon.notes.links.rewriting import dialect_in, rewritten
+from daemon.notes.links.thought_names import last_names, thoughts_named
+from daemon.notes.links.upgrade import has_legacy_rules
+from daemon.notes.moving.within_scope import is_hidden
+from fractality_client.messages import Message
+
+_MOST_SOUGHT: Final = 500
+"""With more names, no words are sought."""
+
+
+class LinkLostError(ConflictError):
+    """A move would change what a link means."""
+
+    def __init__(self, key: str | None) -> None:
+        """`key` is the node with the link; None if it must not be named."""
+        hidden = Message(
+            "tree.hidden_link_lost",
+            "A link in another note could not keep its meaning. Nothing was changed.",
+        )
+        named = Message(
+            "tree.link_lost",
+            "A link in '{key}' could not keep its meaning. Nothing was changed.",
+            key=key or "",
+        )
+        super().__init__(hidden if key is None else named)
+        self.key = key
+
+
+class _Meaning(msgspec.Struct, frozen=True):
+    """How a link resolves."""
+
+    key: NodeKey | None
+    path: str = ""
+    """Of a file in the source of the link; that of a note is without `.md`."""
+    is_portable: bool = False
+    """Whether Obsidian finds this file, too."""
+    is_exact: bool = False
+    """Whether it is a Markdown link that is just the relative path of the file."""
+
+    def is_kept_by(self, after: "_Meaning") -> bool:
+        return (
+            self.key == after.key
+            and self.is_portable <= after.is_portable
+            and self.is_exact <= after.is_exact
+        )
+
+
+def relink(
+    linker: Linker,
+    moved: Sequence[Node],
+    follow: Callable[[str], str],
+    within: NodeScope = EVERYTHING,
+) -> dict[NodeKey, list[Executable]]:
+    """Return what keeps the meaning of all links if nodes become as in `moved`.
+
+    `follow` gives the new place of any path that begins with its source. `within` is
+    the scope of the program that asks. Raises `LinkLostError`.
+    """
+    names, keys = linker.names, sorted(_possible_writers(linker, moved))
+    texts = [
+        _Text(names, node, follow, within if within.has(node) else EVERYTHING)
+        for node in filter(None, map(names.node, keys))
+    ]
+    with names.assuming(moved):
+        found = {each.node.key: each.relinked() for each in texts}
+    return {key: each for key, each in found.items() if each}
+
+
+def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
+    """Return the nodes whose links may be concerned.
+
+    Notes are found by their edges. Texts that may lack edges are found by their words:
+    thoughts, what is being typed, and all notes during an import or an upgrade.
+    """
+    names, graph = linker.names, linker.replica
+    nodes = [*moved, *filter(None, (names.node(each.key) for each in moved))]
+    origins = filter(None, map(origin_of, moved))
+    sources = [names.source(name) for name in {each.source for each in origins}]
+    sought = {name for node in nodes for name in last_names(node)}
+    targets = {node.key for node in moved}
+    targets.update(
+        key for each in sources for name in sought for key in each.called(name)
+    )
+    mentions: set[NodeKey] = set()
+    if len(sought) > _MOST_SOUGHT:
+        mentions.update(note.key for each in sources for note in each.notes())
+    else:
+        for name in sought:
+            targets.update(node.key for node in thoughts_named(graph, name))
+            for form in {name, link_paths.encoded(name)}:
+                mentions.update(graph.read_store(partial(mentioning, name=form)))
+            labelled = graph.read_store(partial(labels_with_links, name=name))
+            mentions.update(node.key for node in labelled)
+    # A link to a file of another space has no edge to it.
+    has_edges = targets.isdisjoint(names.foreign)
+    if has_edges and not linker.is_paused and not has_legacy_rules(graph):
+        mentions = {
+            key
+            for key in mentions
+            if key in linker.typing or all(key not in each.files for each in sources)
+        }
+    # A link of a note to itself has no edge.
+    return (
+        targets | mentions | {e for key in targets for _, e in graph.index.sources(key)}
+    )
+
+
+class _Text:
+    """The links of one node."""
+
+    def __init__(
+        self,
+        names: GraphNames,
+        node: Node,
+        follow: Callable[[str], str],
+        within: NodeScope,
+    ) -> None:
+        self._names, self.node = names, node
+        scope, body = scope_of(node), body_text(names.graph, node.key)
+        texts = (body, node.label, *strings_in(shown_metadata(node.metadata)))
+        self._links = KeptLinks(
+            names, scope, texts, dialect_in(node), follow, within=within
+        )
+        blocks = logseq.block_references(body) if logseq.is_page(scope.path) else ()
+        references = (MarkdownLink(each, is_relative=False) for each in blocks)
+        self._blocks = {link: names.resolve(link, scope) for link in references}
+
+    def relinked(self) -> list[Executable]:
+        """Return what changes; the names must be those after the move."""
+        scope = scope_of(self._names.node(self.node.key))
+        for link, key in self._blocks.items():
+            if key is not None and self._names.resolve(link, scope) != key:
+                raise LinkLostError(self.node.key)
+        broken = self._links.broken_at(scope)
+        if not broken:
+            return []
+        graph = self._names.graph
+        return rewritten(graph, self.node, broken.__contains__, self._links.rewrite)
+
+
+class KeptLinks:
+    """The links in some texts of one file, and what they mean before the move."""
+
+    def __init__(
+        self,
+        names: GraphNames,
+        scope: LinkScope,
+        texts: Iterable[str],
+        dialect: Dialect,
+        follow: Callable[[str], str],
+        *,
+        within: NodeScope = EVERYTHING,
+    ) -> None:
+        """Resolve the links; those out of `within` have no target."""
+        self._names, self._follow = names, follow
+        self._former = self._scope = scope
+        links = {
+            place[-1]
+            for text in texts
+            if "[" in text
+            for place in named_places(text, dialect, with_definitions=True)
+        }
+        meanings = {link: self._meaning(link) for link in links}
+        self._before = {
+            link: _Meaning(None) if is_hidden(names, within, each.key) else each
+            for link, each in meanings.items()
+        }
+
+    def broken_at(self, scope: LinkScope) -> set[MarkdownLink]:
+        """Return the links that must change; all must be as after the move."""
+        self._scope = scope
+        return {link for link in self._before if not self._is_kept(link)}
+
+    def _meaning(self, link: MarkdownLink) -> _Meaning:
+        scope = self._scope
+        key = self._names.resolve(link, scope)
+        source = self._names.source(scope.source) if scope.source else None
+        if key is None or source is None or key not in source.files:
+            return _Meaning(key)
+        path = _link_path(source.files[key].item)
+        return _Meaning(
+            key,
+            path,
+            source.index.resolve(link, scope.path, by_key=False) == key,
+            link.is_relative and link_paths.joined(link.target, scope.path) == path,
+        )
+
+    def _is_kept(self, link: MarkdownLink) -> bool:
+        before = self._before[link]
+        if before.key is not None:
+            return before.is_kept_by(self._meaning(link))
+        place = self._place_of(link)
+        return place in (None, link_paths.joined(link.target, self._scope.path))
+
+    def _place_of(self, link: MarkdownLink) -> str | None:
+        """Return where a relative path leads that has no file, None for other links."""
+        source = self._former.source
+        if not source or not link_paths.is_dotted(link.target):
+            return None
+        path = f"{source}/{link_paths.joined(link.target, self._former.path)}"
+        return self._follow(path).removeprefix(f"{source}/")
+
+    def rewrite(self, text: str, place: PlacedLink) -> Iterator[tuple[int, int, str]]:
+        """Yield what mends a broken link, or raise `ConflictError`."""
+        link, before = place.link, self._before[place.link]
+        for target in self._targets(link, before):
+            new = replace(link, target=target, is_tentative=False)
+            is_right = before.key is None or before.is_kept_by(self._meaning(new))
+            if is_right and (change := link_paths.retargeted(text, place, target)):
+                yield change
+                return
+        if before.key is not None:
+            raise LinkLostError(self._former.key)
+
+    def _targets(self, link: MarkdownLink, before: _Meaning) -> Iterator[str]:
+        """Yield what a link may say instead, what is most like it first."""
+        scope = self._scope
+        node = None if before.key is None else self._names.node(before.key)
+        source = self._names.source(scope.source) if scope.source else None
+        file = source.files.get(before.key) if source and before.key else None
+        if source is not None and file is not None:
+            yield from link_paths.forms(
+                link,
+                _link_path(file.item),
+                scope.path,
+                is_exact=before.is_exact,
+                is_unique=not source.index.has_namesakes(file.item),
+            )
+        elif node is None and (place := self._place_of(link)) is not None:
+            yield link_paths.relative(place, scope.path, is_dotted=True)
+        if node is None:
+            return
+        if name := self._names.link_to(node, scope):
+            yield name
+            yield f"/{name}"
+
+
+def _link_path(item: str) -> str:
+    return item[: -len(SUFFIX)] if is_note(item) else item
+
+
+def strings_in(value: Any) -> Iterator[str]:
+    """Yield the texts in a property, at any depth."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, list | dict):
+        for each in value.values() if isinstance(value, dict) else value:
+            yield from strings_in(each)

@@ -1,0 +1,169 @@
+"""Files get new names, and others get their old ones."""
+
+import pytest
+
+from crdt.ids import NodeKey
+from daemon.notes.folders.settled_files import SETTLED_MS
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.mirrored import Mirrored, exchange
+
+
+def rename(one: Mirrored, path: str, to: str) -> None:
+    """Give a file another name."""
+    (one.folder / path).rename(one.folder / to)
+
+
+def wait_shortly(one: Mirrored) -> None:
+    """Let files settle, but not be gone for so long that they count as deleted."""
+    for _ in range(3):
+        one.cycle.step()
+        one.device.monotonic_ms += SETTLED_MS
+
+
+def test_notes_that_pass_on_their_names_stay_the_notes_that_they_were(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """The first change that has settled does not count without the others."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    laptop.write("milk.md", "White.\n")
+    exchange(*two)
+
+    rename(laptop, "tea.md", "old.md")
+    rename(laptop, "milk.md", "tea.md")
+    laptop.cycle.look_again()
+    wait_shortly(laptop)
+    phone.write("milk.md", "White.\nWarm.\n")
+    exchange(*two)
+
+    notes = {"old.md": "Green.\n", "tea.md": "White.\nWarm.\n"}
+    assert laptop.read() == notes == phone.read()
+
+
+def test_a_renamed_file_in_the_way_of_another_note_stays_the_note_that_it_was(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """The daemon may meet it there before the system has told of its new name."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    phone.write("milk.md", "White.\n")
+    phone.settle()
+    give(phone.device, laptop.device)
+
+    rename(laptop, "tea.md", "milk.md")
+    laptop.cycle.nodes_changed([NodeKey("milk")])
+    wait_shortly(laptop)
+    phone.write("tea.md", "Green.\nBlack.\n")
+    exchange(*two)
+
+    texts = ["Green.\nBlack.\n", "White.\n"]
+    assert sorted(laptop.read().values()) == texts == sorted(phone.read().values())
+
+
+@pytest.mark.parametrize("more", ["", "Cold.\n"])
+def test_a_new_file_with_the_former_name_of_a_note_is_another_note(
+    two: tuple[Mirrored, Mirrored], more: str
+) -> None:
+    """What is written elsewhere into the renamed one stays there."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    exchange(*two)
+
+    rename(laptop, "tea.md", "old.md")
+    laptop.cycle.look_again()
+    laptop.cycle.step()
+    laptop.device.monotonic_ms += SETTLED_MS
+    laptop.write("tea.md", "White.\n")
+    laptop.write("old.md", f"{more}Green.\nBlack.\n")
+    laptop.cycle.look_again()
+    wait_shortly(laptop)
+    phone.write("tea.md", "Green.\nBlack.\nRed.\n")
+    exchange(*two)
+
+    notes = {"old.md": f"{more}Green.\nBlack.\nRed.\n", "tea.md": "White.\n"}
+    assert laptop.read() == notes == phone.read()
+
+
+def test_a_renamed_and_edited_note_may_have_the_name_that_another_one_had(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """Both stay the notes that they were, so an edit elsewhere doubles nothing."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    laptop.write("milk.md", "White.\n")
+    exchange(*two)
+
+    rename(laptop, "tea.md", "old.md")
+    (laptop.folder / "milk.md").unlink()
+    laptop.write("tea.md", "White.\nWarm.\n")
+    phone.write("milk.md", "White.\nCold.\n")
+    exchange(*two)
+
+    found = {path: sorted(text.split()) for path, text in laptop.read().items()}
+    assert found == {"old.md": ["Green."], "tea.md": ["Cold.", "Warm.", "White."]}
+
+
+def test_a_note_whose_old_text_is_kept_beside_it_has_its_name(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """Some editors rename the old file, and write a new one."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    rename(laptop, "tea.md", "tea.old.md")
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    exchange(*two)
+    assert phone.texts()[NodeKey("tea")] == "Green.\nBlack.\n"
+
+
+def test_a_new_file_with_the_name_that_a_note_got_elsewhere_is_another_note(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """Also if that note is edited here under its old name."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    rename(phone, "tea.md", "milk.md")
+    phone.settle()
+    give(phone.device, laptop.device)
+
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    laptop.write("milk.md", "White.\n")
+    exchange(*two)
+
+    texts = ["Green.\nBlack.\n", "White.\n"]
+    assert sorted(laptop.read().values()) == texts == sorted(phone.read().values())
+
+
+def test_many_notes_are_renamed_and_edited_at_once(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """Each stays the thought that it was, as when a script tidies a folder."""
+    laptop, _ = two
+    for number in range(120):
+        laptop.write(f"{number}.md", f"Day\nwalk {number}\ntea {number}\n")
+    laptop.settle()
+    before = laptop.texts()
+    for path, text in laptop.read().items():
+        (laptop.folder / path).unlink()
+        laptop.write(f"day {path}", f"{text}More.\n")
+    laptop.settle()
+    assert laptop.texts() == {key: f"{text}More.\n" for key, text in before.items()}
+
+
+def test_a_new_name_that_is_seen_first_waits_for_the_old_one(two) -> None:
+    """News of the system can be late. The note must not be there twice then."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    phone.settle()
+    (phone.folder / "tea.md").rename(phone.folder / "milk.md")
+    phone.cycle.files_changed(["milk.md"])
+    for _ in range(3):
+        phone.cycle.step()
+        phone.device.monotonic_ms += 100
+    laptop.write("tea.md", "Green.\n\nHot.\n")
+    exchange(*two)
+
+    assert laptop.read() == phone.read() == {"milk.md": "Green.\n\nHot.\n"}

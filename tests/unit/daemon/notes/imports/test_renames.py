@@ -1,0 +1,42 @@
+"""Renamed and edited notes are found among many."""
+
+import random
+
+import msgspec
+import pytest
+
+from daemon.notes.imports.renames import BY_LINES, BY_WORDS, Sameness, renamed, similar
+
+
+def text_of(number: int) -> str:
+    """Return a note from a template, with ten lines of its own."""
+    dice = random.Random(number)
+    lines = (
+        " ".join(f"w{x}" for x in dice.choices(range(500), k=9)) for _ in range(10)
+    )
+    return "# Day\n\n## Log\n" + "\n".join(lines) + "\n"
+
+
+@pytest.mark.parametrize("same", [BY_WORDS, BY_LINES], ids=["words", "lines"])
+@pytest.mark.parametrize("count", [5, 600])
+def test_each_note_is_compared_with_a_few_others(same: Sameness, count: int) -> None:
+    """All are found, and no new note is taken for an old one."""
+    compared: list[None] = []
+
+    def of(left: int, right: int) -> int:
+        compared.append(None)
+        return same.of(left, right)
+
+    gone = {f"old {n}": text_of(n) for n in range(count + 1)}
+    new = {f"new {n}": text_of(n) + "One more line.\n" for n in range(-1, count)}
+    new["new -1"] = text_of(count + 1)
+    found = similar(gone, new, msgspec.structs.replace(same, of=of))
+    assert found == {f"old {n}": f"new {n}" for n in range(count)}
+    assert len(compared) <= 8 * count
+
+
+def test_equal_notes_keep_their_names_in_another_folder() -> None:
+    """Whatever their order is."""
+    gone = dict.fromkeys(("a/x", "a/y", "a/z"), "Same.")
+    new = dict.fromkeys(("b/z", "b/w", "b/y"), "Same.")
+    assert renamed(gone, new) == {"a/x": "b/w", "a/y": "b/y", "a/z": "b/z"}

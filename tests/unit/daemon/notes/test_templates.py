@@ -1,0 +1,38 @@
+"""Which notes are templates, and what a vault says about them."""
+
+import msgspec
+import pytest
+
+from daemon.notes.moving.obsidian import (
+    TEMPLATES_FILE,
+    VaultSettings,
+    read_settings,
+)
+from daemon.notes.templates import template_name
+
+
+@pytest.mark.parametrize(
+    ("item", "folder", "name"),
+    [
+        ("Meta/Forms/Work/Day.md", "meta/Forms", "Work/Day"),
+        ("Other/Forms/Day.md", "Forms", None),
+        ("Templates/Day.md", "Forms", None),
+        ("Meta/templates/Day.md", "", "Day"),
+        ("Templates/logo.png", "", None),
+        ("Templates.md", "", None),
+    ],
+)
+def test_templates_are_in_their_folder(
+    item: str, folder: str, name: str | None
+) -> None:
+    """The vault's folder counts, or else any that is named Templates."""
+    assert template_name(item, folder) == name
+
+
+def test_settings_of_templates_add_only_their_own_fields() -> None:
+    """Older devices ignore those fields, and find the others as they read them."""
+    content = b'{"folder": "/Forms/", "dateFormat": "D.M.", "timeFormat": 3}'
+    found = msgspec.to_builtins(read_settings({TEMPLATES_FILE: content}))
+    assert found == {"templates": "Forms", "date_format": "D.M."}
+    for broken in (b"[", b'{"folder": "../Forms"}'):
+        assert read_settings({TEMPLATES_FILE: broken}) == VaultSettings()
