@@ -36,10 +36,9 @@ from daemon.core.home.setup import open_key
 from daemon.core.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.core.version import VERSION
 from daemon.embeddings.model_offer import offer_model
-from daemon.operations.watchdog import loop_watched
-from daemon.services.desktop_notice import announce_questions
-from daemon.services.keyring_wait import wait_for_key
-from daemon.services.notify import (
+from daemon.system.system_service.desktop_notice import announce_questions
+from daemon.system.system_service.keyring_wait import wait_for_key
+from daemon.system.system_service.notify import (
     ALIVE,
     STOPPING,
     has_supervisor,
@@ -50,8 +49,9 @@ from daemon.services.notify import (
     status,
     watchdog_interval,
 )
-from daemon.setup_server import FirstRunEnd, make_device
+from daemon.system.watchdog import loop_watched
 from daemon.wiring.service import open_daemon
+from daemon.wiring.setup_server import FirstRunEnd, make_device
 from daemon.wiring.store import DaemonStart
 from fractality_client import platform
 from transport.dialing.endpoint import bind_port

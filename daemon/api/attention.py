@@ -19,11 +19,11 @@ from daemon.api.attention_sources import (
 )
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
-from daemon.operations.attention import Attention, AttentionLevel
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.membership_report import membership_attention
 from daemon.spaces.spaces import SharedSpace
 from daemon.spaces.stray_folders import stray_folders
+from daemon.system.attention import Attention, AttentionLevel
 from fractality_client.messages import Message
 
 _LEVELS: Final = get_args(AttentionLevel)

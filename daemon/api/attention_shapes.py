@@ -3,7 +3,7 @@
 import msgspec
 
 from daemon.core.home.space_commands import with_space
-from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
+from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from fractality_client.shapes import WithMessages
 
 

@@ -7,11 +7,11 @@ from crdt.graph.origin import item_in
 from daemon.api.service import Service
 from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
-from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
-from daemon.operations.backups import OLD_DAYS, backup_age
-from daemon.operations.finding import CheckFailedError
 from daemon.sync.devices.status import Removed, SyncPaused, explain
 from daemon.sync.transfer_folders.report import ABSENT
+from daemon.system.attention import Attention, AttentionKind, AttentionLevel
+from daemon.system.backups.backups import OLD_DAYS, backup_age
+from daemon.system.finding import CheckFailedError
 from fractality_client.messages import Message
 
 _AWAITS_MEMBER: Final = Message(

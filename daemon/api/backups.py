@@ -9,7 +9,7 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import check_connected, send_chunks
 from daemon.formats.timestamps import format_time
-from daemon.operations.backups import backed_up_ms, note_backup
+from daemon.system.backups.backups import backed_up_ms, note_backup
 from fractality_client.shapes import WithMessages
 
 

@@ -23,18 +23,18 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.core.home.paused_parts import PausedPart
 from daemon.core.home.setup import InitResult, machine_name
-from daemon.first_run.first_run import (
+from daemon.sync.pairing.afar import parse_place
+from daemon.sync.pairing.joining import PairingLostError
+from daemon.sync.pairing.joining_home import JoinResult
+from daemon.system.first_run.first_run import (
     HAS_DEVICE,
     DeviceWishes,
     FirstRun,
     SetupState,
     ready_status,
 )
-from daemon.first_run.restored_files import FoundAttachments
-from daemon.first_run.restored_spaces import RestoredSpace
-from daemon.sync.pairing.afar import parse_place
-from daemon.sync.pairing.joining import PairingLostError
-from daemon.sync.pairing.joining_home import JoinResult
+from daemon.system.first_run.restored_files import FoundAttachments
+from daemon.system.first_run.restored_spaces import RestoredSpace
 from fractality_client.messages import message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link

@@ -10,7 +10,7 @@ from crdt.errors import ConflictError
 from crdt.store.unconfirmed_phrase import delete_unconfirmed_phrase
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.first_run.shown_words import ShownWords
+from daemon.system.first_run.shown_words import ShownWords
 from fractality_client.confidential import Confidential
 from fractality_client.messages import Message
 

@@ -18,7 +18,7 @@ from daemon.api.service import Service
 from daemon.core.home.home import BEFORE_UPGRADE_NAME
 from daemon.core.home.home_exchange import former_stores
 from daemon.formats.timestamps import format_time
-from daemon.operations.backups import scheduled_backups
+from daemon.system.backups.backups import scheduled_backups
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 

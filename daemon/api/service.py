@@ -18,6 +18,7 @@ from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
+from daemon.access.phone_server.server import PhoneServer
 from daemon.access.token_requests import TokenRequests
 from daemon.api.streaming import Turns
 from daemon.attachments.attachments import Attachments
@@ -35,14 +36,9 @@ from daemon.core.writer.owner import Owner
 from daemon.embeddings.land import Land
 from daemon.embeddings.meaning import Meaning
 from daemon.embeddings.model_downloads import ModelDownloads
-from daemon.first_run.first_run import FirstRun
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.link_tracking.link_reader import LinkReader
 from daemon.notes.link_tracking.wikilinks import Wikilinks
-from daemon.operations.backup_schedule import BackupSchedule
-from daemon.operations.backup_writer import BackupWriter
-from daemon.operations.erasing import Erasing
-from daemon.phones.server import PhoneServer
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.spaces import SharedSpaces
@@ -53,6 +49,10 @@ from daemon.sync.pairing.joining_home import HomeJoiner
 from daemon.sync.pairing.pairing import Pairing
 from daemon.sync.transfer_folders.handover import Handover
 from daemon.sync.transfer_folders.shared_folders import SharedFolders
+from daemon.system.backups.backup_schedule import BackupSchedule
+from daemon.system.backups.backup_writer import BackupWriter
+from daemon.system.erasing import Erasing
+from daemon.system.first_run.first_run import FirstRun
 from transport.rate_limit import TokenBucket
 
 if TYPE_CHECKING:

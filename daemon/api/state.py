@@ -38,8 +38,8 @@ from daemon.core.home.paused_parts import PausedPart, paused_part
 from daemon.core.version import VERSION
 from daemon.core.writer.event_log import EventsLost, Numbered
 from daemon.formats.timestamps import format_time
-from daemon.operations.backups import backed_up_ms
 from daemon.sync.devices.report import DeviceReport
+from daemon.system.backups.backups import backed_up_ms
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages

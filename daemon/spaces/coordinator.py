@@ -19,7 +19,6 @@ from crdt.graph.records import LAND_KEY, UNLISTED
 from crdt.replica.results import Committed
 from crdt.store.space_state import read_local_spaces
 from daemon.core.faults import logged
-from daemon.operations.attention import Attention
 from daemon.spaces.following import (
     follow_space,
     publish_record,
@@ -42,6 +41,7 @@ from daemon.spaces.roles import publish_next_key, serve_requests, successor_of
 from daemon.spaces.spaces import SPACE_FAULT, SharedSpaces
 from daemon.spaces.stray_folders import missing_folders, stray_folders
 from daemon.sync.connections.mesh_listener import MeshListener
+from daemon.system.attention import Attention
 from fractality_client.messages import message_of
 from transport.waiting import wait_at_most
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import Final
 
-from daemon.operations.attention import Attention
 from daemon.spaces.following import expelled_devices, wants_to_follow
 from daemon.spaces.open_space import RunningSpace, is_admitted
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.recovering import refusing_relays
 from daemon.spaces.revoking import WAITS_FOR_ADMIN, pending_revocations
+from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
 _REMOVED: Final = Message(

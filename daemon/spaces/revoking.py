@@ -5,12 +5,12 @@ from typing import Final
 
 from crdt.ids import DeviceId, format_id
 from crdt.roster.member_requests import MemberRequest, RequestKind, device_of_key
-from daemon.operations.attention import Attention
 from daemon.spaces.open_space import RunningSpace, ask_admins, is_admin
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
 from daemon.spaces.roles import remove_present
 from daemon.sync.devices.relays import is_relay
+from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
 _STILL_READS: Final = Message(

@@ -12,9 +12,9 @@ from typing import Final
 
 from daemon.formats.folder_marker import MARKER_FILE, marked_space
 from daemon.formats.ignore_rules import IGNORE_FILE
-from daemon.operations.attention import Attention
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
+from daemon.system.attention import Attention
 from fractality_client.messages import Message
 from fractality_client.platform import quote
 

@@ -42,13 +42,13 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.report import NotesFolderReport
-from daemon.operations.attention import Attention
 from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import RunningSpace, is_admitted, vault_around
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import FolderRecord
 from daemon.spaces.unsharing import follow_unshare
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
+from daemon.system.attention import Attention
 from fractality_client import platform
 from fractality_client.messages import Message
 

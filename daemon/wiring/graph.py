@@ -27,10 +27,6 @@ from daemon.embeddings.vector_sharing import VectorSharing
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.link_tracking.link_reader import LinkReader
 from daemon.notes.link_tracking.wikilinks import Wikilinks
-from daemon.operations.backup_schedule import BackupSchedule
-from daemon.operations.backup_writer import BackupSource, BackupWriter
-from daemon.operations.backups import ScheduledBackups
-from daemon.operations.erasing import Erasing
 from daemon.spaces.spaces import SharedSpaces
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.presences import (
@@ -40,6 +36,10 @@ from daemon.sync.devices.presences import (
 from daemon.sync.live.aliases import SECRET_BYTES
 from daemon.sync.live.bodies import LiveBodies
 from daemon.sync.live.room import BodyStore
+from daemon.system.backups.backup_schedule import BackupSchedule
+from daemon.system.backups.backup_writer import BackupSource, BackupWriter
+from daemon.system.backups.backups import ScheduledBackups
+from daemon.system.erasing import Erasing
 from daemon.wiring.store import OpenStore
 from fractality_client import platform
 from transport.lifetime import ended_with, run_apart

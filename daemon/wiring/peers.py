@@ -8,6 +8,7 @@ import msgspec
 from crdt.envelope_log.reader import EnvelopeReader
 from crdt.ids import DeviceId
 from daemon.access.access import Access
+from daemon.access.phone_server.server import AppSetting, PhoneServer
 from daemon.api.service import Peering
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.by_folder import FilesByFolder
@@ -16,7 +17,6 @@ from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.members.circles import Circles
 from daemon.core.home.config import change_settings
 from daemon.notes.folders.notes_folders import NotesFolders
-from daemon.phones.server import AppSetting, PhoneServer
 from daemon.sync.connections.answering import link_stream
 from daemon.sync.connections.outer_address import OuterAddress, OuterWish
 from daemon.sync.connections.peer_port import PortHandlers

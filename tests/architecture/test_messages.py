@@ -32,10 +32,10 @@ NOT_IN_THE_API = (
     "daemon/core/home/home.py",
     "daemon/core/home/setup.py",
     "daemon/core/home/upgrade.py",
-    "daemon/operations/doctor.py",
+    "daemon/system/doctor/doctor.py",
     "daemon/notes/imports/packing/folder.py",
-    "daemon/services/",
-    "daemon/setup_server.py",
+    "daemon/system/system_service/",
+    "daemon/wiring/setup_server.py",
     "fractality_client/",
 )
 """Code whose errors only the command line shows."""

@@ -37,7 +37,7 @@ def nas():
 @pytest.fixture(autouse=True)
 def no_desktop(monkeypatch):
     """`fractality open` must start no browser of this machine."""
-    monkeypatch.setattr("daemon.operations.browser.open_address", lambda *_: False)
+    monkeypatch.setattr("daemon.system.browser.open_address", lambda *_: False)
 
 
 @contextmanager

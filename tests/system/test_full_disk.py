@@ -11,7 +11,7 @@ from typing import Any, Final
 import pytest
 
 from daemon.core.home.setup import open_key
-from daemon.operations.store_examination import examine_store
+from daemon.system.doctor.store_examination import examine_store
 from tests.support.daemons.crashing import exported, part, recount, request_of
 from tests.support.daemons.daemons import (
     Api,

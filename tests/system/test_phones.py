@@ -13,10 +13,10 @@ import pytest
 from aioice import stun
 
 from crdt.errors import InvalidError
+from daemon.access.phone_server.app_files import write_app
+from daemon.access.phone_server.outbox import MAX_ENTRY_BYTES
+from daemon.access.phone_server.tunnel import MAX_REQUESTS
 from daemon.api.routes import ROUTES
-from daemon.phones.app_files import write_app
-from daemon.phones.outbox import MAX_ENTRY_BYTES
-from daemon.phones.tunnel import MAX_REQUESTS
 from tests.compat.programs import WITH_MODEL
 from tests.support.daemons.daemons import (
     FAULT_IN_LOG,

@@ -100,7 +100,7 @@ def test_without_the_setting_a_refusal_names_it(api):
 
 def test_open_prints_the_address_of_a_tunnel(public, monkeypatch):
     """Its code works with the tunnel's port, without the public URL."""
-    monkeypatch.setattr("daemon.operations.browser.open_address", pytest.fail)
+    monkeypatch.setattr("daemon.system.browser.open_address", pytest.fail)
     address = CommandLine(public.home).json("open", "--port", "8080")["address"]
 
     origin, _, code = address.partition("/#open=")

@@ -9,7 +9,7 @@ import pytest
 
 from daemon.core.home.home import has_store
 from daemon.core.home.setup import change_passphrase, open_key
-from daemon.operations.space_examination import examine_spaces
+from daemon.system.doctor.space_examination import examine_spaces
 from fractality_client import FractalityError, list_spaces, open_graph
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (

@@ -9,7 +9,7 @@ from typing import Final
 import pytest
 
 from daemon.cli.commands.devices.relay_running import ROOTS_FOLDER
-from daemon.services.unit_file import fill
+from daemon.system.system_service.unit_file import fill
 from tests.support.runs.requirements import require
 
 REPOSITORY: Final = Path(__file__).parents[2]

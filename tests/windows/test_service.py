@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from daemon.services.manager import wait_until
+from daemon.system.system_service.manager import wait_until
 from tests.support.daemons.wine import WINE, on_windows, wine_environment
 
 LOG_IN = "import subprocess; subprocess.run('wineboot', check=True)"
 """Wine's own program does what Windows does at a login."""
 KILL = """import json, os, sys
 os.kill(json.load(open(sys.argv[1] + '/run.json'))['pid'], 9)"""
-STOP = """import pathlib, sys; from daemon.services.supervisor import stop_supervisor
+STOP = """import pathlib, sys; from daemon.system.system_service.supervisor import stop_supervisor
 stop_supervisor(pathlib.Path(sys.argv[1]))"""
 MENU = r"""import os, pathlib
 entry = pathlib.Path(os.environ['APPDATA'], r'Microsoft\Windows\Start Menu\Programs\Fractality.lnk')

@@ -13,6 +13,14 @@ from crdt.confidential import Confidential
 from crdt.errors import ConflictError, InvalidError, PeerError, decoder_message
 from crdt.graph.commands import AddNode, Executable, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
+from daemon.access.phone_server.app_files import app_address, check_host
+from daemon.access.phone_server.invitation import PhoneInvitationState
+from daemon.access.phone_server.outbox import (
+    MAX_ENTRY_BYTES,
+    OutboxEntry,
+    read_entry,
+    take_entry,
+)
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
 from daemon.api.routing import Call, json_response, read_limited, route
@@ -20,14 +28,6 @@ from daemon.api.shapes import Request
 from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
 from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.formats.timestamps import format_time
-from daemon.phones.app_files import app_address, check_host
-from daemon.phones.invitation import PhoneInvitationState
-from daemon.phones.outbox import (
-    MAX_ENTRY_BYTES,
-    OutboxEntry,
-    read_entry,
-    take_entry,
-)
 from fractality_client.messages import Message
 
 _MOST_ADDRESSES: Final = 4

@@ -21,8 +21,8 @@ from daemon.client import Document
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
-    from daemon.first_run.restored_files import FoundAttachments
-    from daemon.first_run.restored_spaces import RestoredSpace
+    from daemon.system.first_run.restored_files import FoundAttachments
+    from daemon.system.first_run.restored_spaces import RestoredSpace
 
 _SCHEDULE: Final = "/v1/backup/schedule"
 _SHOWN: Final = 10
@@ -128,7 +128,7 @@ def restore(
     The recovery phrase is read from standard input.
     """
     from daemon.core.home.setup import refuse_existing as refuse_device
-    from daemon.first_run.restoring import restore_backup
+    from daemon.system.first_run.restoring import restore_backup
 
     if is_check:
         _check(session, file)
@@ -161,7 +161,7 @@ def restore(
 
 
 def _check(session: Session, file: Path) -> None:
-    from daemon.first_run.restoring import check_backup
+    from daemon.system.first_run.restoring import check_backup
 
     main, *spaces = check_backup(file, read_words())
     nodes, found = main.nodes, main.attachments

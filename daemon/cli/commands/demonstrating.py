@@ -65,7 +65,7 @@ def demo(session: Session, *, keep: bool, opens: bool = False) -> None:
 def _show(address: str, town: "Town") -> None:
     """Open the web app; unless the daemons are kept, wait for Ctrl-C."""
     from daemon.core.home.home import OPEN_NAME
-    from daemon.operations.browser import open_address
+    from daemon.system.browser import open_address
 
     open_address(address, town.devices[0].home / OPEN_NAME)
     click.echo(f"\nIf no browser opens, open this within a minute:\n{address}")

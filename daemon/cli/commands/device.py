@@ -30,13 +30,13 @@ from daemon.cli.text import safe_line
 from daemon.client import connect
 from daemon.core.home.machine_home import SYSTEM_HOME, give_back
 from daemon.core.home.space_folders import space_folders
-from daemon.operations.finding import Finding
+from daemon.system.finding import Finding
 from fractality_client.spaces import spaces_of_home
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
     from daemon.core.home.setup import InitResult
-    from daemon.services.manager import Scope
+    from daemon.system.system_service.manager import Scope
 
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
@@ -326,7 +326,7 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
     Use --rebuild if lists or search results are wrong. It rebuilds the indexes, the
     counts and the digest from the graph, and does not change your data.
     """
-    from daemon.operations.doctor import examine, examine_space, rebuild
+    from daemon.system.doctor.doctor import examine, examine_space, rebuild
 
     if is_rebuild:
         totals = rebuild(session.home, space=session.space)
@@ -415,11 +415,16 @@ def service(
     daemon after a failure and writes its log to the home.
     """
     if verb == "run":
-        from daemon.services.supervisor import keep
+        from daemon.system.system_service.supervisor import keep
 
         keep(session.home)
         return
-    from daemon.services.service import install, remove, status, this_manager
+    from daemon.system.system_service.service import (
+        install,
+        remove,
+        status,
+        this_manager,
+    )
 
     home = SYSTEM_HOME if system and session.home == default_home() else session.home
     scope: Scope = "system" if system else "user"

@@ -29,7 +29,7 @@ def open_page(session: Session, *, port: int | None) -> None:
     it. If the setting public_url is set, the address begins with it.
     """
     from daemon.core.home.home import OPEN_NAME
-    from daemon.operations.browser import open_address
+    from daemon.system.browser import open_address
 
     client = session.client()
     issued = client.call("POST", "/v1/sessions")

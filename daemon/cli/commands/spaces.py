@@ -516,7 +516,7 @@ def restore(
     that 0.6.0 made needs the phrase of the space, and makes this device an admin. Sync,
     folders and daily backups of the spaces start paused.
     """
-    from daemon.first_run.restoring import restore_space
+    from daemon.system.first_run.restoring import restore_space
 
     spaces = restore_space(
         session.home,

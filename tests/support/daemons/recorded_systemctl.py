@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from daemon.services.systemd import Systemd
+from daemon.system.system_service.systemd import Systemd
 
 _SCRIPT: Final = """\
 #!/bin/sh

@@ -15,7 +15,7 @@ import pytest
 
 from consensus.embedding.model_download import download_model
 from consensus.embedding.published_models import PublishedFile, PublishedModel
-from daemon.phones.app_files import check_host
+from daemon.access.phone_server.app_files import check_host
 from fractality_client.platform.tls import client_context
 from tests.support.relay.nginx import write_certificate
 from transport.dialing.reasons import RelayFailure

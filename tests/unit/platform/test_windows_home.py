@@ -9,7 +9,7 @@ from click.testing import CliRunner
 
 from daemon.cli.root import cli
 from daemon.core.home.home import DATABASE_NAME, JOINED_NAME
-from daemon.operations.doctor import examine
+from daemon.system.doctor.doctor import examine
 from fractality_client import platform
 from fractality_client.platform import windows_home
 

@@ -64,7 +64,7 @@ def add(session: Session, *, app: str | None) -> None:
 @pass_session
 def files(session: Session, *, folder: Path) -> None:
     """Write the phone app's files to FOLDER, for any static HTTPS host."""
-    from daemon.phones.app_files import write_app
+    from daemon.access.phone_server.app_files import write_app
 
     write_app(folder)
     if session.as_json:

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from crdt.errors import StoreError
+from daemon.access.phone_server.app_files import SITE, app_files
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
-from daemon.phones.app_files import SITE, app_files
-from daemon.services.notify import READY, notify
+from daemon.system.system_service.notify import READY, notify
 from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT
 

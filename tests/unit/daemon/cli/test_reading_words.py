@@ -11,7 +11,7 @@ from crdt.errors import InvalidError
 from crdt.keys.phrase import new_phrase, parse_phrase
 from daemon.cli.asking import read_words
 from daemon.core.home.words import words_shown
-from daemon.first_run.shown_words import ShownWords
+from daemon.system.first_run.shown_words import ShownWords
 
 
 def in_columns(phrase):

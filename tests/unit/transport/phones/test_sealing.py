@@ -9,7 +9,7 @@ import pytest
 from crdt.errors import ForgedError
 from crdt.keys.crypto import derive, hpke_public_key, open_sealed, seal_once
 from crdt.store.phones import Phone
-from daemon.phones.outbox import read_entry
+from daemon.access.phone_server.outbox import read_entry
 from transport.phones.sealing import LinkCipher, ice_password, new_code, open_item
 
 GOLDEN = json.loads((Path(__file__).parents[3] / "vectors/phone.json").read_text())

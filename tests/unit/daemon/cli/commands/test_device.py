@@ -11,7 +11,7 @@ from crdt.keys.phrase import new_phrase, parse_phrase
 from crdt.store.database import Database
 from daemon.core.home.home import has_store
 from daemon.core.home.setup import load_secrets, open_key
-from daemon.services.unit_file import fill
+from daemon.system.system_service.unit_file import fill
 from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine, tells_words
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl

@@ -11,7 +11,7 @@ from daemon.notes.folders.status_note import (
     status_text,
     write_status,
 )
-from daemon.operations.attention import Attention
+from daemon.system.attention import Attention
 
 URL = "http://127.0.0.1:7373"
 

@@ -1,0 +1,94 @@
+"""The daemon's end of a connection with a phone, by data channel or by a relay.
+
+Specification: docs/protocol/phone.md. Rule: until a phone has proved its key, it gets
+one message, and only two of its own are read.
+"""
+
+import asyncio
+from collections.abc import Callable
+from typing import Final, Self
+
+import msgspec
+from aiohttp import ClientSession
+
+from crdt.errors import PeerError
+from daemon.access.phone_server.tunnel import Tunnel
+from transport.phones.frames import (
+    FrameKind,
+    PhoneProof,
+    PhoneStanding,
+    phone_frame,
+    read_content,
+    read_phone_frame,
+)
+from transport.phones.sealing import LinkCipher
+from transport.streams.connection import MessageSocket
+from transport.waiting import wait_at_most
+
+PROVE_SECONDS: Final = 10.0
+PING_SECONDS: Final = 2.0
+SILENT_SECONDS: Final = 20.0
+"""A phone says something every five seconds, as long as its app is seen."""
+
+
+class PhoneConnection:
+    """A link on which somebody has the secret, and the key of `proof`."""
+
+    proof: PhoneProof
+
+    def __init__(self, socket: MessageSocket, cipher: LinkCipher) -> None:
+        self.check: Final = cipher.check
+        self.changed: Final = asyncio.Event()
+        """Set it when the standing of the phone may be another one."""
+        self._socket = socket
+        self._cipher = cipher
+        self._leaving: asyncio.Queue[bytes] = asyncio.Queue(1)
+
+    @classmethod
+    async def accept(cls, socket: MessageSocket, secret: bytes, fresh: bytes) -> Self:
+        """Return a link, or raise `OSError` or a `PeerError`."""
+        async with asyncio.timeout(PROVE_SECONDS):
+            cipher = LinkCipher(secret, await socket.receive(), fresh)
+            await socket.send(cipher.welcome)
+            link = cls(socket, cipher)
+            link.proof = read_content((await link._receive())[2], PhoneProof)
+        cipher.verify(link.proof.key, link.proof.signature)
+        return link
+
+    async def serve(
+        self, standing: Callable[[], PhoneStanding], api: ClientSession | None
+    ) -> None:
+        """Pass requests on to the API, if it is given, until the link or phone ends."""
+        try:
+            async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._send_all())
+                tasks.create_task(self._keep_telling(standing))
+                tunnel = api and Tunnel(api, self._leaving.put, tasks)
+                while True:
+                    async with asyncio.timeout(SILENT_SECONDS):
+                        frame = await self._receive()
+                    if tunnel:
+                        tunnel.receive(*frame)
+        except* (OSError, PeerError):
+            pass
+
+    async def _keep_telling(self, standing: Callable[[], PhoneStanding]) -> None:
+        told = None
+        while told is None or told.state != "ended":
+            self.changed.clear()
+            if (now := standing()) == told:
+                await self._leaving.put(phone_frame(FrameKind.PING))
+            else:
+                said, told = msgspec.json.encode(now), now
+                await self._leaving.put(phone_frame(FrameKind.STANDING, 0, said))
+            await wait_at_most(self.changed, PING_SECONDS)
+        raise ConnectionError  # it has had the time to read that
+
+    async def _send_all(self) -> None:
+        while True:
+            sealed = self._cipher.seal(await self._leaving.get())
+            async with asyncio.timeout(SILENT_SECONDS):
+                await self._socket.send(sealed)
+
+    async def _receive(self) -> tuple[int, int, bytes]:
+        return read_phone_frame(self._cipher.open(await self._socket.receive()))

@@ -1,0 +1,113 @@
+"""Keeps the backups by schedule going, in the folder that the person names."""
+
+import asyncio
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+from crdt.errors import InvalidError, StoreError
+from crdt.replica.replica import Replica
+from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
+from daemon.core.home.space_folders import home_of
+from daemon.core.writer.owner import Owner
+from daemon.system.backups.backups import ScheduledBackups
+from fractality_client.messages import Message
+
+
+class BackupSchedule:
+    """Follows the setting `backup_folder`, which can change while the daemon runs."""
+
+    def __init__(
+        self,
+        folder: str | None,
+        home: Path,
+        backups_in: Callable[[Path, asyncio.Lock], ScheduledBackups],
+        store: Callable[[str | None], None],
+        owner: Owner,
+    ) -> None:
+        """`store` writes the setting, or raises why it cannot."""
+        self.folder = folder
+        self.paused_folder: str | None = None
+        """That of the device from whose backup this one was restored."""
+        self._owner = owner
+        self.lock = asyncio.Lock()
+        """Held while a backup is made, by schedule or not."""
+        self._home = home
+        self._backups_in = backups_in
+        self._store = store
+        self._backups: ScheduledBackups | None = None
+        self._changed = asyncio.Event()
+
+    @property
+    def cause(self) -> str | None:
+        """Why the last try has failed, in the words of the system."""
+        return None if self._backups is None else self._backups.cause
+
+    async def keep(self) -> None:
+        """Make a backup each day, as long as there is a folder for them."""
+        with suppress(StoreError):  # backups are needed all the more
+            stored = await self._owner.run(lambda each: each.read_store(read_schedule))
+            if self.folder is None and stored is not None and stored.is_paused:
+                self.paused_folder = stored.path
+            else:
+                await self._note(self.folder)
+        while True:
+            self._changed.clear()
+            if self.folder is None:
+                await self._changed.wait()
+                continue
+            self._backups = self._backups_in(Path(self.folder), self.lock)
+            async with asyncio.TaskGroup() as tasks:
+                keeping = tasks.create_task(self._backups.keep())
+                await self._changed.wait()
+                keeping.cancel()
+
+    async def change(self, folder: str | None) -> None:
+        """Use another folder from now on, or none; the first backup follows at once.
+
+        Raises `InvalidError` or `ConflictError`.
+        """
+        if folder is not None:
+            await asyncio.to_thread(self._check, folder)
+        await asyncio.to_thread(self._store, folder)
+        self.folder, self._backups = folder, None
+        self.paused_folder = None
+        self._changed.set()
+        await self._note(folder)
+
+    async def _note(self, folder: str | None) -> None:
+        """Put the folder into the store: config.toml is in no backup."""
+
+        def note(replica: Replica) -> None:
+            wanted = StoredSchedule(os.path.expanduser(folder)) if folder else None
+            if replica.read_store(read_schedule) != wanted:
+                replica.write_store(lambda store: write_schedule(store, wanted))
+
+        await self._owner.run(note)
+
+    def _check(self, folder: str) -> None:
+        path = Path(os.path.expanduser(folder))
+        if not path.is_absolute() or not os.path.isdir(path):
+            raise InvalidError(
+                "folder",
+                Message(
+                    "backup.invalid_folder",
+                    "must be the absolute path of a folder that exists",
+                ),
+            )
+        if path.resolve().is_relative_to(home_of(self._home).resolve()):
+            raise InvalidError(
+                "folder",
+                Message(
+                    "backup.folder_in_home", "must not be in the home of this device"
+                ),
+            )
+        if not os.access(path, os.W_OK):
+            raise InvalidError(
+                "folder",
+                Message(
+                    "backup.folder_not_writable",
+                    "must be a folder in which you may write",
+                ),
+            )

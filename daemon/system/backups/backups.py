@@ -1,0 +1,283 @@
+"""Writes backups by schedule into a folder, and thins them out.
+
+Rule: the folder is never made. If it is a disk that is not there now, a new folder in
+its place would only look like a backup.
+"""
+
+import asyncio
+import errno
+import logging
+import os
+import shutil
+import threading
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import UTC, date, datetime
+from functools import partial
+from itertools import chain
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from crdt.errors import FractalityError, StoreError
+from crdt.store.key_sources import RECORD_NAME
+from crdt.store.private_files import write_private
+from daemon.core.home.home import BACKED_UP_NAME, FILES_NAME
+from daemon.system.backups.backup_writer import BackupWriter, MadeBackup
+from daemon.system.finding import CheckFailedError
+from fractality_client import platform
+from fractality_client.messages import Message, message_of
+
+OLD_DAYS: Final = 30
+_DAY_SECONDS: Final = 24 * 3600
+_FORGOTTEN_SECONDS: Final = 366 * _DAY_SECONDS
+_LOOK_SECONDS: Final = 600.0
+_CHUNK_BYTES: Final = 256 * 1024
+_SUFFIX: Final = ".backup"
+_DELETED: Final = ".deleted"
+_UNFINISHED: Final = ".unfinished"
+_KEPT: Final[tuple[tuple[int, Callable[[date], object]], ...]] = (
+    (7, lambda day: day),
+    (4, lambda day: day.isocalendar()[:2]),
+    (12, lambda day: (day.year, day.month)),
+)
+"""Of how many of the latest days, weeks and months the last backup is kept."""
+_MOST_KEPT: Final = sum(count for count, _ in _KEPT)
+
+logger = logging.getLogger(__name__)
+
+
+def superfluous(days: Iterable[date]) -> set[date]:
+    """Return the days whose backups are not needed any more."""
+    latest_first = sorted(days, reverse=True)
+    kept: set[date] = set()
+    for count, span in _KEPT:
+        last_of: dict[object, date] = {}
+        for day in latest_first:
+            last_of.setdefault(span(day), day)
+        kept |= set(list(last_of.values())[:count])
+    return set(latest_first) - kept
+
+
+def copy_whole(chunks: Iterable[bytes], path: Path, is_over: threading.Event) -> None:
+    """Write a file durably; it appears when it is complete, and nothing else stays.
+
+    Raises `OSError`, also if `is_over` is set meanwhile.
+    """
+    unfinished = path.with_name(path.name + _UNFINISHED)
+    try:
+        with unfinished.open("wb") as copy:
+            copy.writelines(_until(chunks, is_over))
+            copy.flush()
+            platform.flush(copy.fileno())
+        platform.patiently(lambda: unfinished.replace(path))
+    except BaseException:
+        unfinished.unlink(missing_ok=True)
+        raise
+
+
+def _until(chunks: Iterable[bytes], is_over: threading.Event) -> Iterator[bytes]:
+    for chunk in chunks:
+        if is_over.is_set():
+            raise OSError(errno.ECANCELED, "the daemon stops")
+        yield chunk
+
+
+def copy_attachments(
+    home: Path, folder: Path, reserved: int, is_over: threading.Event
+) -> None:
+    """Copy whole attachments that `folder` lacks. They are sealed, and never change.
+
+    What was deleted in the home is deleted there a year later at least. Raises
+    `OSError` before less than `reserved` bytes are free there, or if `is_over` is set.
+    """
+    source = home / FILES_NAME
+    if not source.is_dir():
+        return
+    folder.mkdir(mode=0o700, exist_ok=True)
+    whole = {path.name for path in source.iterdir() if not path.suffix}
+    for name in whole - {path.name for path in folder.iterdir()}:
+        with (
+            suppress(FileNotFoundError),
+            open(source / name, "rb", opener=platform.open_file) as file,
+        ):
+            size = os.fstat(file.fileno()).st_size
+            if shutil.disk_usage(folder).free < size + reserved:
+                raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+            chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+            copy_whole(chunks, folder / name, is_over)
+    _forget_deleted(folder, whole)
+
+
+def _forget_deleted(folder: Path, whole: Collection[str]) -> None:
+    """Delete copies that no kept backup needs; a mark says since when one is gone."""
+    oldest_ms = min((e.time_ms for e in scheduled_backups(folder.parent)), default=0)
+    before = min(time.time() - _FORGOTTEN_SECONDS, oldest_ms / 1000)
+    for path in [each for each in folder.iterdir() if not each.suffix]:
+        mark = path.with_suffix(_DELETED)
+        if path.name in whole:
+            mark.unlink(missing_ok=True)
+        elif not mark.exists():
+            mark.touch()
+        elif mark.stat().st_mtime < before:
+            path.unlink()
+            mark.unlink()
+
+
+class ScheduledBackup(msgspec.Struct, frozen=True):
+    """A backup that a schedule has written."""
+
+    path: Path
+    time_ms: int
+
+
+def scheduled_backups(folder: Path) -> list[ScheduledBackup]:
+    """Return the backups of all devices in a folder, the oldest first.
+
+    This asks the disk. A folder that is not there has none.
+    """
+    found = []
+    for path in folder.expanduser().glob(f"fractality-????????-????-??-??{_SUFFIX}"):
+        with suppress(FileNotFoundError):
+            found.append(ScheduledBackup(path, int(path.stat().st_mtime * 1000)))
+    return sorted(found, key=lambda each: each.time_ms)
+
+
+def note_backup(home: Path) -> None:
+    """Note that there is a complete backup now."""
+    write_private(home / BACKED_UP_NAME, b"")
+
+
+def backed_up_ms(home: Path) -> int | None:
+    """Return when the last complete backup was made, None if there is none."""
+    try:
+        return int((home / BACKED_UP_NAME).stat().st_mtime * 1000)
+    except FileNotFoundError:
+        return None
+
+
+def backup_age(home: Path) -> str:
+    """Return how old the last backup is; raises `CheckFailedError` if it is too old."""
+    noted, made = home / BACKED_UP_NAME, home / RECORD_NAME
+    now = time.time()
+    since = next((path.stat().st_mtime for path in (noted, made) if path.exists()), now)
+    days = int((now - since) // _DAY_SECONDS)
+    told = f"the last one is {days} days old" if noted.exists() else "there is none yet"
+    if days > OLD_DAYS:
+        raise CheckFailedError(told)
+    return told
+
+
+class ScheduledBackups:
+    """Writes one backup a day into a folder, while the daemon runs."""
+
+    def __init__(
+        self, folder: Path, device: str, writer: BackupWriter, lock: asyncio.Lock
+    ) -> None:
+        """`device` is the id of this one; others may use the same folder.
+
+        `lock` is held while there is a backup in the home: one at a time has room.
+        """
+        self._folder = folder.expanduser()
+        self._stem = f"fractality-{device[:8]}-"
+        self._writer = writer
+        self._omitted: Sequence[str] = ()
+        self._lock = lock
+        self._is_over = threading.Event()
+        """Set at the end: a daemon stops only when its threads do."""
+        self._complete_day: date | None = None
+        self.cause: str | None = None
+        """Why the last try has failed."""
+
+    async def keep(self) -> None:
+        """Look every ten minutes whether a backup is due; a failure is logged once."""
+        try:
+            await self._keep()
+        finally:
+            self._is_over.set()
+
+    async def _keep(self) -> None:
+        while True:
+            try:
+                await self._step(datetime.now(UTC))
+                self.cause = None
+            except (FractalityError, OSError) as error:
+                cause = getattr(error, "strerror", None) or message_of(error)
+                if cause != self.cause:
+                    logger.warning(
+                        "scheduled backup to %s failed: %s", self._folder, error
+                    )
+                self.cause = cause
+            await asyncio.sleep(_LOOK_SECONDS)
+
+    async def _step(self, now: datetime) -> None:
+        held = await asyncio.to_thread(self._held)
+        if now.date() not in held:
+            await self._back_up(now, held)
+        if self._complete_day != now.date():
+            # Films may take hours. Whoever asks for a backup meanwhile gets it.
+            sources = await self._writer.sources()
+            for each in sources:
+                name = "" if each is sources[0] else f"{each.home.name[:8]}-"
+                await asyncio.to_thread(
+                    self._write_attachments, now.date(), each.home, name
+                )
+            self._complete_day = now.date()
+        if self._omitted:
+            message = Message(
+                "backup.spaces_omitted",
+                "it omits shared spaces that could not be read: {spaces}",
+                spaces=", ".join(self._omitted),
+            )
+            raise StoreError(message)
+
+    async def _back_up(self, now: datetime, held: Iterable[date]) -> None:
+        now_ms = int(now.timestamp() * 1000)
+        async with self._lock, self._writer.made(now_ms) as made:
+            await asyncio.to_thread(self._write, made, now.date(), held)
+        self._omitted = made.omitted
+
+    def _held(self) -> list[date]:
+        """Return the days of which the folder has a backup of this device."""
+        held: list[date] = []
+        for name in os.listdir(self._folder):
+            with suppress(ValueError):  # a file of somebody else
+                day = date.fromisoformat(name[len(self._stem) : -len(_SUFFIX)])
+                if name == self._path(day).name:
+                    held.append(day)
+        return held
+
+    def _write(self, made: MadeBackup, day: date, held: Iterable[date]) -> None:
+        """Copy a backup into the folder, and delete what is not needed any more."""
+        chunks = chain(
+            made.store_chunks(has_attachments=False),
+            made.last_chunks(has_attachments=False),
+        )
+        copy_whole(chunks, self._path(day), self._is_over)
+        for source in made.stores:
+            note_backup(source.home)
+        for each in superfluous([*held, day]):
+            self._path(each).unlink(missing_ok=True)
+
+    def _write_attachments(self, day: date, home: Path, name: str) -> None:
+        """Copy new attachments, as far as they leave room for later backups."""
+        reserved = _MOST_KEPT * self._path(day).stat().st_size
+        try:
+            copy_attachments(
+                home,
+                self._folder / f"{self._stem}{name}{FILES_NAME}",
+                reserved,
+                self._is_over,
+            )
+        except OSError as error:
+            cause = Message(
+                "backup.attachments_missing",
+                "the graph is there, but not all attachments ({reason})",
+                reason=error.strerror,
+            )
+            raise OSError(error.errno, cause) from None
+
+    def _path(self, day: date) -> Path:
+        return self._folder / f"{self._stem}{day}{_SUFFIX}"

@@ -1,0 +1,212 @@
+"""Restores a backup with its attachments and spaces, or checks that this would work."""
+
+import os
+import secrets
+import tempfile
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Final
+
+from crdt.errors import ConflictError, DamagedError, NotFoundError
+from crdt.keys.crypto import KEY_BYTES
+from crdt.keys.phrase import parse_phrase
+from crdt.replica.backup import open_backup, verify_seal
+from crdt.roster.member_names import check_member, name_of_device
+from crdt.store.database import Database, store_errors, verify_store
+from crdt.store.key_sources import KeySource
+from crdt.store.settings import (
+    StoredSchedule,
+    read_schedule,
+    write_schedule,
+)
+from daemon.attachments.file_store import disk_errors
+from daemon.core.home import setup
+from daemon.core.home.backup_archive import ArchiveContents, BackupArchive, open_archive
+from daemon.core.home.home import (
+    FILES_NAME,
+    has_store,
+    locked,
+    make_private,
+    unfinished_folder,
+)
+from daemon.core.home.space_folders import SPACES_NAME
+from daemon.system.first_run.restored_files import (
+    SCHEDULED_NAME,
+    FoundAttachments,
+    folders_beside,
+    take_attachments,
+)
+from daemon.system.first_run.restored_spaces import (
+    LACKING,
+    RestoredSpace,
+    SpaceRestorer,
+    unpacked,
+)
+from fractality_client.messages import Message
+
+_NO_DEVICE: Final = Message(
+    "backup.space_needs_device",
+    "A shared space needs a home that has a device. Create one first: fractality init",
+)
+_NOT_SHARED: Final = Message(
+    "backup.of_personal_space",
+    "This is the backup of a personal space, which cannot become a shared one. Nothing"
+    " was changed.",
+)
+_NOTES_DAMAGED: Final = Message(
+    "backup.notes_damaged",
+    "The notes in this backup are damaged, so neither they nor their attachments can be"
+    " restored from it. Nothing was changed. Try another backup.",
+)
+_PERSONAL_DAMAGED: Final = Message(
+    "backup.personal_damaged",
+    "Your personal notes in this backup are damaged, so neither they nor their"
+    " attachments can be restored from it. Nothing was changed. Try another backup. Its"
+    " shared spaces are stored separately: 'fractality restore --check' checks them,"
+    " and 'fractality space restore' adds them to a device.",
+)
+
+
+def restore_backup(
+    home: Path,
+    file: Path,
+    words: str,
+    *,
+    name: str | None,
+    key_source: KeySource | None,
+    ask_passphrase: setup.AskPassphrase | None,
+    environment: Mapping[str, str] = os.environ,
+) -> tuple[setup.InitResult, FoundAttachments, list[RestoredSpace]]:
+    """Make a new device in `home`; raises what `setup.restore` raises."""
+    found, spaces = FoundAttachments(), list[RestoredSpace]()
+
+    def complete(database: Database, key: bytes) -> None:
+        restorer = SpaceRestorer(file, archive, database.home, key, home)
+        spaces.extend(restorer.restore_all(parse_phrase(words)))
+        folders = [home / FILES_NAME, *folders_beside(file)]
+        take_attachments(database, file, archive, folders, found, is_copied=True)
+        # Backups of 0.5.0 and before do not name the folder of their schedule.
+        if (
+            SCHEDULED_NAME.fullmatch(file.name)
+            and read_schedule(database.writer) is None
+        ):
+            schedule = StoredSchedule(str(file.absolute().parent), is_paused=True)
+            with store_errors(), database.writer:
+                write_schedule(database.writer, schedule)
+
+    with (
+        disk_errors(),
+        open_archive(file) as archive,
+        _store(file, archive, words, home) as store,
+    ):
+        made = setup.restore(
+            home,
+            store,
+            words,
+            name=name,
+            key_source=key_source,
+            ask_passphrase=ask_passphrase,
+            environment=environment,
+            complete=complete,
+        )
+    return made, found, spaces
+
+
+def restore_space(
+    home: Path,
+    file: Path,
+    ask_words: Callable[[], str],
+    *,
+    member: str | None,
+    device: str | None,
+    ask_passphrase: setup.AskPassphrase | None,
+    environment: Mapping[str, str] = os.environ,
+) -> list[RestoredSpace]:
+    """Add those shared spaces of a backup that a home lacks; its daemon is stopped.
+
+    Raises what `setup.restore` raises.
+    """
+    name = None if member is None else name_of_device(check_member(member), device)
+    if not has_store(home):
+        raise NotFoundError(_NO_DEVICE)
+    with locked(home), unfinished_folder(home) as scratch:
+        key = setup.open_key(home, ask_passphrase, environment=environment).key
+        verify_store(home, key)
+        entropy = parse_phrase(words := ask_words())
+        with disk_errors(), open_archive(file) as archive:
+            restorer = SpaceRestorer(file, archive, scratch, key, home)
+            if spaces := [*archive.contents().spaces] if archive else []:
+                new = [e for e in spaces if not (home / SPACES_NAME / e).exists()]
+                return [restorer.restore(e, entropy, name) for e in new or spaces[:1]]
+            with (
+                _store(file, archive, words, scratch) as store,
+                open_backup(store, _backup_key(words)) as backup,
+            ):
+                if not setup.is_shared_backup(backup):
+                    # An invitation to it would give away that person's secret.
+                    raise ConflictError(_NOT_SHARED)
+                return [restorer.from_store(backup, restorer.new_admin(entropy, name))]
+
+
+def check_backup(file: Path, words: str) -> list[RestoredSpace]:
+    """Return how the main store of a backup is, and then each further space.
+
+    They are restored into a temporary folder, under a key that is never written.
+    Raises what `setup.restore` raises, but a damaged main store only gets a `fault` if
+    a shared space can still be restored.
+    """
+    entropy, key = parse_phrase(words), secrets.token_bytes(KEY_BYTES)
+    with (
+        tempfile.TemporaryDirectory(prefix="fractality-check-") as scratch,
+        disk_errors(),
+        open_archive(file) as archive,
+    ):
+        checker = SpaceRestorer(file, archive, Path(scratch), key, None)
+        contents = archive.contents() if archive else ArchiveContents()
+        if contents.spaces and not contents.personal:
+            return [checker.restore(each, entropy, None) for each in contents.spaces]
+        try:
+            with (
+                _store(file, archive, words, Path(scratch)) as store,
+                open_backup(store, _backup_key(words)) as backup,
+            ):
+                main = checker.from_store(backup, setup.new_device(entropy, None))
+        except DamagedError:
+            spaces = checker.restore_all(entropy)
+            if all(each.fault for each in spaces):
+                raise
+            return [RestoredSpace("", "", fault=LACKING), *spaces]
+        return [main, *checker.restore_all(entropy)]
+
+
+def _backup_key(words: str) -> bytes:
+    return setup.new_device(parse_phrase(words), None).backup_key()
+
+
+@contextmanager
+def _store(
+    file: Path, archive: BackupArchive | None, words: str, home: Path
+) -> Iterator[Path]:
+    """Yield the backup of the store as a file; that of a tar file lies in `home`."""
+    key = _backup_key(words)
+    if archive is None:
+        yield file
+        return
+    contents = archive.contents()
+    if not contents.personal:
+        raise ConflictError(setup.OF_SHARED_SPACE)
+    store = None
+    try:
+        verify_seal(store := archive.open_store(), key)
+    except DamagedError:
+        if contents.spaces:
+            raise DamagedError(_PERSONAL_DAMAGED) from None
+        if store is None:  # it may be any tar file
+            raise
+        raise DamagedError(_NOTES_DAMAGED) from None
+    make_private(home)
+    with locked(home):
+        setup.refuse_existing(home)
+    with unpacked(store, home) as path:
+        yield path

@@ -1,0 +1,183 @@
+"""Serves a home without a device, until a person has chosen how it gets one.
+
+Rules of this file:
+
+1. What a browser began goes on at the same port. The port is never free in between:
+   another program could take it, and ask the person for the 24 words.
+2. Whoever has only a terminal presses Enter.
+"""
+
+import asyncio
+import os
+import socket
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from enum import Enum, auto
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from crdt.errors import ConflictError
+from crdt.store.key_sources import StoreKey
+from daemon.access.access import access_without_store
+from daemon.access.browsers import FIRST_CODE_MS, Browsers
+from daemon.api.page import SITE
+from daemon.api.routes import ROUTES_WITHOUT_DEVICE
+from daemon.api.server import ApiServer, bound_socket
+from daemon.api.service import ServedHome
+from daemon.core.event_loop import run_measured
+from daemon.core.home.config import Config
+from daemon.core.home.home import (
+    OPEN_NAME,
+    RunRecord,
+    home_token_check,
+    make_private,
+    run_record_kept,
+)
+from daemon.core.home.setup import AskPassphrase, initialise, open_key
+from daemon.core.home.words import words_shown
+from daemon.core.metrics import Metrics
+from daemon.core.terminal import lines_heard
+from daemon.sync.pairing.nearby import nearby_deps
+from daemon.system.browser import open_address
+from daemon.system.first_run.first_run import FirstRun, SetupState
+from daemon.system.system_service.notify import is_service
+from fractality_client import platform
+
+_INVITATION: Final = (
+    "There is no device in {home} yet.\nSet one up in your browser:"
+    " {address}\n\nWithout a browser, press Enter to create a new identity with this"
+    " as its first device.\nIf you have another device or a backup, press Ctrl-C and"
+    " run 'fractality join',\n'fractality restore' or 'fractality recover'."
+)
+
+
+class FirstRunEnd(Enum):
+    """How a first run ends."""
+
+    MADE = auto()
+    """The home has its device."""
+    TYPED = auto()
+    """The person pressed Enter, and wants a new device in the terminal."""
+    STOPPED = auto()
+
+
+class FirstStart(msgspec.Struct, frozen=True):
+    """What the daemon goes on with after the first run."""
+
+    ending: FirstRunEnd
+    listening: socket.socket
+    """Bound to the port of the API; a browser may wait there."""
+    browsers: Browsers
+    """Those that are signed in."""
+    key: StoreKey | None
+    """Opens the store, if the device was made in the browser."""
+
+
+def make_device(
+    home: Path, config: Config, ask_passphrase: AskPassphrase | None
+) -> FirstStart | None:
+    """Give an empty home its device; None if nobody was asked in a browser."""
+    if is_service(os.environ, sys.stdout.fileno()):
+        message = (
+            f"There is no device in {home} yet. Create one with 'fractality init': its"
+            " recovery phrase must not end up in the system log."
+        )
+        raise ConflictError(message)
+    first = None
+    if can_choose_in_browser(config):
+        first = run_measured(choose_in_browser(home, config))
+        if first.ending is not FirstRunEnd.TYPED:
+            return first
+    made = initialise(home, None, None, ask_passphrase)
+    sys.stdout.write(
+        f"Created a new identity and device.\n\n{words_shown(made.words)}\nTo check"
+        " what you wrote down: fractality words --check\nThen make a backup:"
+        " fractality backup FILE\n\n"
+    )
+    sys.stdout.flush()
+    return first
+
+
+def can_choose_in_browser(config: Config) -> bool:
+    """Whether to ask in the browser: as set, else if there is a terminal."""
+    if config.browser is not None:
+        return config.browser
+    return sys.stdin.isatty() and sys.stdout.isatty() and (SITE / "index.html").exists()
+
+
+async def choose_in_browser(home: Path, config: Config) -> FirstStart:
+    """Serve the routes of the first run until it ends.
+
+    Raises `StoreInUseError` if another process uses the home, and `PortInUseError`.
+    """
+    make_private(home)
+    endings: asyncio.Queue[FirstRunEnd] = asyncio.Queue()
+    with ExitStack() as parts:
+        parts.enter_context(
+            platform.stop_requests(lambda: endings.put_nowait(FirstRunEnd.STOPPED))
+        )
+        first_run = parts.enter_context(FirstRun(home, nearby_deps()))
+        listening = bound_socket(config.port)
+        parts.enter_context(_closed_on_error(listening))
+        served = _served(home, first_run, config)
+        async with ApiServer(served, ROUTES_WITHOUT_DEVICE, listening.dup()) as server:
+
+            def made() -> None:
+                server.stop_accepting()
+                endings.put_nowait(FirstRunEnd.MADE)
+
+            def typed(_: bytes) -> None:
+                if first_run.status().state is SetupState.EMPTY:
+                    endings.put_nowait(FirstRunEnd.TYPED)
+
+            first_run.on_made = made
+            url = f"http://127.0.0.1:{server.port}"
+            record = RunRecord(os.getpid(), server.port, peer_port=0, url=url)
+            with run_record_kept(home, record), lines_heard(typed):
+                await _invite(home, config.public_url or url, served.access.browsers)
+                ending = await endings.get()
+        key = None
+        if ending is FirstRunEnd.MADE:
+            key = open_key(home, first_run.wishes.ask_passphrase)
+        return FirstStart(ending, listening, served.access.browsers, key)
+
+
+def _served(home: Path, first_run: FirstRun, config: Config) -> ServedHome:
+    return ServedHome(
+        home=home,
+        is_home_token=home_token_check(home),
+        space="",
+        access=access_without_store(os.urandom),
+        metrics=Metrics(),
+        wall_ms=_wall_ms,
+        public_url=config.public_url,
+        first_run=first_run,
+    )
+
+
+async def _invite(home: Path, url: str, browsers: Browsers) -> None:
+    """Open the page in a browser, and say in the terminal what can be done."""
+    address = url
+    if sys.stdout.isatty():
+        code = browsers.issue_code(_wall_ms()).code
+        await asyncio.to_thread(open_address, f"{url}/#open={code}", home / OPEN_NAME)
+        address += f"/#open={browsers.issue_code(_wall_ms(), FIRST_CODE_MS).code}"
+    sys.stdout.write(_INVITATION.format(home=home, address=address) + "\n")
+    sys.stdout.flush()
+
+
+@contextmanager
+def _closed_on_error(listening: socket.socket) -> Iterator[None]:
+    try:
+        yield
+    except BaseException:
+        listening.close()
+        raise
+
+
+def _wall_ms() -> int:
+    return time.time_ns() // 1_000_000
