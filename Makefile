@@ -225,8 +225,8 @@ figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium releas
 	$(PYTHON_HERE) -m bench.figures $(ARGS)
 
 .PHONY: commands
-commands: $(RUNNING) ## Regenerate docs/commands.md from the help texts.
-	$(PYTHON_HERE) -m daemon.cli.reference docs/commands.md
+commands: $(RUNNING) ## Regenerate docs/reference/commands.md from the help texts.
+	$(PYTHON_HERE) -m daemon.cli.reference docs/reference/commands.md
 
 .PHONY: lock
 lock: ## Update constraints.txt to the newest compatible versions.

@@ -1,4 +1,4 @@
-"""Writes the figures of docs/performance.md and the README: `python -m bench.figures`.
+"""Writes the figures of the manual and the README: `python -m bench.figures`.
 
 Each part is written between its marks as soon as it is measured, with its version and
 machine. A part that fails or is not run keeps its old figures.
@@ -37,7 +37,7 @@ from bench.saves import SAVES, saves_table
 from bench.vectors import measure_vectors
 
 REPOSITORY: Final = Path(__file__).parents[1]
-PAGE: Final = Path("docs/performance.md")
+PAGE: Final = Path("docs/reference/performance.md")
 README: Final = Path("README.md")
 NODES: Final = 100_000
 MILLION: Final = 1_000_000

@@ -7,7 +7,7 @@
         print(hit.node.label)
 
 It needs few packages, and can be installed without the rest of Fractality.
-Documentation: docs/programs.md. Read first: `graph_client`.
+Documentation: docs/reference/programs.md. Read first: `graph_client`.
 """
 
 from importlib import import_module

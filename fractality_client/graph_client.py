@@ -1,7 +1,7 @@
 """A typed client of the local API, for programs in Python.
 
-Documentation: docs/programs.md. Its answers are the same structs from which the API
-makes them, so the two cannot differ.
+Documentation: docs/reference/programs.md. Its answers are the same structs from which
+the API makes them, so the two cannot differ.
 """
 
 import os
@@ -424,7 +424,7 @@ class GraphClient:
     def call(self, method: str, path: str, content: Any = None) -> Any:
         """Use a route that has no method here: send JSON, and return the answer's.
 
-        docs/api.md describes the routes.
+        docs/reference/api.md describes the routes.
         """
         answer = self._send(method, path, content)
         return msgspec.json.decode(answer) if answer else None

@@ -33,7 +33,7 @@ class PublishedModel(msgspec.Struct, frozen=True):
     revision: str
     files: Mapping[str, PublishedFile]
     near_enough: float = 0.35
-    """A text with less resonance has nothing to do with a question (docs/search.md)."""
+    """A text that is less similar to a query has nothing to do with it."""
 
     @property
     def tag(self) -> bytes:

@@ -99,7 +99,7 @@ _FAULTS: Final = {
         "model.needs_library",
         "Only the library sentence-transformers can load this model, and it is not"
         " installed. Install Fractality with its extra 'meaning':"
-        " docs/installation.md.",
+        " docs/reference/installation.md.",
     ),
     "files": Message(
         "model.files_missing",

@@ -160,7 +160,7 @@ class LandTable:
     def links(
         self, index: GraphIndex, now_ms: int, left_out: Sequence[int], most: int
     ) -> bytes:
-        """Return the links of visible nodes in the form that docs/api.md describes."""
+        """Return the links of visible nodes, as docs/reference/api.md describes."""
         edges = index.edges
         is_end = np.zeros(len(self._ways) + 1, np.bool_)  # the last is for newer nodes
         is_end[self._shown(index)] = True
@@ -181,7 +181,7 @@ class LandTable:
         return header.tobytes() + ends[:, chosen].astype("<u4").tobytes()
 
     def columns(self, index: GraphIndex, now_ms: int, revision: int) -> bytes:
-        """Return all visible nodes in the form that docs/api.md describes."""
+        """Return all visible nodes in the form that docs/reference/api.md describes."""
         numbers = self._shown(index)
         places = self._places[numbers]
         alive = energies(index, now_ms)[numbers]

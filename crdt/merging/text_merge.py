@@ -1,4 +1,4 @@
-"""Merges two texts that were made from the same one. The laws: docs/merging.md.
+"""Merges two texts with a common base, by the laws of docs/reference/merging.md.
 
 Rules of this file:
 1. There are three ways to merge: as `git merge-file` does, by blocks, and by blocks

@@ -1,7 +1,7 @@
 """Stores what this device still has to scrub, and what it has scrubbed.
 
 All of it is in table `setting`: a migration would leave a whole copy of the store
-behind. All functions write in the caller's transaction. See docs/erasing.md.
+behind. All functions write in the caller's transaction. See docs/reference/erasing.md.
 """
 
 from collections.abc import Iterable, Iterator

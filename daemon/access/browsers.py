@@ -1,6 +1,6 @@
 """Signs browsers in by codes that work once, and knows the sessions that they make.
 
-Specification: docs/security.md, "The web app". Rules of this file:
+Specification: docs/reference/security.md, "The web app". Rules of this file:
 
 1. Times and randomness come from outside.
 2. Only hashes of codes and tokens are kept.

@@ -1,6 +1,6 @@
 """Knows which programs may use the API, what each may do, and what it did.
 
-Specification: docs/programs.md. Rules of this file:
+Specification: docs/reference/programs.md. Rules of this file:
 
 1. Times and randomness come from outside.
 2. Only hashes of tokens are kept.

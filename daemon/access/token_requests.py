@@ -1,8 +1,9 @@
 """Holds the requests of apps for a token, until they are answered or expire.
 
-Specification: docs/browser-apps.md. It follows the OAuth device flow (RFC 8628): the
-app polls with a secret, and the person compares a short code. Anybody can ask, so
-requests are few and exist only in memory. Times and randomness come from outside.
+Specification: docs/reference/browser-apps.md. It follows the OAuth device flow (RFC
+8628): the app polls with a secret, and the person compares a short code. Anybody can
+ask, so requests are few and exist only in memory. Times and randomness come from
+outside.
 """
 
 from collections.abc import Callable

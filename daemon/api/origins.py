@@ -1,6 +1,6 @@
 """Decides which host names and web origins may use the API, and answers CORS.
 
-Specification: docs/security.md, "Other origins". Rules of this file:
+Specification: docs/reference/security.md, "Other origins". Rules of this file:
 
 1. `Host` is a loopback name or that of `public_url`. This stops DNS rebinding.
 2. Another origin needs a program's token, except to find the daemon and ask for one.

@@ -378,7 +378,7 @@ class StreamPoint(msgspec.Struct, frozen=True):
     time: str
     atp: float
     attention: float
-    """The person's attention for the node, 0 to 1 (docs/energy.md)."""
+    """The person's attention for the node, 0 to 1 (docs/reference/energy.md)."""
     type: str
     count: int
     """The number of pulses in that moment, hour or day."""

@@ -1,4 +1,4 @@
-"""Generates the command reference, docs/commands.md, from the help texts.
+"""Generates the command reference, docs/reference/commands.md, from the help texts.
 
 `make commands` runs it. The result does not depend on the terminal.
 """

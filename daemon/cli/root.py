@@ -136,7 +136,7 @@ ALL_COMMANDS: Final = "fractality.all_commands"
 """In the `meta` of click: whether the help lists them."""
 _MANUAL: Final = (
     "'fractality COMMAND --help' has details; the manual is README.md and"
-    " docs/commands.md in the source repository."
+    " docs/reference/commands.md in the source repository."
 )
 _NO_ROOM: Final = (
     "There is no space left on the disk. Everything stored before is safe. Free some"

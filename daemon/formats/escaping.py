@@ -1,7 +1,7 @@
 """Writes plain text as Markdown that shows the same characters.
 
-The dialect is that of docs/formatting.md. The text may be a part of a line, so a sign
-at its edge is escaped if a neighbour could make it markup.
+The dialect is that of docs/reference/formatting.md. The text may be a part of a line,
+so a sign at its edge is escaped if a neighbour could make it markup.
 """
 
 import re

@@ -27,7 +27,7 @@ Omission: TypeAlias = Literal[
     "region_names",
     "circles",
 ]
-"""What a format may leave out, see docs/formats.md."""
+"""What a format may leave out, see docs/reference/formats.md."""
 
 
 class ExportedNode(msgspec.Struct, frozen=True):

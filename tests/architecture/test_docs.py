@@ -176,7 +176,7 @@ def test_the_tour_lists_every_decision() -> None:
 
 def test_the_glossary_is_short_and_defines_each_term_once() -> None:
     """It has at most 90 terms, counting each term of a row, and none twice."""
-    glossary = (REPOSITORY / "docs" / "glossary.md").read_text()
+    glossary = (REPOSITORY / "docs" / "reference" / "glossary.md").read_text()
     cells = re.findall(r"^\| ([^|]+) \|", glossary, re.MULTILINE)
     terms = Counter(
         term for cell in cells if cell != "term" for term in cell.lower().split(", ")
@@ -188,7 +188,7 @@ def test_the_glossary_is_short_and_defines_each_term_once() -> None:
 
 def test_troubleshooting_quotes_real_messages() -> None:
     """Each symptom in quotes is in the source, apart from the numbers in it."""
-    page = (REPOSITORY / "docs" / "troubleshooting.md").read_text()
+    page = (REPOSITORY / "docs" / "guide" / "troubleshooting.md").read_text()
     quoted = re.findall(r'^\| [^|"]*"([^"]+)"', page, re.MULTILINE)
     packages = ("daemon", "fractality_client", "transport")
     patterns = [*(f"{each}/**/*.py" for each in packages), "page/src/**/*.ts"]
@@ -202,8 +202,8 @@ def test_troubleshooting_quotes_real_messages() -> None:
 
 
 def test_the_manual_calls_releases_by_version() -> None:
-    """The commit of a release appears once, in the table of docs/compatibility.md."""
-    manual = [README, REPOSITORY / "CHANGELOG.md", *REPOSITORY.glob("docs/*.md")]
+    """The commit of a release appears once, in the table of releases."""
+    manual = [README, REPOSITORY / "CHANGELOG.md", *REPOSITORY.glob("docs/[gr]*/*.md")]
     commits = [each.name for each in (REPOSITORY / "tests/vectors/releases").iterdir()]
 
     assert commits

@@ -1,4 +1,4 @@
-"""The figures of the README and of docs/performance.md are those of the benchmark."""
+"""The figures of the README and of the manual are those of the benchmark."""
 
 import re
 from typing import Final
@@ -27,7 +27,7 @@ MARKED: Final = "a\n<!-- make figures: x -->\nold\n\n<!-- end -->\nb\n"
 
 
 def test_the_readme_has_the_figures_of_the_page() -> None:
-    """They equal those of docs/performance.md, and include the worst ratio."""
+    """They equal those of the manual, and include the worst ratio."""
     readme = (REPOSITORY / README).read_text()
     blocks = headlines(MANUAL)
     ratios = re.findall(r"\| (\d+\.\d\d) \|", block_of(MANUAL, "vault"))

@@ -1,4 +1,4 @@
-"""Each dependency is declared, and is permissive or listed in docs/licences.md."""
+"""Each dependency is declared, and is permissive or listed in the manual."""
 
 import ast
 import json

@@ -1,6 +1,7 @@
 """Lets a released program make its fixture: python -m tests.compat.make_fixture COMMIT.
 
-Run it once for a new release, as docs/compatibility.md says. It needs `faketime`.
+Run it once for a new release, as docs/reference/compatibility.md says. It needs
+`faketime`.
 
 Ada has a laptop and a phone, and is in a circle with Ben. Her devices were in step,
 then both wrote while apart, and the phone was killed. All that is expected of the

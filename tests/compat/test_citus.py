@@ -1,4 +1,4 @@
-"""The whole relay on a real Citus cluster; docs/relay-engines.md says how to run it."""
+"""The whole relay on a real Citus cluster; see docs/reference/relay-engines.md."""
 
 import json
 from contextlib import ExitStack

@@ -46,7 +46,7 @@ OTHER_SCHEMAS = {
 }
 """Changed before names were promised, with the releases that had the former name.
 
-docs/compatibility.md lists them.
+docs/reference/compatibility.md lists them.
 """
 GOLDEN = [
     (path.parts[-3], path.stem)

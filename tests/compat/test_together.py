@@ -236,7 +236,7 @@ def test_a_device_of_the_first_release_is_named_as_too_old(tmp_path, ending):
 
 
 def test_the_first_release_opens_its_store_again_after_an_upgrade(tmp_path, ending):
-    """The way back that docs/compatibility.md describes works."""
+    """The way back that docs/reference/compatibility.md describes works."""
     home = copied("52c76a9", "phone", tmp_path / "phone")
     assert TODAY.serve(ending, home).stop() == 0
 

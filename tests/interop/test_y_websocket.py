@@ -195,7 +195,7 @@ def test_a_pictograph_may_come_in_two_halves(api: Api, clients: Clients) -> None
 
 
 def test_a_page_goes_on_after_half_a_pictograph(api: Api, clients: Clients) -> None:
-    """As docs/api.md says: it puts the text of its editor, and opens a new document.
+    """As the manual says: it puts the text of its editor, and opens a new document.
 
     Ada's editor compares code units. So it makes a red circle before the green one out
     of halves of both, which Yjs cannot hold.

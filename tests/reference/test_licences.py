@@ -1,4 +1,4 @@
-"""The packages of the extra `meaning` are permissive, or listed in docs/licences.md."""
+"""The packages of the extra `meaning` are permissive, or listed in the manual."""
 
 from tests.support.runs.licences import dependencies, licence_of, listed, not_permissive
 

@@ -1,4 +1,4 @@
-"""The walk of docs/first-circle.md is what really happens."""
+"""The walk of docs/guide/first-circle.md is what really happens."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from tests.support.daemons.daemons import PROGRAM as FRACTALITY
 from tests.support.daemons.daemons import Daemon, environment, make_home, wait_until
 from tests.support.daemons.device_groups import QUIET
 
-PAGE: Final = Path(__file__).parents[2] / "docs" / "first-circle.md"
+PAGE: Final = Path(__file__).parents[2] / "docs" / "guide" / "first-circle.md"
 PEOPLE: Final = ("ada", "ben", "cleo")
 SAYS_AT_ONCE: Final = ("found", "invite", "join", "add", "publish", "vote", "withdraw")
 """Commands whose answer has to be right the first time."""

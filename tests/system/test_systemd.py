@@ -100,7 +100,7 @@ def test_the_watchdog_is_told_in_time() -> None:
 def test_the_relay_has_its_folder() -> None:
     """The unit's folder is the one that systemd makes, and root's relay uses, too."""
     unit = (REPOSITORY / "systemd" / f"{RELAY}.service").read_text()
-    page = (REPOSITORY / "docs" / "relay.md").read_text()
+    page = (REPOSITORY / "docs" / "reference" / "relay.md").read_text()
     (folder,) = re.findall(
         r"^Environment=FRACTALITY_RELAY_FOLDER=(.*)$", unit, re.MULTILINE
     )

@@ -128,7 +128,9 @@ def test_the_walk_through_is_real(
 ) -> None:
     """Two devices are paired, part, come into step and are parted for good as shown."""
     laptop, study = laptop_and_study
-    (add, invite), join, linked, apart, again, removed = examples("docs/devices.md")
+    (add, invite), join, linked, apart, again, removed = examples(
+        "docs/reference/devices.md"
+    )
     assert_comes_true([add], tmp_path)
     with inviting(invite, tmp_path) as code:
         arguments, shown = join[0]

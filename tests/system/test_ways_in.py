@@ -103,7 +103,7 @@ def by_put(links):
     ],
 )
 def test_a_text_gets_the_edges_that_the_manual_lists(daemon, tmp_path, way, wanted):
-    """Only the placeholder depends on the route, see docs/links.md."""
+    """Only the placeholder depends on the route, see docs/reference/links.md."""
     key = way(daemon, tmp_path)
 
     assert edges_of(daemon.api, key) == wanted

@@ -1,4 +1,4 @@
-"""A week's chores, typed as in docs/week.md, give what is shown there."""
+"""A week's chores, typed as in docs/guide/command-line.md, give what is shown there."""
 
 import re
 import shlex
@@ -8,7 +8,9 @@ from typing import Final
 
 from tests.support.daemons.daemons import PROGRAM, Daemon, environment
 
-WEEK: Final = (Path(__file__).parents[2] / "docs" / "week.md").read_text()
+WEEK: Final = (
+    Path(__file__).parents[2] / "docs" / "guide" / "command-line.md"
+).read_text()
 CHANCE: Final = (
     (r"(?<=[a-z]-)[a-z2-9]{5}\b", "?????"),
     (r"\d{4}-\d\d-\d\d \d\d:\d\d", "TIME"),

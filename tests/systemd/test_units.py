@@ -238,7 +238,7 @@ def test_a_notes_folder_is_kept_in_step(root: Shell, service: Service) -> None:
 
 
 def test_a_server_joins_and_gets_a_public_url(root: Shell, ada: Shell) -> None:
-    """With the steps of docs/always-on.md; ada's service is the first device."""
+    """With the steps of the manual; ada's service is the first device."""
     ada.json("fractality init --key-file")
     home = "~/.local/state/fractality"
     ada(f"printf 'port = 0\\npeer_port = 7400\\n' > {home}/config.toml")
@@ -257,7 +257,7 @@ def test_a_server_joins_and_gets_a_public_url(root: Shell, ada: Shell) -> None:
 
 
 def test_a_group_shares_the_notes_of_the_machines_service(root: Shell) -> None:
-    """With the steps of docs/always-on.md, ada and the service edit the same files."""
+    """With the steps of the manual, ada and the service edit the same files."""
     service = Service(root, "system")
     service.install()
 

@@ -15,7 +15,8 @@ LOG_IN = "import subprocess; subprocess.run('wineboot', check=True)"
 """Wine's own program does what Windows does at a login."""
 KILL = """import json, os, sys
 os.kill(json.load(open(sys.argv[1] + '/run.json'))['pid'], 9)"""
-STOP = """import pathlib, sys; from daemon.system.system_service.supervisor import stop_supervisor
+STOP = """import pathlib, sys
+from daemon.system.system_service.supervisor import stop_supervisor
 stop_supervisor(pathlib.Path(sys.argv[1]))"""
 MENU = r"""import os, pathlib
 entry = pathlib.Path(os.environ['APPDATA'], r'Microsoft\Windows\Start Menu\Programs\Fractality.lnk')

@@ -107,12 +107,12 @@ class LandReader(StoreReader):
         self._renewed.append(None if is_many else keys)
 
     def columns(self, now_ms: int, revision: int) -> bytes:
-        """Return all visible nodes with their places, see docs/api.md."""
+        """Return all visible nodes with their places, see docs/reference/api.md."""
         self._refresh()
         return self._table.columns(self._index, now_ms, revision)
 
     def links(self, now_ms: int) -> bytes:
-        """Return the links between visible nodes other than tags, see docs/api.md."""
+        """Return the links between visible nodes but tags, see docs/reference/api.md."""
         self._refresh()
         tags = self._type_numbers(["tag"])
         return self._table.links(self._index, now_ms, tags, _MOST_LINKS)

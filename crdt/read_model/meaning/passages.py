@@ -26,7 +26,7 @@ MODEL_SHIFT: Final = 40
 MAX_PASSAGES: Final = 1 << PLACE_BITS
 """Of a longer body only so many passages are embedded."""
 PASSAGE_BYTES: Final = 250
-"""Greatest length of a passage in UTF-8. Longer ones found less: docs/search.md."""
+"""Greatest length of a passage in UTF-8. Searches found less with longer ones."""
 _PARAGRAPH: Final = re.compile(r"\n\s*\n\s*")
 _SENTENCE: Final = re.compile(r"[.!?…]\s+|[。！？]\s*")  # noqa: RUF001  # Chinese signs
 _LINE: Final = re.compile(r"\n")

@@ -1,4 +1,4 @@
-"""Parses the search operators of Obsidian; see docs/search.md.
+"""Parses the search operators of Obsidian; see docs/reference/search.md.
 
     query    = all ("OR" all)*
     all      = factor+

@@ -225,7 +225,7 @@ async def _chunks(
 
 
 def _is_read(call: Call, query: ImportQuery) -> bool:
-    """Whether the client has read the notes itself, see docs/formats.md."""
+    """Whether the client has read the notes itself, see docs/reference/formats.md."""
     return query.format == "markdown" and call.request.content_type == NDJSON
 
 

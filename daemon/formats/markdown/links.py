@@ -1,7 +1,7 @@
 """Finds the links, the tags and the first heading in the text of a note.
 
-What counts is what Obsidian shows as a link or tag; `docs/formats.md` says where these
-rules come from. Rule: every search takes linear time for any text.
+What counts is what Obsidian shows as a link or tag; `docs/reference/formats.md` says
+where these rules come from. Rule: every search takes linear time for any text.
 """
 
 import re

@@ -5,7 +5,7 @@ import { createParser, type EventSourceMessage } from "eventsource-parser";
 /** An event. `lost` says that some are missing, so everything must be asked anew. */
 export interface DaemonEvent {
   type: string;
-  /** The node, edge, device or consensus node; docs/api.md lists all events. */
+  /** The node, edge, device or consensus node; docs/reference/api.md lists all events. */
   key?: string;
   from?: string;
   to?: string;

@@ -1,6 +1,6 @@
 // A text on a phone. Its link may end at any moment, so each edit is stored there first.
 //
-// The daemon gets whole texts, and merges them like those of a notes folder (docs/merging.md).
+// The daemon gets whole texts, and merges them like those of a notes folder (docs/reference/merging.md).
 
 import { simpleDiffString } from "lib0/diff";
 import { Awareness } from "y-protocols/awareness";

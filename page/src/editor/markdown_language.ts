@@ -1,5 +1,5 @@
 // Markdown with `[[KEY|name]]` for a thought, `![[FILE]]` for a file that is shown, and `#name` for
-// a tag, as in notes (docs/formats.md).
+// a tag, as in notes (docs/reference/formats.md).
 //
 // The parser is put together here: that of `markdown()` brings HTML, CSS and JavaScript along.
 

@@ -1,4 +1,4 @@
-// The thoughts of the land as columns, in the form that docs/api.md describes.
+// The thoughts of the land as columns, in the form that docs/reference/api.md describes.
 
 export const LAST = 65_535; // the largest coordinate and the brightest light
 

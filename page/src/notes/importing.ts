@@ -141,7 +141,7 @@ function upload(address: string, body: Blob, onSent: (share: number) => void): P
   });
 }
 
-/** Reads the lines that `docs/api.md` describes. */
+/** Reads the lines that `docs/reference/api.md` describes. */
 function reportOf(answer: string): Partial<Report> {
   const lines = answer.trim().split("\n").map((line) => JSON.parse(line));
   const { done, applied, effects = {}, unchanged = 0, vanished = null } = lines.at(-1);

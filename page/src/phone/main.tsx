@@ -1,4 +1,4 @@
-// Starts the page as the app of a phone: a companion of one daemon (docs/phone.md).
+// Starts the page as the app of a phone: a companion of one daemon (docs/reference/phone.md).
 
 import { setAbilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";

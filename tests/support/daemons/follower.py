@@ -1,4 +1,4 @@
-"""A program that keeps a copy of the notes, as docs/changes.md describes."""
+"""A program that keeps a copy of the notes, as docs/reference/changes.md describes."""
 
 from dataclasses import dataclass, field
 

@@ -1,4 +1,4 @@
-"""Real reverse proxies on loopback, with the recipes of docs/always-on.md."""
+"""Real reverse proxies on loopback, with the recipes of docs/reference/always-on.md."""
 
 import re
 import socket
@@ -13,7 +13,7 @@ from tests.support.relay.nginx import serving_nginx, write_certificate
 from tests.support.runs.requirements import require
 
 NAME: Final = "notes.example.org"
-_PAGE: Final = Path(__file__).parents[3] / "docs" / "always-on.md"
+_PAGE: Final = Path(__file__).parents[3] / "docs" / "reference" / "always-on.md"
 _CADDY_OPTIONS: Final = """{{
     admin off
     auto_https off

@@ -1,4 +1,4 @@
-"""A real nginx with the configuration of docs/relay.md, and a certificate for it."""
+"""A real nginx with the configuration of the manual, and a certificate for it."""
 
 import re
 import signal
@@ -22,7 +22,7 @@ from cryptography.hazmat.primitives.serialization import (
 
 from tests.support.runs.requirements import require
 
-_PAGE: Final = Path(__file__).parents[3] / "docs" / "relay.md"
+_PAGE: Final = Path(__file__).parents[3] / "docs" / "reference" / "relay.md"
 _WHOLE: Final = """
 daemon off;
 pid {folder}/pid;
@@ -100,7 +100,7 @@ def documented_server(folder: Path, port: int, relay_port: int) -> str:
 
 
 def with_upstream(server: str, ports: Sequence[int]) -> str:
-    """Return a configuration for two processes, as docs/relay-processes.md has it."""
+    """Return a configuration for two processes, as the manual has it."""
     page = _PAGE.with_name("relay-processes.md").read_text(encoding="utf-8")
     (upstream,) = re.findall(r"```nginx\n(.*?)```", page, re.DOTALL)
     for number, port in zip((5, 6), ports, strict=True):

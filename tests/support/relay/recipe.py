@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 
 NAME: Final = "relay.example.org"
-_PAGE: Final = Path(__file__).parents[3] / "docs" / "relay.md"
+_PAGE: Final = Path(__file__).parents[3] / "docs" / "reference" / "relay.md"
 
 
 def recipe_step(number: int) -> str:

@@ -10,7 +10,7 @@ from packaging.utils import canonicalize_name
 
 REPOSITORY = Path(__file__).parents[3]
 PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
-PAGE = (REPOSITORY / "docs" / "licences.md").read_text(encoding="utf-8")
+PAGE = (REPOSITORY / "docs" / "reference" / "licences.md").read_text(encoding="utf-8")
 
 PERMISSIVE = {
     "0BSD",

@@ -1,4 +1,4 @@
-"""The laws of docs/merging.md, on generated notes. A Markdown parser is the oracle."""
+"""The manual's laws of merging, on generated notes. A Markdown parser is the oracle."""
 
 import os
 import random

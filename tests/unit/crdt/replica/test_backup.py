@@ -361,7 +361,7 @@ def test_the_record_says_whose_backup_it_is(file: Path) -> None:
 
 
 def test_the_trailer_is_as_described(file: Path) -> None:
-    """Pages, magic, keyed hash of the pages, hash of all that: docs/backup.md."""
+    """Pages, magic, keyed hash of the pages, hash of all that."""
     content = file.read_bytes()
     pages, trailer = content[:-TRAILER_BYTES], content[-TRAILER_BYTES:]
     assert len(pages) % 1024 == 0

@@ -125,7 +125,7 @@ def do(device, words):
     ],
 )
 def test_two_edits_made_apart(before, earlier, later, expected):
-    """Both devices end with the tree that docs/merging.md describes."""
+    """Both devices end with the tree that docs/reference/merging.md describes."""
     with running(2) as devices:
         plant(devices, MAP)
         do(devices[0], before)

@@ -1,4 +1,4 @@
-"""The help texts are complete, and docs/commands.md shows them."""
+"""The help texts are complete, and docs/reference/commands.md shows them."""
 
 import re
 from pathlib import Path
@@ -11,7 +11,7 @@ from daemon.cli.reference import command_reference
 from daemon.cli.root import cli
 
 REPOSITORY = Path(__file__).parents[4]
-PAGE = REPOSITORY / "docs" / "commands.md"
+PAGE = REPOSITORY / "docs" / "reference" / "commands.md"
 
 
 def commands(command=cli, path="fractality"):
@@ -68,6 +68,6 @@ def test_the_help_says_where_to_begin(arguments, status):
     assert result.exit_code == status
     for command in ("run", "folder add", "pair", "join"):
         assert f"fractality {command} " in result.output
-    for page in ("README.md", "docs/commands.md"):
+    for page in ("README.md", "docs/reference/commands.md"):
         assert page in result.output
         assert (REPOSITORY / page).is_file()

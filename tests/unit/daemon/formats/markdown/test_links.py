@@ -97,7 +97,7 @@ def test_markdown_links(body: str, links: list[str]) -> None:
     ],
 )
 def test_tags(body: str, tags: list[str]) -> None:
-    """Tags are what Obsidian shows as one; `docs/formats.md` names its rules."""
+    """Tags are what Obsidian shows as one; the manual names its rules."""
     assert tags == find(body).tags
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 from daemon.cli.commands.devices.relay_running import run
 from tests.support.daemons.command_line import CommandLine
 
-_PAGE = Path(__file__).parents[6] / "docs" / "settings.md"
+_PAGE = Path(__file__).parents[6] / "docs" / "reference" / "settings.md"
 
 
 def test_a_standby_needs_a_database(command_line: CommandLine) -> None:
