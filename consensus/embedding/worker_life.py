@@ -98,8 +98,8 @@ _FAULTS: Final = {
     "libraries": Message(
         "model.needs_library",
         "Only the library sentence-transformers can load this model, and it is not"
-        " installed. Install Fractality with its extra 'meaning':"
-        " docs/reference/installation.md.",
+        " installed. Install Fractality with its extra 'meaning': see"
+        " 'fractality manual reference/installation'.",
     ),
     "files": Message(
         "model.files_missing",

@@ -1,10 +1,12 @@
-"""Serves the files of the page, which `make page` builds from the folder `page`.
+"""Serves the web app, which `make page` builds from the folder `page`, and the manual.
 
 The files hold no secret, so they need no token: the page gets its own by a code. Names
 in `files/` contain a hash of the content, so a browser may keep them for ever.
 """
 
+import asyncio
 import html
+from functools import cache
 from http import HTTPStatus
 from pathlib import Path
 from typing import Final
@@ -47,7 +49,9 @@ _KEEP: Final = "public, max-age=31536000, immutable"
 _TYPES: Final = {
     ".css": "text/css; charset=utf-8",
     ".html": "text/html; charset=utf-8",
+    ".jpg": "image/jpeg",
     ".js": "text/javascript; charset=utf-8",
+    ".png": "image/png",
     ".svg": "image/svg+xml",
     ".txt": "text/plain; charset=utf-8",
     ".woff2": "font/woff2",
@@ -101,6 +105,29 @@ def add_page(router: web.UrlDispatcher, site: Path = SITE) -> None:
     router.add_get("/files/{name:[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}}", get_file)
 
 
+def add_manual(router: web.UrlDispatcher) -> None:
+    """Serve the manual at `/manual/`. It is rendered when it is first asked for."""
+    rendering = asyncio.Lock()
+
+    async def get_manual(request: web.Request) -> web.Response:
+        name = request.match_info["name"] or "index.html"
+        async with rendering:
+            files = await asyncio.to_thread(_manual_files)
+        if name not in files:
+            raise web.HTTPNotFound
+        headers = _headers(Path(name), _CHECK_FIRST)
+        return web.Response(body=files[name], headers=headers)
+
+    router.add_get("/manual/{name:.*}", get_manual)
+
+
+@cache
+def _manual_files() -> dict[str, bytes]:
+    from daemon.system.manual.site import site_files  # slow to load
+
+    return site_files()
+
+
 def refusal_page(why: str) -> web.Response:
     """Return a page that says why the web app is not served at this address."""
     return _notice(HTTPStatus.FORBIDDEN, "Fractality does not know this address", why)
@@ -115,9 +142,12 @@ def _notice(status: HTTPStatus, title: str, why: str) -> web.Response:
 
 
 def _file(path: Path, caching: str) -> web.FileResponse:
-    headers = {
+    return web.FileResponse(path, headers=_headers(path, caching))
+
+
+def _headers(path: Path, caching: str) -> dict[str, str]:
+    return {
         **_HEADERS,
         hdrs.CACHE_CONTROL: caching,
         hdrs.CONTENT_TYPE: _TYPES[path.suffix],
     }
-    return web.FileResponse(path, headers=headers)

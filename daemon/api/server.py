@@ -14,7 +14,7 @@ from aiohttp.typedefs import Handler
 from crdt.errors import FractalityError
 from daemon.api.accepting import PROVE_SECONDS, Acceptor
 from daemon.api.origins import add_cors_headers
-from daemon.api.page import add_page
+from daemon.api.page import add_manual, add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
 from daemon.core.faults import places
@@ -60,6 +60,7 @@ class ApiServer(RunningPart):
             handler = aiohttp_handler(served, route, self._acceptor.prove)
             application.router.add_route(route.method, pattern, handler)
         add_page(application.router)
+        add_manual(application.router)
         application.on_response_prepare.append(self._add_headers)
         application.on_shutdown.append(self._end_streams)
         self._listening = listening

@@ -105,6 +105,7 @@ SECTIONS: Final = {
         "model": "model.model",
         "completion": "completion.completion",
         "demo": "demonstrating.demo",
+        "manual": "manual.manual",
     },
 }
 """Purposes, the commands of each, and where these are below `daemon.cli.commands`."""
@@ -135,8 +136,7 @@ _SYNONYMS: Final = {
 ALL_COMMANDS: Final = "fractality.all_commands"
 """In the `meta` of click: whether the help lists them."""
 _MANUAL: Final = (
-    "'fractality COMMAND --help' has details; the manual is README.md and"
-    " docs/reference/commands.md in the source repository."
+    "'fractality COMMAND --help' has details. 'fractality manual' opens the manual."
 )
 _NO_ROOM: Final = (
     "There is no space left on the disk. Everything stored before is safe. Free some"

@@ -165,7 +165,7 @@ def _lack(folder: Path, place: Path | str, has: str) -> str:
         return (
             f"The database in {folder} was made by PostgreSQL {version}, and {place}"
             f" has {has}. Nothing was changed: install PostgreSQL {version} again, or"
-            " follow 'A newer PostgreSQL' in docs/reference/relay.md."
+            " follow 'A newer PostgreSQL' in 'fractality manual reference/relay'."
         )
     return (
         f"The relay needs the programs of PostgreSQL {OLDEST_VERSION} or newer, and"

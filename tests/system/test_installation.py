@@ -116,11 +116,12 @@ def running(program, home):
 @pytest.mark.timeout(900)  # it builds the page and downloads all dependencies
 @pytest.mark.parametrize("installer", INSTALLERS)
 def test_from_git_and_then_from_a_wheel(shop, wheel, home, installer):
-    """Both have their page. The model and the thoughts outlive the installation."""
+    """Both have their page and their manual. The model and the notes stay."""
     program = shop.install(installer, shop.address, home)
     with running(program, home) as daemon:
         daemon.api.put_node("roof", "Rain comes through the roof")
         assert b"<script" in daemon.api.request("GET", "/").content
+        assert b"Troubleshooting" in daemon.api.request("GET", "/manual/").content
         assert daemon.api.get("/v1/models")["items"][0]["state"] == "absent"
         made = daemon.api.request("POST", "/v1/programs", {"name": "helper"}).document
     assert made["assistant"]["command"] == str(program)
@@ -132,6 +133,7 @@ def test_from_git_and_then_from_a_wheel(shop, wheel, home, installer):
 
     with running(shop.install(installer, wheel, home), home) as daemon:
         assert b"<script" in daemon.api.request("GET", "/").content
+        assert daemon.api.request("GET", "/manual/reference/api.html").status == 200
         wait_until(lambda: daemon.api.get("/v1/search", q="leaking ceiling")["items"])
 
 

@@ -58,7 +58,11 @@ def service(root: Shell, request: pytest.FixtureRequest) -> Service:
 
 def steps(page: str, heading: str) -> str:
     """Return the first block of commands under a heading of the manual."""
-    section = (REPOSITORY / "docs" / page).read_text().split(f"# {heading}\n")[1]
+    section = (
+        (REPOSITORY / "docs" / "reference" / page)
+        .read_text()
+        .split(f"# {heading}\n")[1]
+    )
     return re.findall(r"(?:^    \S.*\n)+", section, re.MULTILINE)[0]
 
 

@@ -112,7 +112,7 @@ class LandReader(StoreReader):
         return self._table.columns(self._index, now_ms, revision)
 
     def links(self, now_ms: int) -> bytes:
-        """Return the links between visible nodes but tags, see docs/reference/api.md."""
+        """Return the links between visible notes, see docs/reference/api.md."""
         self._refresh()
         tags = self._type_numbers(["tag"])
         return self._table.links(self._index, now_ms, tags, _MOST_LINKS)

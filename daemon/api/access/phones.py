@@ -35,9 +35,9 @@ _MOST_ADDRESSES: Final = 4
 _NO_HOST: Final = Message(
     "phone.no_app_address",
     "A phone installs the app from an HTTPS address, and none is set. A relay of your"
-    " own can serve it: see docs/reference/relay.md. Or write the app with 'fractality phone"
-    " files FOLDER', put the files on a web host that you trust, and give its address:"
-    " fractality phone add --app URL",
+    " own can serve it: see 'fractality manual relay'. Or write the app with"
+    " 'fractality phone files FOLDER', put the files on a web host that you trust, and"
+    " give its address: fractality phone add --app URL",
 )
 
 

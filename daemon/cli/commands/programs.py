@@ -171,9 +171,9 @@ def uses(session: Session, *, name: str, limit: int) -> None:
 def mcp(session: Session, *, name: str | None) -> None:
     """Serve your graph to an AI assistant over the Model Context Protocol.
 
-    The assistant starts this command itself: see docs/reference/programs.md. NAME is a program
-    created with 'fractality programs add' or in the web app. Without NAME, the token is
-    read from FRACTALITY_TOKEN. A program of a shared space needs --space.
+    The assistant starts this command itself: see 'fractality manual assistants'. NAME
+    is a program created with 'fractality programs add' or in the web app. Without NAME,
+    the token is read from FRACTALITY_TOKEN. A program of a shared space needs --space.
     """
     from daemon.core.installation import install_command
     from fractality_client.graph_client import TOKEN_VARIABLE, GraphClient

@@ -2,6 +2,7 @@
 
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import { spaceId } from "../api/space.ts";
 import { newMap } from "../mind_map/new_map.ts";
 import { type Section, sections } from "../settings/sections.ts";
@@ -38,6 +39,7 @@ export function commands(): Command[] {
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
     ...ofViews(),
     ...ofSettings(),
+    !phone && { name: sidebar.help, run: () => void open("/manual/", "_blank", "noopener") },
     {
       name: does.keys,
       keys: "?",

@@ -1,6 +1,7 @@
 // The sidebar. Closed, it is a column of icons; in a narrow window, a bar at the top.
 
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { phone } from "../api/companion.ts";
 import { spaceId } from "../api/space.ts";
 import { Resting } from "../api/use_answer.ts";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
@@ -97,6 +98,12 @@ export function Sidebar() {
         <ScreenLink screen="time" icon="patterns" name={words.patterns} />
         <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
         <ScreenLink screen="settings" icon="settings" name={words.settings} />
+        {!phone && (
+          <a class="sidebar-item" href="/manual/" target="_blank" rel="noopener" title={words.help}>
+            <Icon name="help" />
+            <span>{words.help}</span>
+          </a>
+        )}
       </nav>
       <StatusLine />
       {hasTree.value && !isNarrow.value && <SidebarEdge />}
