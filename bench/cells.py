@@ -21,8 +21,8 @@ from bench.public_data import ARGKP, BANKING77, CLINC150, POLIS_COMMENTS, DataPa
 from bench.report import Figure, machine
 from bench.resonance import embed, published, read_rows
 from consensus.collective.cells import COPIES, SEARCHED, CellCentres, closest, halves
-from consensus.collective.collective_nodes import CollectiveNode, nodes_of_cell
-from consensus.collective.sampling import sampled
+from consensus.collective.collective_nodes import CollectiveNode, belonging, find_nodes
+from consensus.collective.sampling import sample_of, sampled
 from consensus.collective.voices import MAP_PRESETS, Voice, voice_record
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import ENGLISH
@@ -94,9 +94,11 @@ def measure_cells(real: Vectors) -> Iterator[Figure]:
     placed = [
         (cell, node)
         for cell in centres
-        for node in nodes_of_cell(cell, [v for v in voices if cell in v.cells], centres)
+        for node in _nodes_of_cell(
+            cell, [v for v in voices if cell in v.cells], centres
+        )
     ]
-    whole = nodes_of_cell(0, voices, {0: vectors[0]})
+    whole = _nodes_of_cell(0, voices, {0: vectors[0]})
     count, found = len(vectors), [node.vector for _, node in placed]
     yield Figure("cells", count, "", len(centres))
     yield Figure("nodes in cells", count, "", len(placed))
@@ -159,6 +161,13 @@ def _voice(number: int, vector: bytes, circle: int, cells: Sequence[int]) -> Voi
     )
     sponsor = (circle + 1).to_bytes(32)
     return Voice(record, sponsor, "", 3, 0, 0, 0, 0, tuple(cells))
+
+
+def _nodes_of_cell(
+    cell: int, voices: Sequence[Voice], centres: Mapping[int, bytes]
+) -> list[CollectiveNode]:
+    """Return the nodes that belong to a cell, given all its voices."""
+    return belonging(cell, find_nodes(voices, sample_of(voices)), centres)
 
 
 if __name__ == "__main__":

@@ -18,7 +18,6 @@ from typing import Final
 import msgspec
 
 from consensus.collective.cells import CellCentres, best_matches, vector_of
-from consensus.collective.sampling import sample_of
 from consensus.collective.voices import MAP, MAP_PRESETS, Voice, invitations_of
 from consensus.rule.invitations import InviteTree
 from consensus.rule.parameters import MIN_AUTHORS
@@ -88,13 +87,6 @@ class FoundNode(msgspec.Struct, frozen=True):
     node: CollectiveNode
     cells: list[int]
     """Those that have enough of its voices to find it, too."""
-
-
-def nodes_of_cell(
-    cell: int, voices: Sequence[Voice], centres: Mapping[int, bytes]
-) -> list[CollectiveNode]:
-    """Return the nodes that belong to a cell, given all its voices."""
-    return belonging(cell, find_nodes(voices, sample_of(voices)), centres)
 
 
 def find_nodes(voices: Sequence[Voice], sample: Sequence[Voice]) -> list[FoundNode]:

@@ -179,18 +179,6 @@ class AccessPolicy(Protocol):
         """Return what the relay offers in a meeting, or why the seat is refused."""
 
 
-async def receive_visit(
-    socket: MessageSocket, keys: RelayKeys, policy: AccessPolicy
-) -> Entered | None:
-    """Greet a visitor; return the space and the link if it is a device that enters.
-
-    Who enters a box or a meeting is returned as such. Otherwise the visit is over, and
-    the socket is closed. `link.peer` is the device or the box.
-    """
-    greeted = await greet_visitor(socket, keys)
-    return None if greeted is None else await answer_visit(greeted, keys, policy)
-
-
 async def greet_visitor(socket: MessageSocket, keys: RelayKeys) -> GreetedVisit | None:
     """Prove who we are; return what the visitor wants, or close the socket."""
     connection = SecureConnection(socket, is_server=True)
@@ -222,7 +210,10 @@ async def _greet(connection: SecureConnection, keys: RelayKeys) -> GreetedVisit:
 async def answer_visit(
     greeted: GreetedVisit, keys: RelayKeys, policy: AccessPolicy
 ) -> Entered | None:
-    """Do what a visitor wants; return as `receive_visit` does."""
+    """Do what a visitor wants; return the device, box or meeting that it enters.
+
+    If it enters none, the visit is over, and the socket is closed.
+    """
     entered: Entered | None = None
     try:
         with suppress(OSError, PeerError):

@@ -16,7 +16,12 @@ from crdt.roster.statement import consent_message
 from transport.link import Link
 from transport.relay.allowances import BoxPlace
 from transport.relay.greeting import RefusalCause
-from transport.relay.receiving import AccessPolicy, RelayKeys, receive_visit
+from transport.relay.receiving import (
+    AccessPolicy,
+    RelayKeys,
+    answer_visit,
+    greet_visitor,
+)
 from transport.relay.relay_address import (
     LINK_PATH,
     RelayAddress,
@@ -218,3 +223,9 @@ async def visited(
         await here.aclose()
         assert await receiving is None
     return result
+
+
+async def receive_visit(socket, keys, policy):
+    """Greet a visitor and answer it, as a relay does."""
+    greeted = await greet_visitor(socket, keys)
+    return None if greeted is None else await answer_visit(greeted, keys, policy)

@@ -12,6 +12,7 @@ from tests.support.links.known_devices import HIGHER, LOWER
 from tests.support.links.relay_visits import (
     MemorySocket,
     ModelPolicy,
+    receive_visit,
     relay_pair,
     socket_pair,
     visited,
@@ -26,7 +27,6 @@ from transport.relay.greeting import (
     VisitRefused,
     read_answer,
 )
-from transport.relay.receiving import receive_visit
 from transport.relay.visiting import recover_over
 from transport.streams.connection import SecureConnection
 

@@ -16,6 +16,7 @@ from tests.support.links.relay_visits import (
     MemorySocket,
     ModelPolicy,
     policy_for,
+    receive_visit,
     relay_server,
     socket_pair,
     visited,
@@ -35,7 +36,7 @@ from transport.relay.greeting import (
     read_answer,
     sign_exporter,
 )
-from transport.relay.receiving import BoxVisit, pages, receive_visit
+from transport.relay.receiving import BoxVisit, pages
 from transport.relay.relay_address import RelayInvitation, parse_relay_address
 from transport.relay.visiting import (
     enter,
