@@ -74,6 +74,15 @@ def test_every_page_is_linked() -> None:
     assert {page for page in PAGES if "docs" in page.parts} <= reached
 
 
+def test_the_guide_is_short_and_needs_no_internals() -> None:
+    """It can be read in an evening, and links only to what a wheel has."""
+    guide = sorted(REPOSITORY.glob("docs/guide/*.md"))
+    folders = {path.parent.name for page in guide for path, _ in links(page)}
+
+    assert folders == {"guide", "pictures", "reference"}
+    assert sum(len(page.read_text().split()) for page in guide) < 23_000
+
+
 @pytest.mark.parametrize("page", PAGES, ids=named)
 def test_commands_exist(page: Path) -> None:
     """Every `fractality X` that a page shows is a command."""
