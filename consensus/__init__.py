@@ -1,5 +1,12 @@
-"""Turns texts into vectors, and computes which contributions of a circle resonate.
+"""Clusters the posts of a circle by meaning, and analyses the votes on them.
 
-At the top lie errors, the tags of models, and `verify`, which computes a consensus
-from a file. Stores and networks do not belong here. Read first: `rule.resonance`.
+A post is called a contribution in the code, and a cluster of similar posts (a topic) a
+consensus node. `records` defines the signed records, `circle_sets` validates and holds
+them, and `embedding` computes their vectors. `rule` finds the topics, and `opinions`,
+`guests`, `collective` and `views` build on its result. `verify` recomputes a result
+from a file.
+
+Devices and relays both run this code, so storage and sync do not belong here.
+
+Read first: `rule.resonance`.
 """

@@ -1,6 +1,11 @@
-"""The process that runs on each device, its HTTP API, and the command line.
+"""The process that runs on each device, with its HTTP API and its command line.
 
-It uses all other packages; none of them imports it. `app` starts and stops everything,
-and `wiring` puts the parts together; the other files at the top are used by several
-packages. Read first: `wiring.service`, then `app`.
+`app` starts and stops the process, and `wiring` creates its components. `api` and `cli`
+are the interfaces, and `core` is what all others build on. The remaining subpackages
+each cover one subject, such as `sync`, `notes` or `circles`.
+
+The data model belongs in `crdt`, and network protocols in `transport`. Only the
+launcher, `fractality`, imports this package.
+
+Read first: `wiring.service`, then `app`.
 """

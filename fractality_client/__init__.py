@@ -1,4 +1,4 @@
-"""The client of Fractality for programs in Python.
+"""The Python client of Fractality's local API.
 
     from fractality_client import open_graph
 
@@ -6,7 +6,10 @@
     for hit in graph.search("roof"):
         print(hit.node.label)
 
-It needs few packages, and can be installed without the rest of Fractality.
+`graph_client` is the typed client, `connection` makes its HTTP requests, and `shapes`
+defines the responses. The package has few dependencies and can be installed alone, so
+it imports nothing from the rest of Fractality.
+
 Documentation: docs/reference/programs.md. Read first: `graph_client`.
 """
 

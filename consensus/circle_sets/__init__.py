@@ -1,5 +1,8 @@
-"""The sets of records that the members of a circle share, and the checks of new ones.
+"""The sets of signed records that a circle's members replicate, and their validation.
 
-Devices and open relays keep the same sets by the same code. Where records are stored
-does not belong here. Read first: `validation`, then `sets`.
+`forms` parses each kind of record, `validation` checks incoming records, and `sets`
+holds the accepted ones in memory. Devices and the relays of open circles use the same
+code, so they accept the same records. Storage is the caller's job.
+
+Read first: `validation`, then `sets`.
 """

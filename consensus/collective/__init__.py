@@ -1,7 +1,9 @@
-"""The collective map: the rule of a circle, applied to the consensus of many circles.
+"""The algorithms of the collective map, which clusters the topics of many circles.
 
-A circle's consensus node is a `voice` there. Voices lie in `cells` of meaning, and in
-each cell the rule makes `collective nodes` of them. How a relay stores this is in
-`relay.collective`. Specification: docs/protocol/collective-map.md.
-Read first: `voices`.
+Each topic of a circle becomes one input record (`voices`). The vector space is
+partitioned into `cells`, which a tree of centroids indexes (`centre_tree`). In each
+cell, the clustering rule of a circle runs on a sample (`sampling`) and yields
+`collective_nodes`. Storage and jobs are in `relay.collective`.
+
+Specification: docs/protocol/collective-map.md. Read first: `voices`.
 """

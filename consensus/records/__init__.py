@@ -1,5 +1,8 @@
-"""The records that members sign: contributions and votes, with limits and signatures.
+"""The signed records of a circle: their encoding, limits and signatures.
 
-What is computed from them does not belong here but in `consensus.rule`.
+There is one module for each kind: posts (`contribution`), `excerpt`, `vote`,
+`moderation` and `anchor`. `agreement` counts the votes on topics. Clustering is in
+`consensus.rule`.
+
 Read first: `contribution`.
 """

@@ -1,5 +1,10 @@
-"""The rule rc1: computes the consensus nodes of a circle, the same on every device.
+"""The consensus rule rc1, which clusters a circle's posts into topics.
 
-Everything here is deterministic and depends on its arguments only. Clocks, randomness
-and rounding errors would make devices differ. Read first: `parameters`, `resonance`.
+`resonance` runs the steps: it finds similar posts (`neighbours`), covers them with
+`stars`, merges these into `groups`, and turns the groups into topics (`nodes`).
+
+Every device must compute the same result from the same records. So all code here is
+deterministic: no clock, randomness or rounding error may affect a result.
+
+Read first: `parameters`, then `resonance`.
 """

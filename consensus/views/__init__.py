@@ -1,4 +1,8 @@
-"""Describes results for people: how a node moved, and what lies around it.
+"""Derives what users see from a circle's result: trends, matches and maps.
 
-The rule does not depend on it. Read first: `movement`.
+`movement` says whether a topic rises or falls, `matches` pairs a user's notes with
+other members' posts, and `topic_map` arranges topics as a mind map. The consensus rule
+does not depend on anything here.
+
+Read first: `movement`.
 """

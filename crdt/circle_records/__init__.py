@@ -1,5 +1,9 @@
-"""The records that the members of a circle share, as sets that merge.
+"""The replicated data types and the encryption of a circle's records.
 
-The content of contributions and votes belongs in `consensus`, the rows of records in
-`crdt.store`. Read first: `items`, then `lww_map`.
+`items` is the common format of all records, and `lww_map` merges them by
+last-writer-wins. `seal` and `box_keys` encrypt them for connections and mailboxes. The
+content of posts and votes is defined in `consensus`, and their tables in
+`crdt.store.circles`.
+
+Read first: `items`, then `lww_map`.
 """

@@ -1,4 +1,8 @@
-"""The stored envelopes of all devices, and what other devices acknowledged.
+"""The replication log: each device's chain of envelopes, as stored on this device.
 
-The format of an envelope is in `crdt.envelopes`. Read first: `chains`.
+`outbox` appends this device's changes, `chains` stores all chains, and `reader` reads
+them for peers. `acknowledgements` records what each peer has stored, which determines
+what can be pruned. The envelope format is in `crdt.envelopes`.
+
+Read first: `chains`.
 """

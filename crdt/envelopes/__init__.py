@@ -1,5 +1,8 @@
-"""Envelopes: signed and encrypted batches of changes, their format and validation.
+"""The format and validation of envelopes: signed, encrypted batches of changes.
 
-Parts of checkpoints have a similar format and are here, too. The storage of envelopes
-is in `crdt.envelope_log`. Read first: `envelope`, then `validation`.
+`batching` groups changes, `envelope` and `payload` encode them, and `validation` checks
+what other devices send. Checkpoint parts and confirmations have similar formats, and
+are defined here too. Storage is in `crdt.envelope_log`.
+
+Read first: `envelope`, then `validation`.
 """

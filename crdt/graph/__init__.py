@@ -1,5 +1,8 @@
-"""The parts of a graph: nodes, edges and energy, with its commands, events and limits.
+"""The data model: nodes, edges and energy, with their commands, events and limits.
 
-All functions here are pure. Rows and files do not belong here.
+`records` defines nodes and edges, and `schema` maps them to the entries of a Yjs shard.
+Most other modules define one kind of metadata. All functions here are pure; SQL and
+files belong in `crdt.store`.
+
 Read first: `records`, then `schema`.
 """

@@ -1,7 +1,9 @@
-"""Gives each thought a place on a plane by its meaning: the land.
+"""Computes the positions of nodes in the graph view, which the code calls the land.
 
-Some thoughts, the beacons, are laid out together and then keep their places. Each other
-thought stands between the beacons that are nearest to it in meaning. All of it
-computes; `crdt.read_model.meaning.land_reader` brings vectors and rows.
+The method is landmark t-SNE. A sample of nodes, the beacons, is laid out once
+(`planning`, `layout`) and then keeps its positions (`plan`). Every other node is placed
+between the beacons that are most similar to it (`placing`). There is no I/O here:
+`crdt.read_model.meaning.land_reader` supplies vectors and rows.
+
 Read first: `plan`, then `land_table`.
 """

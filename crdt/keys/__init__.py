@@ -1,5 +1,8 @@
-"""The keys of a person, a device and a space, and how they sign and encrypt.
+"""The cryptographic keys of a person, a device and a space.
 
-Membership of spaces is in `crdt.roster`, the storage of keys in `crdt.store`.
+`crypto` wraps the primitives, `phrase` encodes the recovery phrase, and `identity` and
+`space_keys` hold the keys. Membership is in `crdt.roster`, and key storage in
+`crdt.store`.
+
 Read first: `crypto`, then `identity`.
 """

@@ -1,4 +1,9 @@
-"""Three-way merges of texts and properties, and the conflicts that they leave.
+"""Three-way merges of Markdown, properties, canvases and settings.
 
-Nothing here is stored; `crdt.replica` writes the results. Read first: `text_merge`.
+`version_history` decides which versions to merge and finds their base. `text_merge`
+merges them block by block, `merge_check` verifies the result, and `conflict_records`
+describes what could not be merged. Nothing is stored here; `crdt.replica` writes the
+results.
+
+Read first: `text_merge`.
 """

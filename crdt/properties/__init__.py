@@ -1,4 +1,8 @@
-"""Reads and writes the properties of a note: its front matter, and dates in it.
+"""Reads and edits a note's properties, which are its YAML front matter.
 
-Imports and merges both use it. Read first: `front_matter`, then `property_lines`.
+`front_matter` parses it, and `property_lines` changes one property while preserving all
+other bytes. `days` parses dates. Both imports and merges use this package; the merge
+itself is in `crdt.merging`.
+
+Read first: `front_matter`, then `property_lines`.
 """

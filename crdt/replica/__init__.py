@@ -1,5 +1,9 @@
-"""The only writer of a graph: commands and other devices' envelopes in, commits out.
+"""One device's copy of a graph, and the only code that writes to it.
 
-Threads, queues and the network belong to `daemon`, not here.
+Local changes arrive as `commands`, and remote ones as envelopes (`inbox`, `merge`).
+Both are collected in a write batch (`staging`), which `graph_writer` commits in one
+transaction. Checkpoints, backups, `erasing` and `maintenance` are here too. Threads,
+queues and the network belong in `daemon`.
+
 Read first: `replica`, then `graph_writer`.
 """

@@ -1,5 +1,8 @@
-"""Membership of spaces and circles, as sets of signed statements that merge.
+"""The membership of spaces and circles, computed from a log of signed statements.
 
-Files whose names begin with `circle_` are for circles only. Access to the store does
-not belong here. Read first: `statement_kinds`, then `roster`.
+`statement` encodes the entries, `rules` says who may make which, and `conflicts`
+resolves concurrent ones. `roster` is the result, and `epochs` distributes the keys.
+Modules named `circle_…` apply only to circles. Storage is in `crdt.store`.
+
+Read first: `statement_kinds`, then `roster`.
 """

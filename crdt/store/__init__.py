@@ -1,5 +1,9 @@
-"""The encrypted SQLite file, the source of its key, and the tables of stored truth.
+"""The encrypted SQLite database, its key, and the tables that are the source of truth.
 
-Each file reads and writes a few tables in the transaction of its caller. `crdt.replica`
-decides what a change means. Read first: `database`, then `shards`.
+`database` opens and migrates the file, with a key from `key_sources`. The graph is in
+`shards`, `bodies` and the `journal`. Each module reads and writes a few tables within
+its caller's transaction; `crdt.replica` decides what to write. Derived tables are in
+`crdt.read_model`.
+
+Read first: `database`, then `shards`.
 """

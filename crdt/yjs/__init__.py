@@ -1,5 +1,9 @@
-"""Reads, checks and writes updates in the Yjs format, version 1.
+"""Parses, validates and creates updates in the Yjs format, version 1.
 
-Only `document` uses the Yjs library; the other files work on bytes. What an entry means
-for the graph does not belong here but in `crdt.graph`. Read first: `update`.
+`update` is a strict parser, and `profile` lists what an update may contain.
+`text_difference` finds the edits between two whole texts. Only `document` uses the Yjs
+library; the other modules work on bytes. The meaning of entries is defined in
+`crdt.graph`.
+
+Read first: `update`.
 """

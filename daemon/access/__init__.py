@@ -1,4 +1,8 @@
-"""Lets browsers, phones and programs use the API, each with a token of its own.
+"""Authorises browsers, phones and programs to use the API, each with its own token.
 
-Nothing here speaks HTTP: `daemon.api` asks for each request. Read first: `access`.
+`browsers`, `phones` and `programs` each manage one kind of client, and `access`
+combines them. `program_view` restricts a program to its scope. Requests are handled in
+`daemon.api`, which consults this package for each one.
+
+Read first: `access`.
 """

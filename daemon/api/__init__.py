@@ -1,9 +1,12 @@
-"""The local HTTP API, used by apps, scripts and the command line.
+"""The local HTTP API, used by the web app, the command line and other programs.
 
-`@route` declares each route at its handler, whose parameters give the types of query
-and body. The dispatch, the checks and the OpenAPI document follow from that. A request
-that does not fit its types is refused before its handler runs. Handlers are thin: they
-ask the owner to write or a reader to read, and turn the result into a document. A
-handler that needs the replica passes a function to the owner, which runs it in its
-thread; only `totals` and the right to write are read directly. Read first: `routing`.
+`@route` declares a route at its handler, whose parameters give the types of the query
+and the body. Dispatch, validation and the OpenAPI document are derived from that, so a
+request that does not match the types never reaches its handler.
+
+Handlers are thin: they ask the owner (the writer thread) or a reader thread to do the
+work, and turn the result into a response. A handler that needs the replica passes a
+function to the owner. Only `totals` and the permission to write are read directly.
+
+Read first: `routing`.
 """

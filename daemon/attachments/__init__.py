@@ -1,5 +1,9 @@
-"""Keeps attachments: pictures, documents and sounds that belong to thoughts.
+"""Stores and syncs attachments, such as pictures, documents and audio.
 
-In the graph an attachment is a node of type `file`. Its bytes lie in sealed files
-beside the store. Read first: `described`, then `attachments`.
+In the graph, an attachment is a node of type `file` (`described`). Its content is an
+encrypted file beside the database (`file_store`). Content syncs over connections
+(`exchange`), relays (`by_relay`) and transfer folders (`by_folder`), by the protocol in
+`transport.file_sync`. `text_indexer` makes it searchable.
+
+Read first: `described`, then `attachments`.
 """

@@ -1,6 +1,9 @@
-"""Circles: persons share thoughts that they choose, and see which ones resonate.
+"""Runs circles: groups whose members post chosen notes and see which ones are similar.
 
-`records` keeps what members share, `consensus` computes what resonates, `members`
-connects the members, `publishing` joins all this to the person's graph. Each imports
-only those before it. Read first: `members.circles`, then `publishing.publishing`.
+From the bottom up, `records` stores what members share, `consensus` computes the
+topics, and `boxes` exchanges records through relays. `members` connects the members,
+`publishing` links a circle to the user's graph, and `matching` compares the user's
+notes with the posts. The algorithms are in the top-level package `consensus`.
+
+Read first: `members.circles`, then `publishing.publishing`.
 """

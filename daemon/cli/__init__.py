@@ -1,8 +1,12 @@
-"""The command line: parses arguments, calls the API and prints the answers.
+"""The command line: parses arguments, calls the API and prints the results.
 
-A command must start quickly, so no file here imports aiohttp, apsw, cryptography, numpy
-or pycrdt, which only the daemon needs, or rich, which only draws progress, when it is
-loaded. Read first: `root`, then `session`.
+`root` defines the global options, `session` is the context that each command gets, and
+`commands` has the commands. The other modules are shared input and output helpers.
+
+A command must start quickly. So no module here imports aiohttp, apsw, cryptography,
+numpy or pycrdt (which only the daemon needs) or rich (for progress bars) at load time.
+
+Read first: `root`, then `session`.
 """
 
 import io

@@ -1,4 +1,7 @@
-"""The demonstration: runs six daemons of four people on one machine.
+"""The demonstration, which runs six daemons of four people on one machine.
 
-It uses only the public API, as any other program does. Read first: `story`.
+`town` starts and pairs the daemons, and `story` is the script. It uses only the public
+API, like any other program. The display is in `daemon.cli.demo_screen`.
+
+Read first: `story`.
 """

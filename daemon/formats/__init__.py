@@ -1,7 +1,11 @@
-"""The formats for export and import: JSON Lines, GraphML and Markdown notes.
+"""Parsers and writers for import and export: JSON Lines, GraphML, Markdown and others.
 
-Each format has two pure functions: `write` turns a graph into chunks of bytes, `read`
-turns chunks into commands. Neither uses the store, HTTP or the disk: imported data must
-never be on the disk without encryption. docs/reference/formats.md says what each format
-keeps. Read first: `formats`.
+A format has two pure functions: `write` turns a graph into chunks of bytes, and `read`
+turns chunks into commands. The formats in `foreign` and `note_apps` are only read.
+docs/reference/formats.md says what each format preserves.
+
+Nothing here uses the store, HTTP or the disk, because imported data must never reach
+the disk unencrypted. Imports are run by `daemon.notes.imports`.
+
+Read first: `formats`.
 """

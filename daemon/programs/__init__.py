@@ -1,4 +1,7 @@
-"""The side of other programs: a server for assistants.
+"""A Model Context Protocol (MCP) server, through which assistants use the graph.
 
-It runs in a process of its own, never in the daemon. Read first: `mcp_server`.
+It is a client of the API and runs in its own process, never in the daemon. The
+permissions of programs are enforced in `daemon.access`.
+
+Read first: `mcp_server`.
 """

@@ -1,5 +1,9 @@
-"""Shared spaces: graphs that several people write, beside the personal one.
+"""Manages shared spaces: graphs that several people edit, beside the personal one.
 
-Each is a small home with a person of its own, so no key or name of the personal space
-is in it. Read first: `spaces`, then `coordinator`, which ties them to the person.
+Each space is a small home with its own identity, so it contains no key or name from the
+personal space. `spaces` opens and deletes them. `coordinator` makes this device's
+spaces match the `records` in the personal space. Each space syncs by the ordinary code
+in `daemon.sync`.
+
+Read first: `spaces`, then `coordinator`.
 """

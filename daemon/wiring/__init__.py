@@ -1,5 +1,8 @@
-"""Puts the parts of the daemon together.
+"""The composition root: creates the daemon's components and connects them.
 
-Nothing is decided here. Each part gets its dependencies when it is made, and registers
-for commits or with the mesh. Read first: `service`, then `store`.
+`service` opens `store`, `graph`, `peers` and `circles` in dependency order, and closes
+them in reverse. Each component gets its dependencies as arguments, and registers for
+commits or with the mesh. Application logic does not belong here.
+
+Read first: `service`, then `store`.
 """

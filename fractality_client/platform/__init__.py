@@ -1,9 +1,11 @@
-"""All that differs between Linux, macOS and Windows, behind one interface.
+"""Everything that differs between Linux, macOS and Windows, behind one interface.
 
-No other code asks which system it runs on. Each system has a file with the same names.
-The package lies here because the client needs it, too; programs must not use it. Every
-command imports it, so slow libraries are imported where they are used.
-Read first: `posix`, which says what each name does, then `linux`.
+Each system has a module that defines the same names; `posix` and `linux` document them.
+No other code checks which system it runs on. The package is here because the client
+needs it too, but it is not part of the client's public API. Every command imports it,
+so slow libraries are imported only where they are used.
+
+Read first: `posix`, then `linux`.
 """
 
 import sys

@@ -1,7 +1,9 @@
-"""The mailbox of a relay, in PostgreSQL.
+"""The relay's PostgreSQL database: connections, migrations and the stored spaces.
 
-The other packages know only `open_mailbox`, `Mailbox` and its structs. Only this
-package speaks SQL. Every table of spaces has the column `space_id`, and nearly every
-query names it, so that the tables can be distributed over several machines.
+`mailbox` is the interface to the spaces, whose SQL is all in this package. `writer`
+commits many requests in one transaction, and `reader` runs queries on a few
+connections. Every table of spaces has the column `space_id`, and nearly every query
+filters by it, so that the tables can be sharded over several machines.
+
 Read first: `mailbox`, then `writer`.
 """

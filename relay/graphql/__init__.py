@@ -1,4 +1,7 @@
-"""The map of open circles for programs, by GraphQL. It can only be read.
+"""A read-only GraphQL API for open circles and the collective map.
 
-The tables do not belong here but in `open_circles`. Read first: `schema`, `objects`.
+`schema` and the `objects` modules define it, `loading` batches and limits the reads of
+a request, and `serving` handles HTTP. The tables belong in `relay.open_circles`.
+
+Read first: `schema`, then `objects`.
 """

@@ -1,4 +1,8 @@
-"""Brings devices together that are on at the same time: calls, and relayed links.
+"""Rendezvous for devices that are online at the same time.
 
-Nothing here is stored, and nothing can be read. Read first: `meetings`, then `passing`.
+`meetings` tells devices who is present and forwards their signalling. `passing` relays
+a stream if they cannot connect directly. Nothing is stored, and the relay cannot read
+what it forwards.
+
+Read first: `meetings`, then `passing`.
 """

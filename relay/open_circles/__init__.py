@@ -1,6 +1,8 @@
-"""The circles that this relay may read: their records, and the map that follows.
+"""Stores the circles that this relay may read, and computes their topics.
 
-A relay has these tables only if its operator allows open circles. The result is that of
-`consensus.rule`, the same code as on devices. Read first: `open_circles`, then
-`open_circle`.
+`open_circle` validates and stores records. A worker takes jobs from a queue (`work`)
+and runs `consensus.rule`, the same code as on devices (`circle_job`). `map_reader`
+queries the results. The tables exist only if the operator allows open circles.
+
+Read first: `open_circles`, then `open_circle`.
 """

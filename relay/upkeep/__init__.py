@@ -1,5 +1,8 @@
-"""Distributes, backs up and restores the database of a relay, for its operator.
+"""The operator's tools to back up, restore and shard a relay's database.
 
-Each job is the same on the embedded server, on PostgreSQL, TimescaleDB and Citus.
-Read first: `catalog`, `backup_folder`.
+`catalog` finds the tables, on which `backing_up`, `restoring` and `distributing` work.
+Each job is the same on the embedded server, PostgreSQL, TimescaleDB and Citus. The
+commands are in `daemon.cli`.
+
+Read first: `catalog`, then `backup_folder`.
 """

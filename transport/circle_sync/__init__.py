@@ -1,6 +1,8 @@
-"""The session in which two members of a circle come to hold the same records.
+"""The protocol by which two members of a circle sync their sets of records.
 
-The session decides and never acts; only `exchange` waits for the link and the store.
-`space_sync` has files of the same names for spaces. Read first: `session`, then
-`frames`.
+`session` is a state machine without I/O. It finds differences by range-based set
+`reconciliation`, and spreads new records by `gossip`. Only `exchange` waits for the
+connection and the store. `space_sync` has the same structure, for spaces.
+
+Read first: `session`, then `frames`.
 """

@@ -1,5 +1,7 @@
-"""Finds devices of the same space on the local network, by multicast DNS.
+"""Finds the devices of a space on the local network, by multicast DNS.
 
-An announcement proves nothing: keys are checked when a link is made, in `links`.
+Devices announce rotating `tokens` that only members recognise. An announcement is only
+a hint: keys are verified when a connection is made, in `transport.links`.
+
 Read first: `announcements`, then `discovery`.
 """

@@ -1,5 +1,8 @@
-"""Brings attachments to the devices of a person, piece by piece.
+"""The protocol that transfers attachments between devices, in verified pieces.
 
-Which files there are and where their bytes lie does not belong here: see
-`daemon.attachments`. Read first: `frames`, then `fetching`.
+`fetching` decides which piece to request from whom, and `piece_tree` verifies pieces by
+a Merkle tree. `plan` does the planning for relays and transfer folders. Which files
+exist and where they are stored is up to `daemon.attachments`.
+
+Read first: `frames`, then `fetching`.
 """

@@ -1,5 +1,8 @@
-"""A shared folder: its files, and the decisions what to read, write and delete there.
+"""The protocol for sync through a transfer folder ("shared folder" in the code).
 
-Nothing here touches a disk; `daemon.sync.transfer_folders` does. Read first: `view`,
-then `writing`.
+Each device writes a `manifest` of what it has. From its `view` of the folder, `reading`
+and `writing` decide which files to read, write and delete. Nothing here touches a disk;
+`daemon.sync.transfer_folders` does.
+
+Read first: `view`, then `writing`.
 """

@@ -1,5 +1,8 @@
-"""Makes encrypted links between devices that know each other's keys, over WebRTC.
+"""Makes encrypted WebRTC connections between devices that know each other's keys.
 
-The frames on a link are defined in `space_sync` and `circle_sync`; `dialing` finds the
-addresses of devices. Read first: `signalling`, then `switchboard`.
+`signalling` defines the handshake, `switchboard` dials and answers, and `chunked_link`
+adds framing and flow control. Addresses come from `transport.dialing`, and the frames
+are defined by the sync protocols.
+
+Read first: `signalling`, then `switchboard`.
 """

@@ -1,5 +1,8 @@
-"""Adds a new device to a person's space, and a person to a circle.
+"""The protocols that add a device to a space, and a person to a circle.
 
-Files whose names begin with `circle_` are about circles. `daemon` stores what a device
-received. Read first: `inviter`, then `joiner`.
+`inviter` and `joiner` are the two state machines of device pairing, which derive a key
+from a short code by SPAKE2. Modules named `circle_…` are for circles. The daemon
+carries the messages and stores the result.
+
+Read first: `inviter`, then `joiner`.
 """

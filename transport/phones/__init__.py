@@ -1,4 +1,7 @@
-"""Encodes and seals what a phone and its daemon say to each other.
+"""The protocol between a phone and its daemon.
 
-Nothing here waits: the daemon's API carries it. Read first: `sealing`.
+`frames` encodes the messages, and `sealing` encrypts them end to end. There is no I/O
+here: `daemon.access.phone_server` carries the messages.
+
+Read first: `sealing`.
 """

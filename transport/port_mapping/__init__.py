@@ -1,4 +1,7 @@
-"""Asks the router of a home to lead one outer TCP port to this machine.
+"""Asks the local router to forward one public TCP port to this machine.
 
-Read `mapper` first. When to ask, and who is told the address, the daemon decides.
+`mapper` tries PCP, NAT-PMP and UPnP. The daemon decides when to ask, and whom to tell
+the address.
+
+Read first: `mapper`.
 """

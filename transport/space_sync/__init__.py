@@ -1,6 +1,8 @@
-"""The session in which two devices of one person exchange statements and envelopes.
+"""The protocol by which two devices sync a space: its roster and its envelopes.
 
-The session decides and never acts; only `exchange` waits for the link and the store.
-`circle_sync` has files of the same names for circles. Read first: `session`, then
-`frames`.
+`session` is a state machine without I/O, built from `roster`, `sending`, `receiving`
+and `progress`. Only `exchange` waits for the connection and the store. `circle_sync`
+has the same structure, for circles.
+
+Read first: `session`, then `frames`.
 """

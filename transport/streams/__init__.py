@@ -1,4 +1,7 @@
-"""Links over a stream of bytes, with TLS inside: with relays, and between devices.
+"""TLS connections over a byte stream: TCP, or a WebSocket through a relay.
 
-Devices use them where WebRTC finds no way. Read first: `connection`, then `linking`.
+`connection` encrypts the stream, and `linking` makes a `Link` of it. They are used for
+relays, and between devices where WebRTC (`transport.links`) fails.
+
+Read first: `connection`, then `linking`.
 """

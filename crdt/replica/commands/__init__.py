@@ -1,5 +1,8 @@
-"""Checks commands, and stages what they change.
+"""Validates local commands, and stages their changes in a write batch.
 
-Commits belong to `crdt.replica.graph_writer`.
+`execution` dispatches each command to the module for its subject, such as `nodes`,
+`edges` or `bodies`. The commands are defined in `crdt.graph.commands`, and
+`crdt.replica.graph_writer` commits the batch.
+
 Read first: `execution`, then `nodes`.
 """

@@ -1,4 +1,8 @@
-"""The tables of circles: who is in them, their records, and this device's own notes.
+"""The database tables of circles.
+
+`circles` stores membership, `circle_items` the replicated records, and `circle_notes`
+what only this device knows. Records are validated before they get here, in
+`consensus.circle_sets`.
 
 Read first: `circles`.
 """

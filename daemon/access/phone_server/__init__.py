@@ -1,5 +1,8 @@
-"""Serves phones: the web app installed as a thin client, which has no key of the space.
+"""Serves phones, which run the web app as thin clients without any key of the space.
 
-A phone's requests reach the local API through `tunnel`, and each route declares whether
-phones may use it. Read first: `server`, then `connection`.
+`server` accepts a `connection` directly or through a relay. `tunnel` forwards its
+requests to the local API, where each route declares whether phones may use it. `outbox`
+applies what a phone has queued, exactly once. The wire format is in `transport.phones`.
+
+Read first: `server`, then `connection`.
 """

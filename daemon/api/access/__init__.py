@@ -1,4 +1,6 @@
-"""Routes that let others use the API: browsers, programs, and tickets.
+"""API routes that grant access: browser sessions, phones, programs and URL tokens.
+
+The tokens and permissions themselves are managed in `daemon.access`.
 
 Read first: `sessions`.
 """

@@ -1,4 +1,7 @@
-"""Routes of circles: members, contributions, consensus and votes, and their documents.
+"""API routes for circles: members, posts, topics, votes and guests.
 
-Decisions belong in `daemon.circles`, not here. Read first: `circles`.
+The `shapes` modules define the request and response types. The logic behind the routes
+belongs in `daemon.circles`.
+
+Read first: `circles`.
 """

@@ -1,4 +1,6 @@
-"""Routes of the person's devices: pairing, links, relays and shared folders.
+"""API routes for a person's devices: status, pairing, relays and transfer folders.
+
+The logic behind the routes belongs in `daemon.sync`.
 
 Read first: `devices`.
 """

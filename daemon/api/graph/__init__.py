@@ -1,5 +1,7 @@
-"""Routes of the graph: nodes, edges, bodies, networks, thoughts, search, and files.
+"""API routes for the graph: nodes, edges, bodies, search, history, import and export.
 
-Decisions do not belong here: handlers only pass on requests and form the answers.
+Handlers only turn requests into commands or queries, and results into responses. The
+logic belongs in `crdt` and `daemon.notes`.
+
 Read first: `nodes`.
 """

@@ -1,5 +1,8 @@
-"""Exchanges the records of a circle by boxes at relays, with members who are off.
+"""Exchanges a circle's records with offline members, through mailboxes at relays.
 
-What comes from a box is checked by `daemon.circles.records`, like all that members
-send. Read first: `circle_boxes`, then `exchange`.
+The code calls a mailbox a box. `circle_boxes` runs one `exchange` for each relay, and
+`ticket_boxes` holds join requests while the inviter is offline. Incoming records are
+validated by `daemon.circles.records`, as on a connection.
+
+Read first: `circle_boxes`, then `exchange`.
 """

@@ -1,4 +1,8 @@
-"""Computes the consensus of a circle, checks vectors, and notes how results change.
+"""Computes a circle's topics on this device, and records how they change.
 
-The rule itself does not belong here but in `consensus`. Read first: `engine`.
+`engine` runs the computation in a thread, `history` records its results, and
+`vector_checks` verifies that each post's vector matches its text. The algorithm itself
+is in the top-level package `consensus`.
+
+Read first: `engine`.
 """

@@ -1,5 +1,8 @@
-"""Gives a member what a circle has for them: matches, gaps, the map, and saved notes.
+"""Compares the user's notes with a circle's posts, to find matches and gaps.
 
-All of it is computed on this device, and nothing here sends anything.
+`matching` keeps a `comparison` of `note_index` and `post_index` up to date. `topics`
+describes topics for this user, and `saved_notes` writes them as Markdown. All of it is
+computed on this device, and nothing here sends anything.
+
 Read first: `matching`.
 """

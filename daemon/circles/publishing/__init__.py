@@ -1,5 +1,9 @@
-"""Joins the person's graph to circles: publishes thoughts, and keeps consensus nodes.
+"""Links the user's graph to circles: posts notes, casts votes and saves topics.
 
-Thoughts leave the device only by `publishing`, or many at once by `note_posting`, with
-the texts of `note_drafts`. Read first: `publishing`, then `bridge`.
+The text of a note leaves the device only through `publishing`, or in bulk through
+`note_posting` with texts from `note_drafts`. In the other direction, `bridge` relates
+topics to the user's nodes, and `kept_nodes` stores chosen topics in the graph. Sync
+between members is in `daemon.circles.members`.
+
+Read first: `publishing`, then `bridge`.
 """

@@ -1,5 +1,8 @@
-"""The records of a circle on this device: stored, exchanged, and kept in memory.
+"""A circle's records on this device, in the database and in memory.
 
-Links and members' devices do not belong here, nor do the checks, which are in
-`consensus.circle_sets`. Read first: `records`.
+`records` makes all changes and notifies listeners, `store` gives it access to the
+database, and `sync_port` adapts it to a sync session. Validation rules are in
+`consensus.circle_sets`, and connections in `daemon.circles.members`.
+
+Read first: `records`.
 """

@@ -1,5 +1,7 @@
-"""The commands, one file per purpose. Each calls the API and prints the answer.
+"""The commands, in one module per subject. Most call the API and print the result.
 
-Code that works on the home folder itself belongs in `daemon.core.home`, not here.
+The subpackages have the commands for notes (`thoughts`), `devices` and `circles`. Code
+that changes the data directory itself belongs in `daemon.core.home`.
+
 Read first: `thoughts.writing`.
 """

@@ -1,5 +1,7 @@
-"""Creates, configures and replaces the home: the folder with everything of one device.
+"""Manages the home: the directory that holds all data of one device.
 
-What runs while the daemon serves the home does not belong here. Read first: `home`,
-then `setup`.
+`home` defines its files, `config` reads its settings, `setup` creates it, and `upgrade`
+migrates an older store. Components of the running daemon do not belong here.
+
+Read first: `home`, then `setup`.
 """

@@ -1,5 +1,8 @@
-"""Reads what other programs write: mind maps, outlines, canvases, tables and JSON.
+"""Parses the files of other programs: mind maps, outlines, canvases, tables and JSON.
 
-These formats are never written. Each file is held whole, up to a limit, because its
-encoding and its numbers can only be told from all of it. Read first: `rows`.
+Each format has its parser, and `rows` turns the parsed values into nodes and edges.
+These formats are never written. A file is read into memory whole, up to a limit,
+because its encoding and number format can only be detected from all of it.
+
+Read first: `rows`.
 """

@@ -1,5 +1,8 @@
-"""Markdown notes: exports and imports a graph as an Obsidian or Foam vault.
+"""Converts between a graph and the Markdown notes of an Obsidian or Foam vault.
 
-Each note is one node. Files are not read or written here: the notes are in a tar
-stream. Read first: `reader`, then `writer`.
+Each note is one node. `notes` parses a single note, and `note_index` resolves its
+links. `reader` and `writer` convert a whole vault, as a tar stream: no file is opened
+here.
+
+Read first: `reader`, then `writer`.
 """

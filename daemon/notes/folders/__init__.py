@@ -1,9 +1,12 @@
-"""Syncs folders of notes and other files with the graph, both ways.
+"""Syncs a folder of notes and attachments with the graph, in both directions.
 
-`cycle` runs five stages for all files: `scan`, `reconcile`, its guard, `apply`, and
-recording the `baseline`. The package `kinds` says how a file is read, written and
-merged. Only `notes_disk` and `disk` touch files, and only `graph` the replica. Shared
-folders with sealed files are in `daemon.sync.transfer_folders`. `disk.classifier`
-decides which paths sync, and `path_states` explains that for one path. Read first:
-`reconcile.plan`, then `cycle`.
+`cycle` runs five stages: it scans the disk (`scan`), makes a plan (`reconcile`), guards
+against mass deletions, applies the plan (`apply`) and records the new `baseline`.
+`kinds` says how each kind of file is read, written and merged. `disk.classifier`
+decides which paths sync, and `path_states` explains that to the user.
+
+Only `notes_disk` and `disk` touch files, and only `graph` touches the replica. Folders
+of encrypted changes are a different feature: `daemon.sync.transfer_folders`.
+
+Read first: `reconcile.plan`, then `cycle`.
 """

@@ -1,9 +1,9 @@
-"""Reads folders and files into the graph, as often as they change.
+"""Imports folders and files into the graph, and updates the nodes on a repeated import.
 
-A source is a folder or file that gives nodes, and an item is a part of it that gives
-one node. `naming` decides which source a folder is, by its `likeness` to known ones,
-and which keys its items get. `renames` finds items that only have another name.
-`reading` takes a whole source into the graph, `changed_notes` single notes of it. What
-of an item changes its node is decided in `crdt.graph.items`.
+A source is an imported folder or file, and an item is the part of it that becomes one
+node. `naming` identifies a source by its similarity to known ones (`likeness`), and
+`renames` detects renamed items. `reading` imports a whole source, and `changed_notes`
+single notes. Which fields an item changes is decided in `crdt.graph.items`.
+
 Read first: `reading`.
 """

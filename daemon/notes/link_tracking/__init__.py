@@ -1,9 +1,12 @@
-"""Keeps the links in texts that are written here in step with the edges of the graph.
+"""Keeps edges in sync with the links in texts that are edited on this device.
 
-`wikilinks` follows the commits and the editors, and lets `daemon.notes.links`
-derive the edges. `relabelling` and `mentions` change and show the texts that name a
-node. `link_reader` answers questions outside the owner's thread. `note_upgrade` reads
-all notes again after an upgrade. `vault_links` resolves the links between the spaces of
-one vault by the rules of `vault_names`, and `vault_moves` keeps them after a move.
+`wikilinks` watches commits and live editors, and calls `daemon.notes.links` to derive
+the edges. `relabelling` and `mentions` update and list the texts that refer to a node.
+`link_reader` answers queries outside the writer thread, and `note_upgrade` parses all
+notes again after an upgrade.
+
+A vault can span several spaces. `vault_links` resolves the links between them by the
+rules in `vault_names`, and `vault_moves` updates those links after a move.
+
 Read first: `wikilinks`.
 """

@@ -1,7 +1,9 @@
-"""Keeps the derived edges and labels of the graph equal to what its texts say.
+"""Derives a node's edges and label from the links and tags in its text.
 
-`names` says which node a link means, and `deriving` which edges and label follow for
-a text. `linker` applies that, again when a name comes or goes; `affected` finds the
-texts. `upgrade` decides whether notes are read by the rules of 0.5.0.
+`names` resolves a link to a node, and `deriving` computes the edges and the label.
+`linker` applies them, and does so again for the `affected` texts when a name appears or
+disappears. `upgrade` decides whether the rules of 0.5.0 still apply. Watching for edits
+is the job of `daemon.notes.link_tracking`.
+
 Read first: `linker`.
 """

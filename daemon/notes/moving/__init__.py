@@ -1,7 +1,9 @@
-"""Moves, renames and places the notes and files of a source, in the graph.
+"""Moves and renames notes, files and folders in the graph, and places new ones.
 
-Notes folders follow, on each device. `folder_tree` knows which paths exist and checks
-new ones, `moving` carries out a move, and `relinking` and `canvases` keep the meaning
-of links. `places` says where new files go; `obsidian` reads a vault's settings for
-that. Read first: `moving`.
+`folder_tree` validates paths, `moving` performs a move, and `relinking` and `canvases`
+update the links that it would break. `places` says where new files go, using the
+vault's settings (`obsidian`). No file is moved here: each device's notes folder follows
+the graph.
+
+Read first: `moving`.
 """

@@ -1,4 +1,7 @@
-"""Live editing: several clients edit the body of a node over the y-websocket protocol.
+"""Live editing: several clients edit a node's body over the y-websocket protocol.
 
-Links to other devices do not belong here. Read first: `y_protocol`, then `room`.
+`bodies` keeps one `room` for each open body, with one `editor` per client. Edits reach
+other devices by ordinary sync, which is in `daemon.sync.devices`.
+
+Read first: `y_protocol`, then `room`.
 """

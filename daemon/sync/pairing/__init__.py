@@ -1,5 +1,8 @@
-"""Adds a device to a person's devices: the side that invites and the side that joins.
+"""Adds a device by a pairing code.
 
-The protocol between them is in `transport.pairing`. Read first: `pairing`, then
-`joining`.
+`pairing` is the inviting side, and `joining` the new device. They find each other on
+the local network (`nearby`) or through a relay (`afar`). The protocol itself is in
+`transport.pairing`.
+
+Read first: `pairing`, then `joining`.
 """

@@ -1,5 +1,8 @@
-"""Makes a new device of a person who has the 24 words, and asks others for the rest.
+"""Creates a new device from the recovery phrase.
 
-What the words open is decided in `crdt.roster.recovery`. Read first: `source`, then
-`recovering_home`.
+`recovering_home` builds the home from the phrase and the roster's statements. It
+fetches these from a `source`: another device, a relay or a transfer folder. The keys
+are recovered in `crdt.roster.recovery`.
+
+Read first: `source`, then `recovering_home`.
 """

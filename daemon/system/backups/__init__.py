@@ -1,4 +1,7 @@
-"""Writes backups, on request and by schedule.
+"""Writes backups, on request and on a schedule.
 
-The file format is in `crdt.replica.backup`. Read first: `backup_writer`.
+`backup_writer` makes one backup of all spaces, and `backups` repeats that and deletes
+old ones. The file format is in `crdt.replica.backup`.
+
+Read first: `backup_writer`.
 """

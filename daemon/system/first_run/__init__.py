@@ -1,4 +1,7 @@
-"""Gives an empty home its device, while a browser asks for it step by step.
+"""The first-run setup, which creates the device of an empty home from the browser.
 
-How devices are made is said in the packages below. Read first: `first_run`.
+`first_run` holds the state of the setup, and `restoring` restores a backup. Creating,
+pairing and recovering a device are implemented in `daemon.core.home` and `daemon.sync`.
+
+Read first: `first_run`.
 """

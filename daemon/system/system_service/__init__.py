@@ -1,5 +1,8 @@
-"""Lets the system start the daemon, and tells the system how the daemon is.
+"""Runs the daemon as a service of the operating system.
 
-What the daemon does for its person does not belong here. Read first: `manager`, then
-`service`.
+`manager` is the interface, implemented by `systemd` (Linux), `launchd` (macOS) and
+`login_start` (Windows). Without systemd, `supervisor` restarts the daemon and keeps its
+log. The daemon's own features do not belong here.
+
+Read first: `manager`, then `service`.
 """

@@ -1,4 +1,6 @@
-"""Commands for circles: their members, contributions and consensus.
+"""Commands for circles: members, posts, topics, votes and guests.
+
+They call the routes in `daemon.api.circles`; `verifying` works without a daemon.
 
 Read first: `circles`.
 """

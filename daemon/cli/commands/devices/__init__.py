@@ -1,4 +1,6 @@
-"""Commands for the person's devices: pairing, syncing, relays and shared folders.
+"""Commands for a person's devices: pairing, sync, phones, relays and transfer folders.
+
+The modules named `relay_…` are for the operator of a relay; the others are for users.
 
 Read first: `devices`.
 """

@@ -1,4 +1,7 @@
-"""Carries out a plan, and says what needs another look.
+"""Applies a sync plan to the disk and the graph.
+
+`applier` orders the actions, and passes them to `to_disk` and `to_graph`. They return a
+`followup` with what must be examined again. The plan is made in `reconcile`.
 
 Read first: `applier`.
 """

@@ -1,4 +1,7 @@
-"""The parts of `notes_disk`: its errors, the walk over a folder, its ignore file.
+"""File system helpers for `notes_disk`: directory walks, ignore rules, modes and fsync.
 
-Nothing here knows the graph. Read first: `errors`.
+`classifier` decides which paths sync, and `errors` distinguishes a problem with one
+file from a problem with the whole folder. Nothing here knows the graph.
+
+Read first: `errors`.
 """

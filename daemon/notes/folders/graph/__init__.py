@@ -1,5 +1,8 @@
-"""The notes of a folder as the graph has them; all runs in the owner's thread.
+"""The graph side of a notes folder. It uses the replica only in the writer thread.
 
-`file_intake` takes files in, `shown_notes` shows nodes as files, and `first_meetings`
-says who a file is that others do not know yet. Read first: `folder_graph`.
+`folder_graph` is the entry point. `file_intake` writes changed files to the graph, and
+`shown_notes` renders nodes as files. `first_meetings` matches files to existing nodes
+when they sync for the first time.
+
+Read first: `folder_graph`.
 """

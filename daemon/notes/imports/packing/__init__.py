@@ -1,5 +1,6 @@
-"""Packs the notes of a folder or a ZIP file into the stream that an import reads.
+"""Packs the notes of a folder or ZIP file into the tar stream that an import reads.
 
-The command line and the API both use it. What the notes mean is read in
-`daemon.formats`. Read first: `folder`.
+Both the command line and the API use it. The notes are parsed in `daemon.formats`.
+
+Read first: `folder`.
 """
