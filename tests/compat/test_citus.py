@@ -1,4 +1,4 @@
-"""The whole relay on a real Citus cluster; see docs/reference/relay-engines.md."""
+"""The whole relay on a real Citus cluster; see docs/quality/relay-capacity.md."""
 
 import json
 from contextlib import ExitStack

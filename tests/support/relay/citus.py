@@ -63,9 +63,7 @@ def citus_database() -> Iterator[CitusDatabase]:
     server = os.getenv(ENGINE_VARIABLE)
     has_citus = "SELECT to_regclass('pg_dist_node') IS NOT NULL"
     if not server or not asyncio.run(run_sql(server, has_citus)):
-        pytest.skip(
-            f"needs Citus in {ENGINE_VARIABLE}: docs/reference/relay-engines.md"
-        )
+        pytest.skip(f"needs Citus in {ENGINE_VARIABLE}: docs/quality/relay-capacity.md")
     assert asyncio.run(run_sql(server, _WORKERS)) >= 2
     made = new_database(server, is_distributed=False)
     with asyncio.Runner() as runner, ExitStack() as ending:
@@ -77,7 +75,7 @@ def citus_database() -> Iterator[CitusDatabase]:
 def worker_command() -> list[str]:
     """Return the command that controls a worker, or skip the test without one."""
     if not (command := os.getenv(WORKER_VARIABLE)):
-        pytest.skip(f"needs {WORKER_VARIABLE}: docs/reference/relay-engines.md")
+        pytest.skip(f"needs {WORKER_VARIABLE}: docs/quality/relay-capacity.md")
     return shlex.split(command)
 
 

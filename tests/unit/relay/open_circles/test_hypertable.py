@@ -1,7 +1,7 @@
 """The history of nodes in a database with TimescaleDB, of which there is a stand-in.
 
 No package registry that the project uses has the real extension;
-docs/reference/relay-engines.md says how to run the tests with it. The stand-in has the
+docs/quality/relay-capacity.md says how to run the tests with it. The stand-in has the
 functions of its documentation (version 2.13 and newer), notes how they are called, and
 makes nothing.
 """
