@@ -1,4 +1,10 @@
-"""Seals this device's changes into envelopes and stores them, in one transaction."""
+"""Seals this device's changes into envelopes, and stores them for other devices.
+
+To seal is to encrypt and sign. A device's envelopes form a hash chain, and each
+declares which envelopes of other devices its author had merged (its causal past).
+Envelopes are stored in the caller's transaction, together with the new head of the
+chain.
+"""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -27,7 +33,7 @@ from crdt.vectors import HASH_BYTES, MARK_BYTES, ChainHead
 
 
 class Outbox(msgspec.Struct, frozen=True):
-    """Continues this device's chain of envelopes in one space."""
+    """Appends to this device's chain of envelopes in one space."""
 
     connection: apsw.Connection
     device: DeviceId
@@ -45,9 +51,10 @@ class Outbox(msgspec.Struct, frozen=True):
     ) -> list[tuple[DeviceId, int, bytes]]:
         """Seal and store changes; return (device, sequence, bytes) of each envelope.
 
-        `changes` must be all changes of this device that no envelope has yet.
-        `number` returns the number of a node. It is None while no other device reads.
-        `has_merged` is False if nothing of others has come since the last envelope.
+        `changes` must be all of this device's changes that are in no envelope yet.
+        `number` maps a key to its row number, to record authorship; it is None while no
+        other device reads the graph. `has_merged` says whether remote changes may have
+        been merged since the last envelope.
         """
         written: list[tuple[DeviceId, int, bytes]] = []
         head = ChainHead(totals.chain_sequence, totals.chain_hash)
@@ -73,20 +80,20 @@ class Outbox(msgspec.Struct, frozen=True):
         return written
 
     def leave_out(self, totals: Totals) -> None:
-        """Count all changes as sealed without an envelope: others get a checkpoint."""
+        """Mark all changes as sealed without an envelope; peers get a checkpoint."""
         self.skip_envelope(totals, ())
         self._note_sealed(totals)
 
     def _note_sealed(self, totals: Totals) -> None:
         has_frozen = totals.sealed_through < totals.frozen_through
         totals.sealed_through = totals.journal
-        if has_frozen:  # else every row is still needed
+        if has_frozen:  # otherwise every row still waits to be frozen
             journal.trim(self.connection, totals)
 
     def skip_envelope(self, totals: Totals, written: Sequence[Beginning]) -> None:
-        """Count an envelope that nobody can get, so that others need a checkpoint.
+        """Leave a gap in the chain, which forces other devices to fetch a checkpoint.
 
-        `written` is what counts as written in it.
+        `written` is recorded as the content of the missing envelope.
         """
         totals.chain_sequence += 1
         totals.chain_hash = self.randomness(HASH_BYTES)
@@ -95,7 +102,7 @@ class Outbox(msgspec.Struct, frozen=True):
             write_authorship(self.connection, OWN_DEVICE, head, written)
 
     def _take_new_past(self) -> tuple[KnownHead, ...]:
-        """Return what was merged since the envelope before, and note it as said."""
+        """Return the heads merged since the last envelope; mark them as declared."""
         found: list[tuple[Any, ...]] = self.connection.execute(
             "SELECT device.device_id, held.device, max(held.sequence), held.hash"
             " FROM (SELECT * FROM chain UNION ALL SELECT * FROM brought) AS held"

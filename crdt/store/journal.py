@@ -1,6 +1,10 @@
-"""The journal, a write-ahead log of changes not yet in shard tails or envelopes.
+"""The journal, a write-ahead log of changes that are not yet in shards or envelopes.
 
-Also stores the totals of the graph: counts over all commits so far.
+A commit appends at most one row, however many shards it touches. Later, changes are
+*frozen* (moved to the shards' tails) and, if they are this device's, *sealed* (put into
+envelopes). Invariant: a row is deleted only when neither step needs it any more.
+
+This module also stores the totals of the graph, which every commit updates.
 """
 
 import zlib
@@ -18,40 +22,42 @@ from crdt.store.shards import Shards
 from crdt.vectors import EMPTY_CHAIN
 
 MAX_BYTES: Final = 12 * 1024 * 1024
-"""Changes are frozen when the journal is this long: a start after a crash reads it."""
+"""At this size the journal is frozen, which bounds the replay after a crash."""
 IDLE_BYTES: Final = 1024 * 1024
-"""While nobody uses the store, a journal is frozen as soon as it is longer."""
+"""While the store is idle, the journal is already frozen above this size."""
 _PLAIN_BYTES: Final = 2048
 _ZLIB: Final = b"x"
-"""Begins a compressed row, and no array of MessagePack."""
+"""The first byte of a compressed row; no MessagePack array starts with it."""
 
 
 class Totals(msgspec.Struct, array_like=True):
-    """Counts and the digest of the whole graph, and how far its changes went."""
+    """The graph's counts and digest, and the positions reached in its logs."""
 
     nodes: int = 0
     edges: int = 0
     digest: bytes = bytes(digest.DIGEST_BYTES)
     events: int = 0
-    """Number of the last event."""
+    """The number of the last event."""
     sealed_through: int = 0
-    """Journal number up to which this device's updates are in envelopes."""
+    """The last journal row whose local changes are in envelopes."""
     frozen_through: int = 0
-    """Journal number up to which updates are in shard tails."""
+    """The last journal row whose updates are in shard tails."""
     journal: int = 0
-    """Number of the last journal row."""
+    """The number of the last journal row."""
     chain_sequence: int = 0
     chain_hash: bytes = EMPTY_CHAIN.hash
     journal_bytes: int = 0
-    """Size of the journal rows that are not frozen."""
+    """The size of the journal rows that are not frozen."""
     time_ms: int = 0
     """When the last changes were written, by the clock of this device."""
     unstored_event: int = 0
-    """Number of the last event whose loss a listener must be told of after a restart.
+    """The last event that cannot be reconstructed from the store after a restart.
+
+    A listener that has missed it must be told that events were lost.
     """
 
     def add_events(self, events: Sequence[Event]) -> None:
-        """Count events."""
+        """Advance the event counters by the events of a commit."""
         self.events += len(events)
         for back, event in enumerate(reversed(events)):
             if event.type not in NODE_EVENTS and event.type not in STATUS_EVENTS:
@@ -66,7 +72,7 @@ class TotalsChange(msgspec.Struct):
     edges: int = 0
     added: int = 0
     removed: int = 0
-    """Sums of digest elements."""
+    """The sums of the digest elements that the batch adds and removes."""
 
 
 def read_totals(connection: apsw.Connection) -> Totals:
@@ -93,9 +99,10 @@ def append(
     *,
     is_sealed: bool = False,
 ) -> None:
-    """Add the changes of one batch, in its transaction.
+    """Append the changes of one batch, in its transaction.
 
-    If no envelope has to be made of them later, only those of shards are needed.
+    With `is_sealed`, no envelope will be made from the row, so only the changes of
+    shards are stored.
     """
     totals.journal += bool(changes)
     needed = [e for e in changes if not is_sealed or isinstance(e, ShardChange)]
@@ -120,7 +127,7 @@ def trim(connection: apsw.Connection, totals: Totals) -> None:
 
 
 def replay(connection: apsw.Connection, totals: Totals, shards: Shards) -> list[Change]:
-    """Load updates that are not frozen into the shards, at start.
+    """At startup, load the updates that are not frozen into the shards.
 
     Returns this device's changes that are not sealed yet.
     """

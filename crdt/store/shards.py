@@ -1,16 +1,18 @@
-"""Stores the shards of a graph as Yjs updates, and keeps a few of them loaded.
+"""Stores the shards of a graph as Yjs updates, and caches a few as loaded documents.
 
-The updates of a shard lie in three layers: a compressed snapshot, compressed tail rows,
-and the *fresh* updates, which are in the journal and in memory. `freeze` moves those of
-all shards into tail rows at once. So a single write needs no row of its own, and an
-import writes each shard a few times instead of thousands.
-
-The first updates of small shards are in blocks, see `shard_blocks`.
+A shard's updates are in three layers: a compressed snapshot, a tail of compressed rows,
+and *fresh* updates, which exist only in the journal and in memory. `freeze` moves the
+fresh updates of many shards to their tails at once, and `compact` merges a tail into
+its snapshot. So a single write needs no row of its own, and an import writes each shard
+a few times instead of thousands. Small shards share a row for their first updates
+(`shard_blocks`).
 
 Rules of this file:
-1. Creating entries that no replica can have yet needs no document: the clock of the
-   shard is enough to make the update. Every other change thaws the shard.
-2. Changes belong to the caller's database transaction; `undo` takes them back.
+
+1. Creating entries that no replica can have yet does not load the shard, because its
+   clock is enough to encode the update. Every other change loads (`thaw`s) the shard.
+2. Changes are part of the caller's database transaction. If that is rolled back, the
+   caller calls `undo` to roll back the state in memory.
 """
 
 import zlib
@@ -43,29 +45,29 @@ EntryKey: TypeAlias = tuple[str, str]
 """(map name, map key)."""
 
 LOADED_BYTES: Final = 6 * 1024 * 1024
-"""Limit for the updates of all loaded shards; in memory they take 3.5 times as much."""
+"""Limit on the updates of all loaded shards; in memory they take 3.5 times as much."""
 LOADED_COUNT: Final = 256
 _READ_ONLY_CLIENT: Final = 1
-"""Client id of a document that is only read."""
+"""The Yjs client id for documents that are only read."""
 _LONG_FRESH: Final = 16
-"""With more fresh updates, a shard is loaded anew to join them."""
+"""With more fresh updates than this, a shard is reloaded in order to merge them."""
 _TAIL_UPDATES: Final = 64
-"""A tail with so many updates is compacted."""
+"""A tail with this many updates is compacted."""
 _TAIL_SHARE: Final = 4
 """A tail is compacted when it is larger than the snapshot divided by this."""
 _SMALL_SHARD: Final = 2048
-"""A snapshot counts for at least so much: compacting costs the same for any tail."""
+"""The least size assumed for a snapshot, as each compaction has a fixed cost."""
 _ROW_BITS: Final = 40
 _SMALL_BYTES: Final = 4096
 _SMALL_WINDOW: Final = 12
 _SMALL_MEMORY: Final = 5
-"""Compressing so few bytes takes less time than clearing the memory for more."""
+"""Small zlib settings: for little data, clearing the default buffers costs the most."""
 _SEARCHED_KEYS: Final = 8
-"""So many keys are found in a shard sooner than the shard is parsed."""
+"""For up to this many keys, a byte search of a shard is faster than parsing it."""
 
 
 class _Creation(bytes):
-    """An update that only creates entries, with what is needed to join several."""
+    """An update that only creates entries, with the fields needed to merge several."""
 
     client: int
     clock: int
@@ -73,7 +75,7 @@ class _Creation(bytes):
 
     @classmethod
     def of(cls, update: bytes, client: int, clock: int, entry_count: int) -> Self:
-        """Return an update that creates so many entries, from `clock` on."""
+        """Wrap an update that creates `entry_count` entries, starting at `clock`."""
         creation = cls(update)
         creation.client, creation.clock = client, clock
         creation.entry_count = entry_count
@@ -81,19 +83,19 @@ class _Creation(bytes):
 
 
 class NewShard(msgspec.Struct, frozen=True, array_like=True):
-    """What `Shards.install` stores of a whole shard."""
+    """A whole shard in the form that `Shards.install` stores."""
 
     number: ShardNumber
     clocks: dict[int, int]
-    """How many changes of each client it has."""
+    """Its state vector: the number of changes by each client."""
     update: bytes = b""
-    """Of a small shard, which goes into a block."""
+    """The content of a small shard, which is stored in a block."""
     snapshot: bytes | None = None
-    """Of any other one."""
+    """The compressed content of a larger shard."""
 
 
 class _Shard(msgspec.Struct):
-    """The sizes, clocks and fresh updates of a shard, known without loading it."""
+    """The summary of a shard that stays in memory: sizes, clocks and fresh updates."""
 
     own_clock: int = 0
     snapshot_bytes: int = 0
@@ -101,12 +103,12 @@ class _Shard(msgspec.Struct):
     tail_bytes: int = 0
     fresh: list[bytes] = []
     clocks: dict[int, int] | None = None
-    """How many changes of each client it has; None if unknown."""
+    """Its state vector; None if unknown."""
     block_place: int | None = None
-    """Where its first updates are in a block: block << 10 | place in it."""
+    """The location of its first updates: block id << 10 | position in the block."""
 
     def add(self, frozen: FrozenUpdates) -> None:
-        """Count what was written of it."""
+        """Add updates that were just frozen to the summary."""
         self.tail_count += frozen.update_count
         self.tail_bytes += frozen.byte_count
         if frozen.block_place is not None:
@@ -119,19 +121,19 @@ class _Shard(msgspec.Struct):
 
 
 class _Summaries(dict[int, _Shard]):
-    """Shards by number. An empty one exists once it is asked for: most never are."""
+    """Summaries by shard number, created on first use, as most shards stay empty."""
 
     def __missing__(self, number: int) -> _Shard:
         shard = self[number] = _Shard(clocks={})
         return shard
 
     def in_order(self) -> list[tuple[int, _Shard]]:
-        """Return all that exist, by their numbers."""
+        """Return the existing summaries, sorted by shard number."""
         return sorted(self.items(), key=itemgetter(0))
 
 
 class Shards:
-    """All shards of one graph, for the thread that owns it."""
+    """All shards of one graph. Only the writer thread may use it."""
 
     def __init__(self, connection: apsw.Connection, client_id: int) -> None:
         """Read the summary of each shard; load none."""
@@ -151,11 +153,11 @@ class Shards:
         self._undo: dict[int, tuple[_Shard, int]] = {}
 
     def begin(self) -> None:
-        """Remember the present state for `undo`."""
+        """Start a transaction: `undo` will return to the present state."""
         self._undo = {}
 
     def undo(self) -> None:
-        """Take back every change since `begin`."""
+        """Roll back every change in memory since `begin`."""
         for number, (shard, fresh_count) in self._undo.items():
             del shard.fresh[fresh_count:]
             self._shards[number] = shard
@@ -164,7 +166,7 @@ class Shards:
         self._blocks.forget()
 
     def create(self, number: ShardNumber, entries: Sequence[Entry]) -> bytes:
-        """Add entries whose keys the shard does not hold; return the update."""
+        """Add entries whose keys are new to the shard; return the update."""
         self._touch(number)
         shard, count = self._shards[number], len(entries)
         update = encode_creations(self._client_id, shard.own_clock, entries)
@@ -179,7 +181,7 @@ class Shards:
         entries: Sequence[Entry],
         deleted: Sequence[EntryKey] = (),
     ) -> bytes:
-        """Set entries, held or not, and delete others; return the update."""
+        """Set new or existing entries, and delete others; return the update."""
         document = self.thaw(number)
         self._touch(number)
         update = document.write(entries, deleted)
@@ -190,7 +192,7 @@ class Shards:
         return update
 
     def receive(self, number: ShardNumber, update: bytes) -> None:
-        """Merge another device's update that the parser accepted and that fits.
+        """Merge a remote update, which the caller has parsed and checked for gaps.
 
         Raises `MalformedError` if it does not apply; the caller then calls `undo`.
         """
@@ -201,10 +203,10 @@ class Shards:
         self._shards[number].clocks = document.clocks()
 
     def check_entries(self, number: ShardNumber, update: bytes) -> bool:
-        """Raise `MalformedError` if a client repeats what it did to an entry before.
+        """Raise `MalformedError` if a client writes an entry as if it had not before.
 
-        See `ParsedUpdate.repeating`. Returns whether all entries that the update
-        replaces are the newest of their keys here.
+        See `ParsedUpdate.repeating`. Returns whether every entry that the update
+        replaces is the newest for its key on this device.
         """
         parsed = parse(update, SHARD)
         document = self.thaw(number)
@@ -222,9 +224,10 @@ class Shards:
         return is_newest
 
     def created_entries(self, number: ShardNumber) -> AllEntries | None:
-        """Return the entries of a small shard without loading it, if nobody set any.
+        """Return the entries of a small shard without loading its document.
 
-        None if the shard is larger, or if an entry was changed since it was created.
+        Returns None if the shard is too large, or if an entry was changed after its
+        creation.
         """
         shard = self._shards[number]
         size = shard.snapshot_bytes + shard.tail_bytes + sum(map(len, shard.fresh))
@@ -242,15 +245,14 @@ class Shards:
         return found if sum(map(len, found.values())) == count else None
 
     def clocks(self, number: ShardNumber) -> Mapping[int, int]:
-        """Return how many changes of each client a shard has: its state vector."""
+        """Return a shard's state vector: the number of changes by each client."""
         clocks = self._shards[number].clocks
         return self.thaw(number).clocks() if clocks is None else clocks
 
     def append(self, number: ShardNumber, update: bytes, created: Creations) -> None:
-        """Add another device's update that only creates entries, without loading.
+        """Add a remote update that only creates entries, without loading the shard.
 
-        The shard must have none of their keys, and all changes of the client before
-        them.
+        The shard must have none of their keys, and all earlier changes of the client.
         """
         self._touch(number)
         creation = _Creation.of(update, created.client, created.clock, created.count)
@@ -262,9 +264,9 @@ class Shards:
         return not (shard.is_frozen or shard.fresh)
 
     def install(self, new: Sequence[NewShard]) -> None:
-        """Store the contents of empty shards.
+        """Fill empty shards with whole contents.
 
-        Writes in the caller's transaction, without the journal.
+        Writes in the caller's transaction, bypassing the journal.
         """
         for each in new:
             self._touch(each.number)
@@ -294,7 +296,7 @@ class Shards:
         return self._shards[number].own_clock
 
     def replay(self, number: ShardNumber, update: bytes) -> None:
-        """Add an update from the journal, at start."""
+        """Add an update from the journal, at startup."""
         parsed = parse(update, SHARD)
         shard = self._shards[number]
         shard.clocks = None
@@ -303,7 +305,7 @@ class Shards:
         self._keep(number, update)
 
     def thaw(self, number: ShardNumber) -> ShardDocument:
-        """Return the loaded document of a shard."""
+        """Return a shard's Yjs document, loading it into the LRU cache if needed."""
         fresh, is_changing = self._shards[number].fresh, number in self._undo
         if number in self._loaded and (is_changing or len(fresh) <= _LONG_FRESH):
             self._loaded.move_to_end(number)
@@ -315,8 +317,8 @@ class Shards:
         for update in fresh:
             document.apply(update)
         if len(fresh) > 2 and not is_changing:
-            # Joined, they have only the newest value of each entry. Else a shard that
-            # is edited often would take ever more memory, and longer to load.
+            # Merge the fresh updates, which drops overwritten values. Otherwise an
+            # often edited shard would take ever more memory and time to load.
             fresh[:] = [document.difference(frozen_state)]
         updates += fresh
         held = document.clocks().get(self._client_id, 0)
@@ -377,9 +379,9 @@ class Shards:
         return [ShardNumber(n) for n, shard in self._shards.in_order() if shard.fresh]
 
     def freeze(self, numbers: Iterable[ShardNumber]) -> None:
-        """Move the fresh updates of some shards into tail rows.
+        """Move the fresh updates of these shards into their tails.
 
-        Writes in the caller's transaction. After the commit the caller calls
+        Writes in the caller's transaction. After the commit, the caller must call
         `forget_fresh`.
         """
         self._frozen = {}
@@ -443,31 +445,32 @@ class Shards:
         ]
 
     def frozen_bytes(self, number: ShardNumber) -> int:
-        """Return how much the snapshot and the tail of a shard take."""
+        """Return the stored size of a shard's snapshot and tail."""
         return self._shards[number].snapshot_bytes + self._shards[number].tail_bytes
 
     def compact(self, number: ShardNumber) -> None:
-        """Join a shard's snapshot and tail to one new snapshot.
+        """Merge a shard's snapshot and tail into a new snapshot.
 
-        It writes in the caller's transaction.
+        Writes in the caller's transaction.
         """
         self._touch(number)
         document = ShardDocument(self._client_id, self._frozen_updates(number))
         self._write_snapshot(number, document.snapshot())
 
     def blank_left_places(self, after: int) -> int | None:
-        """Blank what shards have left in the next blocks; return the last block's id.
+        """Clear the unused slots in the next blocks after the block `after`.
 
-        Returns None if there is none. It writes in the caller's transaction.
+        Returns the id of the last of these blocks, or None if there are no more. Writes
+        in the caller's transaction.
         """
         places = (each.block_place for each in self._shards.values())
         used = {each for each in places if each is not None}
         return self._blocks.blank_all_but(used, after)
 
     def replace(self, number: ShardNumber, update: bytes) -> None:
-        """Store an update as the whole content of a shard without fresh updates.
+        """Replace the whole content of a shard, which must have no fresh updates.
 
-        It writes in the caller's transaction.
+        Writes in the caller's transaction.
         """
         self._touch(number)
         self._write_snapshot(number, update)
@@ -499,7 +502,7 @@ class Shards:
         shard.tail_count = shard.tail_bytes = 0
 
     def _joined(self, fresh: list[bytes]) -> Iterator[bytes]:
-        """Yield fresh updates, with neighbouring creations of a client joined."""
+        """Yield fresh updates, merging consecutive creations by the same client."""
         for client, group in groupby(fresh, lambda u: getattr(u, "client", None)):
             if client is None:
                 yield from group
@@ -535,10 +538,10 @@ class Shards:
 def new_shard(
     number: ShardNumber, update: bytes, creations: Creations | None
 ) -> tuple[NewShard, AllEntries]:
-    """Return what is stored of an update that is a whole shard, and its entries.
+    """Return the stored form and the entries of an update that is a whole shard.
 
-    `creations` is the whole update if it only creates entries. Raises `MalformedError`
-    if it does not apply.
+    `creations` is the parsed update if it only creates entries. Raises `MalformedError`
+    if the update does not apply.
     """
     if creations is not None and creations.clock == 0:
         clocks, entries = {creations.client: creations.end}, creations.entries
@@ -551,9 +554,10 @@ def new_shard(
 
 
 def without_deleted(held: Iterable[bytes], update: bytes) -> bytes:
-    """Return what an update adds to others, without the values of deleted entries.
+    """Return what `update` adds to `held`, without the values of deleted entries.
 
-    The update fits. Raises `MalformedError` if it does not apply.
+    The update must follow `held` without a gap. Raises `MalformedError` if it does not
+    apply.
     """
     document = ShardDocument(_READ_ONLY_CLIENT, held)
     state = document.state_vector()
@@ -576,5 +580,5 @@ def pack(pieces: Iterable[bytes]) -> bytes:
 
 
 def unpack(packed: bytes) -> list[bytes]:
-    """Return the updates that `pack` joined."""
+    """Return the updates in a value that `pack` made."""
     return msgspec.msgpack.decode(zlib.decompress(packed), type=list[bytes])

@@ -1,8 +1,8 @@
-"""Checks and decodes each request, calls its handler, and turns errors into answers.
+"""Validates and decodes each request, calls its handler, and maps errors to responses.
 
-Every request passes these steps in this order: Host and origin, URL, token, space,
-query, body, handler. If a step fails, the answer is a problem document and no later
-step runs.
+Every request passes these steps in this order: host and origin, URL, token, space,
+query, body, handler. If a step fails, the response is a problem document (RFC 9457) and
+no later step runs. So a handler only sees authorised, well-typed requests.
 """
 
 import asyncio
@@ -36,7 +36,7 @@ from fractality_client.messages import Message, message_enc_hook
 logger = logging.getLogger(__name__)
 
 MAX_BODY_BYTES: Final = 256 * 1024
-"""Limit of a JSON body: the longest label, metadata and names, and room for escapes."""
+"""The limit of a JSON body: it fits the longest label, metadata and names, escaped."""
 _BROKEN_ESCAPE: Final = re.compile("%(?![0-9A-Fa-f]{2})")
 
 
@@ -47,18 +47,18 @@ class Call(msgspec.Struct, frozen=True):
     request: web.Request
     path: Mapping[str, str]
     holder: Holder | None
-    """The browser, phone or program that asks; None for the home's own token."""
+    """The browser, phone or program whose token was sent; None for the home's token."""
     shown: set[str]
-    """Keys of nodes that the answer shows, for the record of what programs do."""
+    """The keys of the nodes in the response, for the activity log of programs."""
 
 
 _Handle: TypeAlias = Callable[[web.Request], Awaitable[web.StreamResponse]]
 Handler: TypeAlias = Callable[..., Awaitable[web.StreamResponse]]
-"""Takes a `Call`, and then `query` or `body` or both if it needs them."""
+"""Takes a `Call`, and `query` or `body` or both if it needs them."""
 
 
 class Route(msgspec.Struct, frozen=True):
-    """One method on one path."""
+    """An HTTP method and path, with its handler, types and access rules."""
 
     method: str
     path: str
@@ -66,24 +66,32 @@ class Route(msgspec.Struct, frozen=True):
     handler: Handler
     query: type[msgspec.Struct]
     answers: Mapping[int, Any]
-    """The struct or the media type of the answer, by status."""
+    """The struct or media type of the response, by status."""
     body: type[msgspec.Struct] | str | None = None
-    """The struct of a JSON body, or the media type of a stream for the handler."""
+    """The struct of a JSON body, or the media type of a body that the handler reads."""
     needs_token: bool = True
     takes_ticket: bool = False
     """Whether `?ticket=` is accepted in place of the token."""
     programs: ProgramRight | None = None
-    """The right that a program with a token of its own needs; None refuses it."""
+    """The permission that a program's token needs; None means no program may call."""
     phones: bool = False
-    """Whether a paired phone may use it. A phone reads and edits thoughts and takes
-    part in circles; it adds no device, member or token, and gets no export."""
+    """Whether a paired phone may use it.
+
+    A phone reads and edits notes and takes part in circles. It cannot add a device,
+    member or token, or export the graph.
+    """
     is_idempotent: bool = False
-    """Whether a request with an `Idempotency-Key` is carried out only once. Others run
-    in parts, or do something new each time."""
+    """Whether a request with an `Idempotency-Key` is executed only once.
+
+    Other routes run in several transactions, or do something new each time.
+    """
     max_body_bytes: int = MAX_BODY_BYTES
     scope: Literal["space", "personal", "daemon"] = "space"
-    """Whether it acts on the space that a request names, is refused in a shared space,
-    or is the same for all spaces."""
+    """Which space the route acts on.
+
+    "space" is the one that the request names, "personal" refuses shared spaces, and
+    "daemon" behaves the same for all spaces.
+    """
     needs_phrase: bool = False
     """Whether a browser must confirm the recovery phrase first. Scripts need not."""
 
@@ -101,10 +109,10 @@ def route(
     is_idempotent: bool = False,
     max_body_bytes: int = MAX_BODY_BYTES,
 ) -> Callable[[Handler], Route]:
-    """Make a handler the route for `request`, which is a method and a path.
+    """Declare the decorated handler as the route for `request`, such as "GET /v1/path".
 
-    The types of its parameters `query` and `body` say what a request may have. If it
-    reads the body itself, `stream` is its media type.
+    The annotations of its parameters `query` and `body` define what a request may
+    contain. If the handler reads the body itself, `stream` is its media type.
     """
     method, path = request.split()
 
@@ -161,9 +169,9 @@ def aiohttp_handler(
     route: Route,
     prove: Callable[[asyncio.Transport | None], None],
 ) -> _Handle:
-    """Return a route's handler in the form that aiohttp calls.
+    """Wrap a route's handler in access checks and decoding, for aiohttp.
 
-    `prove` is told of each connection that has shown a valid token or ticket.
+    `prove` is called with each connection that has sent a valid token or ticket.
     """
     kind = route.body
     decode = msgspec.json.Decoder(kind).decode if isinstance(kind, type) else None
@@ -194,7 +202,8 @@ def aiohttp_handler(
         _check_route(route, holder, is_shared=space is not None)
         if route.needs_phrase and isinstance(holder, BrowserSession):
             _check_phrase(service)
-        # A program of a shared space never gets the personal one.
+        # A program that belongs to a shared space must never get the personal space's
+        # service, not even for daemon-wide routes.
         is_of_daemon = route.scope == "daemon" and not isinstance(holder, Program)
         if space is None or is_of_daemon:
             return await serve(service, request, holder)
@@ -220,21 +229,22 @@ def aiohttp_handler(
 
 
 def guard(service: Service) -> Middleware:
-    """Return the middleware that counts requests and turns errors into answers."""
+    """Return the middleware that counts requests and turns errors into responses."""
 
     @web.middleware
     async def guarded(request: web.Request, handler: _Handle) -> web.StreamResponse:
-        NAMED_SPACE.set(None)  # a connection has many requests
+        NAMED_SPACE.set(None)  # reset it: a connection carries many requests
         response = await _answered(request, handler, service)
         resource = request.match_info.route.resource
         pattern = "none" if resource is None else resource.canonical
         service.metrics.requests[request.method, pattern, response.status] += 1
         if service.first_run is not None:
-            # The next request may be for the daemon that takes the port over.
+            # During the first-run setup, the next request may be for the daemon that
+            # takes over this port.
             response.force_close()
         elif hdrs.X_FORWARDED_FOR in request.headers and not response.prepared:
             # A proxy would reuse the connection for other clients, but limits and
-            # revocations go by connection.
+            # revocations apply per connection.
             response.force_close()
         return response
 
@@ -244,7 +254,7 @@ def guard(service: Service) -> Middleware:
 async def _answered(
     request: web.Request, handler: _Handle, service: Service
 ) -> web.StreamResponse:
-    """Refuse other web pages, and turn every error into its problem document."""
+    """Check host, origin and URL, run the handler, and turn errors into responses."""
     try:
         origins.check_host(request, service.public_url)
     except ProblemError as error:
@@ -269,7 +279,8 @@ async def _answered(
             fault = places(error)
             logger.error("request failed: %s", fault)  # noqa: TRY400  # see there
         if request.writer.output_size:
-            # The answer has begun, so only a closed connection can show the error.
+            # Part of the response was sent, so the only way left to signal the error is
+            # to close the connection.
             message = "an answer was interrupted"
             raise ConnectionError(message) from None
         return problem_response(error)
@@ -318,7 +329,7 @@ def _check_phrase(service: Service) -> None:
 
 
 def _without_query(kind: type[msgspec.Struct]) -> msgspec.Struct | None:
-    """Return what a URL without a query means, None if that is not allowed."""
+    """Return the query struct with its defaults; None if it has a required field."""
     try:
         return msgspec.convert({}, kind)
     except msgspec.ValidationError:
@@ -376,7 +387,7 @@ def _unreadable() -> ProblemError:
 
 
 def _refused(refusal: web.HTTPException) -> ProblemError:
-    """Return an error of aiohttp itself (no route, wrong method) as a problem."""
+    """Convert an error of aiohttp itself (no route, wrong method) to a problem."""
     status = HTTPStatus(refusal.status)
     details = {
         HTTPStatus.NOT_FOUND: Message("request.no_route", "There is no such route."),

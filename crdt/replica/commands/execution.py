@@ -1,7 +1,10 @@
-"""Executes commands: checks each one, then stages its changes in a write batch.
+"""Dispatches each command to the function that validates and stages it.
 
-Rule: a function of this room either raises a `RefusedError` and has staged nothing, or
-stages the whole command.
+To stage a change is to add it to a write batch, which is committed later.
+
+Invariant: every function in this package either stages its whole command, or raises a
+`RefusedError` having staged nothing. So a refused command does not affect the other
+commands of its batch.
 """
 
 from typing import Any
@@ -158,17 +161,17 @@ def _restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
     key = NodeKey(command.key)
     if not is_key(key) or not has_branch_entry(batch.node_entries(key)):
         return restore(batch, command)
-    if is_visible(batch, key):  # it may have returned with a descendant just now
+    if is_visible(batch, key):  # a descendant's restore may have just restored it
         return Outcome(key, is_changed=False)
     outcome, keys = restore_with_map(batch, key)
-    repair_trees(batch, keys)  # its ancestors return, as they would on other devices
+    repair_trees(batch, keys)  # restore its ancestors, as other devices would
     return outcome
 
 
 def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     number, before = visible_node(batch, command.key)
     if origin_of(before) is None:
-        keep_edges(batch, number)  # links count in a thought's label, not in a note's
+        keep_edges(batch, number)  # as a note, its label's links would give no edges
     metadata = with_origin(before.metadata, command.origin)
     return replace_node(batch, number, before, metadata=metadata)
 

@@ -1,4 +1,8 @@
-"""Stages commands that make, change, delete and restore one node."""
+"""Stages the commands that create, change, delete and restore one node.
+
+Deleting moves a node to the trash; a node outside the trash is called visible. Metadata
+"of the program" are internal fields that Fractality maintains, such as a note's origin.
+"""
 
 import zlib
 from typing import Any, Final
@@ -60,7 +64,7 @@ _SPREAD_MS: Final = 3600 * 1000
 def put_node(
     batch: WriteBatch, command: PutNode | AddNode, own: Metadata | None = None
 ) -> Outcome:
-    """Stage a node; `own` are new metadata of the program."""
+    """Create or replace a node; `own` are internal metadata to add."""
     number = batch.index.keys.number(command.key)
     if isinstance(command, AddNode):
         if batch.is_visible(number):
@@ -87,7 +91,7 @@ def put_node(
 def import_node(
     batch: WriteBatch, command: ImportNode, own: Metadata | None = None
 ) -> Outcome:
-    """Stage a node from an export; `own` are new metadata of the program."""
+    """Create or replace a node from an export; `own` are internal metadata to add."""
     key = checked_node(command)
     accumulators = limits.checked_accumulators(command.accumulators)
     if isinstance(command, ImportWithOrigin):
@@ -116,7 +120,7 @@ def import_node(
 
 
 def patch_node(batch: WriteBatch, command: PatchNode) -> Outcome:
-    """Stage the fields that a command names; None removes a name of metadata."""
+    """Change the fields that the command has; None removes a metadata key."""
     number, before = visible_node(batch, command.key)
     metadata = before.metadata
     if command.metadata is not msgspec.UNSET:
@@ -140,11 +144,12 @@ def patch_node(batch: WriteBatch, command: PatchNode) -> Outcome:
 def delete_node(
     batch: WriteBatch, command: DeleteNode | SetAside | TrashMoved
 ) -> Outcome:
-    """Stage that a visible node goes to the trash."""
+    """Move a visible node to the trash."""
     number, before = visible_node(batch, command.key)
     if isinstance(command, SetAside):
         return set_aside(batch, number, before)
-    # One that was set aside can be visible again by an edit of another device.
+    # Clear the "unused" mark: a node that was set aside can have become visible again
+    # through another device's edit.
     metadata = as_used(before.metadata)
     if isinstance(command, TrashMoved):
         deleted_ms = max(before.updated_ms, batch.now_ms)
@@ -153,10 +158,11 @@ def delete_node(
 
 
 def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:
-    """Stage that a placeholder or tag goes to the trash until something links to it.
+    """Move an unused placeholder or tag to the trash, until something links to it.
 
-    Devices up to 0.5.0 count this as a deletion, and hold back all that follows many
-    within a minute. Nobody sees these times, so they are spread over the past hour.
+    Devices up to 0.5.0 count this as a deletion, and pause sync after many deletions
+    within a minute. So the deletion times, which users never see, are spread over the
+    past hour.
     """
     earlier_ms = zlib.crc32(before.key.encode()) % _SPREAD_MS if batch.has_others else 0
     deleted_ms = max(batch.now_ms - earlier_ms, 0)
@@ -165,7 +171,7 @@ def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:
 
 
 def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
-    """Stage that a node comes back from the trash, if it is not too late."""
+    """Restore a node from the trash, unless it has expired."""
     number = batch.index.keys.number(command.key)
     before = batch.node(number)
     if before is None or before.deleted_ms is None:
@@ -187,9 +193,10 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
 
 
 def revive(batch: WriteBatch, number: int, before: Node) -> None:
-    """Stage that a node comes back from the trash as by an edit that crossed its way.
+    """Bring a node back from the trash in the way that a concurrent edit would.
 
-    A restore would say that it is wanted beside the node that it has become.
+    An ordinary restore would declare that the node is wanted in addition to its
+    successor, the node into which it was renamed or merged.
     """
     after = msgspec.structs.replace(
         before,
@@ -202,9 +209,9 @@ def revive(batch: WriteBatch, number: int, before: Node) -> None:
 
 
 def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
-    """Stage metadata of a node that belongs to the program; None removes a name."""
+    """Patch the metadata of an internal, unlisted node; None removes a key."""
     limits.check_metadata(shown_metadata(command.metadata))
-    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
+    batch.past.begin(UNDO_REQUEST)  # not a user's action, so keep it out of undo
     key, now = command.key, batch.now_ms
     number = batch.index.keys.number(key)
     before = batch.node(number)
@@ -218,7 +225,7 @@ def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
 
 
 def pulse(batch: WriteBatch, command: Pulse) -> Outcome:
-    """Stage energy for a visible node."""
+    """Add energy to a visible node."""
     limits.check_energy(command.energy)
     number, node = visible_node(batch, command.key)
     if command.energy == 0:
@@ -230,7 +237,7 @@ def pulse(batch: WriteBatch, command: Pulse) -> Outcome:
 def replace_node(
     batch: WriteBatch, number: int, before: Node, **changes: Any
 ) -> Outcome:
-    """Stage `before` with changes; a node in the trash is restored by default."""
+    """Stage `before` with `changes`. Unless they set `deleted_ms`, it is restored."""
     after = msgspec.structs.replace(
         before,
         updated_ms=max(before.updated_ms, batch.now_ms),
@@ -246,13 +253,13 @@ def replace_node(
 def to_trash(
     batch: WriteBatch, number: int, before: Node, metadata: Metadata
 ) -> Outcome:
-    """Stage a node as deleted now, with these metadata."""
+    """Move a node to the trash now, with these metadata."""
     deleted_ms = max(before.updated_ms, batch.now_ms)
     return replace_node(batch, number, before, deleted_ms=deleted_ms, metadata=metadata)
 
 
 def visible_node(batch: WriteBatch, key: str) -> tuple[int, Node]:
-    """Return a node with its number, or raise `NotFoundError`."""
+    """Return the number and the node for a visible key, or raise `NotFoundError`."""
     number = batch.index.keys.number(key)
     node = batch.node(number)
     if node is None or node.deleted_ms is not None or key in UNLISTED:
@@ -261,7 +268,7 @@ def visible_node(batch: WriteBatch, key: str) -> tuple[int, Node]:
 
 
 def absence(batch: WriteBatch, number: int, key: str, field: str = "") -> NotFoundError:
-    """Return the error for a node that is not visible, with the batch's changes."""
+    """Return the error for a node that is missing, or in the trash, in this batch."""
     node = batch.node(number)
     is_in_trash = (
         node is not None
@@ -274,7 +281,7 @@ def absence(batch: WriteBatch, number: int, key: str, field: str = "") -> NotFou
 
 
 def checked_node(command: PutNode | AddNode | ImportNode) -> NodeKey:
-    """Check the fields of a node; return its key, or raise `InvalidError`."""
+    """Validate a command's fields; return its key, or raise `InvalidError`."""
     key = check_key(command.key)
     if key in UNLISTED:
         raise InvalidError(
@@ -291,7 +298,7 @@ def checked_node(command: PutNode | AddNode | ImportNode) -> NodeKey:
 def made_node(
     command: PutNode | AddNode | ImportNode, now_ms: int, own: Metadata | None = None
 ) -> Node:
-    """Return what a command makes if no node has its key; its fields are checked."""
+    """Return the new node that a command describes; the caller has validated it."""
     created_ms, updated_ms, version = now_ms, now_ms, 1
     if isinstance(command, ImportNode):
         created_ms, version = command.created_ms, command.version
@@ -309,7 +316,7 @@ def made_node(
 
 
 def from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
-    """Restore a node, with those that were set aside as it did not link to them."""
+    """Restore a node, and the unused placeholders and tags that it links to."""
     outcome = replace_node(batch, number, before, metadata=as_used(before.metadata))
     edges = batch.index.edges
     waiting = list(edges.outgoing(number))
@@ -327,7 +334,7 @@ def from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
 
 
 def _patched(metadata: Metadata, patch: Metadata) -> Metadata:
-    """Return metadata with a patch. The nulls that they have are empty properties."""
+    """Apply a patch to metadata. An existing None is an empty property, and stays."""
     return {
         name: value
         for name, value in (metadata | patch).items()
@@ -336,9 +343,10 @@ def _patched(metadata: Metadata, patch: Metadata) -> Metadata:
 
 
 def _with_edited_front(before: Node, metadata: Metadata) -> Metadata:
-    """Return new metadata of a note, with the same change in its front matter.
+    """Return a note's new metadata, with the same change made in its front matter.
 
-    Else each device would edit those lines itself, and older releases in another style.
+    Otherwise each device would rewrite those lines itself, and older releases would use
+    a different style.
     """
     origin = origin_of(before)
     if origin is None or not origin.front:
@@ -349,14 +357,15 @@ def _with_edited_front(before: Node, metadata: Metadata) -> Metadata:
 
 
 def _lasting_metadata(before: Node) -> Metadata:
-    """Return what stays when all metadata are replaced: nothing of one in the trash."""
+    """Return the internal metadata that survive a replacement; none from the trash."""
     return {} if before.deleted_ms is not None else program_metadata(before.metadata)
 
 
 def _emptied(batch: WriteBatch, number: int) -> Node | None:
-    """Return the node whose key a new one gets, None if there is none.
+    """Return the node that a put will replace, or None if the key is free.
 
-    One in the trash loses its text and edges: only `RestoreNode` brings them back.
+    If that node is in the trash, its text and edges are deleted first. Reusing a key
+    must not bring them back; only `RestoreNode` does that.
     """
     before = batch.node(number)
     if before is None or before.deleted_ms is None:

@@ -1,13 +1,16 @@
 """Collects the rows and energies that a write batch changes, then writes them at once.
 
+Energy is measured in ATP, and stored as a *landmark*: a number that stays constant
+while the energy decays (see `crdt.graph.energy`).
+
 Rules of this file:
 
-1. `write_batch` decides the values of rows. This file collects them,
-   writes them in a fast order, and shows them to readers after the commit.
-2. A node gets 1 ATP when it is created. This decays by the present half-life of its
-   network. If the half-life or the network changes, the energy is computed anew.
-3. A pulse decays by the half-life that the network has on this device at the time of
-   the pulse, and keeps this half-life.
+1. `write_batch` decides the values of rows. This file collects them, writes them in an
+   efficient order, and makes them visible to readers after the commit.
+2. A node gets 1 ATP when it is created, which decays by the current half-life of its
+   network. If the half-life or the network changes, the energy is recomputed.
+3. A pulse keeps the half-life that its network had on this device at the time of the
+   pulse.
 """
 
 from collections.abc import Sequence
@@ -58,15 +61,15 @@ class StagedRows(msgspec.Struct, eq=False):
     new_types: list[tuple[int, str]] = []
     landmarks: dict[int, Landmarks] = {}
     half_lives: dict[str, int] = {}
-    """Of networks whose settings the batch may change, in hours."""
+    """The half-lives, in hours, of networks whose settings the batch may change."""
     texts: set[int] = set()
-    """Nodes whose label or body changed: they are embedded and indexed anew."""
+    """Nodes whose label or body changed, and which need embedding and indexing."""
     properties: set[int] = set()
-    """Nodes of which the index needs another label or other properties."""
+    """Nodes whose label or properties must be updated in the full-text index."""
     bodies: dict[int, str] = {}
     """New texts of bodies."""
     _states: dict[int, int] = {}
-    """The state column of each changed node, when the rows are written."""
+    """The state column of each changed node; `write` fills it for `show`."""
     _indexed_texts: list[str] = []
 
     def is_visible(self, index: GraphIndex, number: int) -> bool:
@@ -86,8 +89,8 @@ class StagedRows(msgspec.Struct, eq=False):
     ) -> None:
         """Write all rows, in the caller's transaction.
 
-        Most batches have one or two kinds of rows: a statement costs much, also without
-        rows.
+        Most batches have only one or two kinds of rows. The other statements are
+        skipped, because a statement is costly even without rows.
         """
         new = set(self.new_nodes)
         if new:
@@ -124,7 +127,7 @@ class StagedRows(msgspec.Struct, eq=False):
         self._log_states(connection, index, new)
 
     def show(self, index: GraphIndex) -> None:
-        """Show the rows to readers of the index, after the commit."""
+        """Apply the changes to the in-memory index, after the commit."""
         index.set_all_landmarks(self.landmarks)
         index.vocabulary.note(self._indexed_texts)
         for network, half_life in self.half_lives.items():
@@ -136,16 +139,16 @@ class StagedRows(msgspec.Struct, eq=False):
             edge_states[number] = edge_state(edges[number])
 
     def forget(self) -> None:
-        """Free many rows one by one, when they are written and shown.
+        """Free the rows one by one, once they are written and shown.
 
-        Python would free all of them at once, while every other thread waits.
+        Freeing a large dict at once would hold the GIL and stall every other thread.
         """
         for rows in (self.nodes, self.edges, self.landmarks):
             while rows:
                 rows.popitem()
 
     def undo(self, index: GraphIndex) -> None:
-        """Remove the new numbers from the index."""
+        """Roll back the index: remove the numbers that this batch added."""
         index.truncate(
             len(index.keys) - len(self.new_nodes),
             len(index.edges) - len(self.new_edges),
@@ -182,7 +185,7 @@ class StagedRows(msgspec.Struct, eq=False):
             for number in sorted(numbers)
             if (node := self.nodes.get(number)) is not None
         ]
-        # The text index has nothing of what was a ghost until now.
+        # A former ghost has no entry in the full-text index that needs replacing.
         states = index.states
         new = [row for row in rows if states[row[0]] == GHOST]
         old = [row for row in rows if states[row[0]] != GHOST]
@@ -192,9 +195,10 @@ class StagedRows(msgspec.Struct, eq=False):
     def _log_states(
         self, connection: apsw.Connection, index: GraphIndex, new: set[int]
     ) -> None:
-        """List the rows that a saved index must read again at start.
+        """Record the rows that are stale in the saved index, to reload at startup.
 
-        It has states and energies, and most changes of known rows are of neither.
+        The saved index holds only states and energies, which most changes do not
+        affect.
         """
         states = index.states
         changed = {n for n, state in self._states.items() if states[n] != state}
@@ -220,12 +224,12 @@ class StagedEnergy(msgspec.Struct, eq=False):
     device: DeviceId
     now_ms: int
     _is_used: bool | None = None
-    """Whether anybody ever gave a node energy; None if not known yet."""
+    """Whether any node was ever given energy; None if not known yet."""
     _given_ghosts: set[int] = set()
     """Nodes that may have energy, though they were ghosts in this batch."""
 
     def has_any(self, number: int) -> bool:
-        """Whether somebody gave a node energy."""
+        """Whether a node was ever given energy."""
         return bool(self._given(number))
 
     def half_life(self, network: str) -> int:
@@ -270,7 +274,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
         )
 
     def pulse(self, number: int, node: Node, amount: float) -> tuple[int, float]:
-        """Stage energy that the person gives to a node on this device.
+        """Stage energy that the user adds to a node on this device.
 
         Returns this device's new accumulator: (half-life, landmark).
         """
@@ -281,8 +285,8 @@ class StagedEnergy(msgspec.Struct, eq=False):
             is_usable = energy.is_possible(before, self.now_ms, half_life)
             if is_usable or half_life == energy.MAX_HALF_LIFE:
                 break
-            # This clock was once far ahead. What it filled then counts for nothing
-            # yet, and so would a pulse that is added to it.
+            # The accumulator was written while the clock was far ahead, so it is
+            # ignored for now, and a pulse added to it would be, too. Use the next one.
             half_life += 1
         landmark = energy.add_pulse(before, amount, self.now_ms, half_life)
         write_landmark(self.connection, place, landmark)
@@ -299,8 +303,8 @@ class StagedEnergy(msgspec.Struct, eq=False):
     ) -> bool:
         """Stage energy from another device or a file; return whether it is new.
 
-        `accumulator` is (device that gave it, half-life, landmark), as `author` says,
-        which is the local number of a device.
+        `accumulator` is (the device that gave the energy, half-life, landmark).
+        `author` is the local number of the device that reports it.
         """
         device, half_life, landmark = accumulator
         place = number, self.number(device), half_life, author
@@ -320,7 +324,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
         return OWN_DEVICE if is_own else device_number(self.connection, device)
 
     def holds(self, number: int, device: DeviceId, half_life: int) -> float:
-        """Return the landmark that a device itself says that it gave a node."""
+        """Return the landmark that a device reported for its own pulses on a node."""
         giver = self.number(device)
         return read_landmark(self.connection, (number, giver, half_life, giver))
 
@@ -328,8 +332,8 @@ class StagedEnergy(msgspec.Struct, eq=False):
         """Stage the energies of all nodes whose network changed its half-life."""
         if not self.rows.half_lives:
             return
-        # Nodes of this batch may have energy computed with a half-life that the batch
-        # then changed again.
+        # Nodes in this batch may have an energy that was computed with a half-life
+        # which the batch changed afterwards.
         touched = self.rows.nodes.keys() | self.rows.landmarks.keys()
         for number in touched:
             node = self._node(number)
@@ -349,7 +353,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
                     )
 
     def _given(self, number: int) -> Sequence[Accumulator]:
-        """Return the energy that a node was given."""
+        """Return the stored energy accumulators of a node."""
         if self._is_used is None:
             query = "SELECT EXISTS (SELECT 1 FROM energy)"
             self._is_used = self.connection.execute(query).fetchall() == [(1,)]

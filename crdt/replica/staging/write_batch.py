@@ -1,10 +1,15 @@
-"""Collects the changes of several commands, to write them in one transaction.
+"""The unit of work: collects changes in memory, to commit them in one transaction.
+
+A change has two forms. *Entries* go into the Yjs shards and sync, while *rows* go into
+the read model. Nodes and edges are addressed by their local row *number*. A *ghost* is
+a key that has a number but no node, such as the target of an edge that arrived first.
 
 Rules of this file:
-1. A refused command has staged nothing: callers first check, then stage.
-2. Later commands of the batch see what earlier ones staged. Readers of the graph see it
-   only after the commit, when `rows.show` was called.
-3. If the commit fails, `rows.undo` gives new numbers back to the index.
+
+1. A refused command has staged nothing, because callers validate before they stage.
+2. Later commands in the batch see what earlier ones staged. Readers of the graph see it
+   only after the commit, once `rows.show` has been called.
+3. If the commit fails, `rows.undo` removes the new numbers from the index.
 """
 
 from collections import Counter, defaultdict
@@ -73,19 +78,21 @@ from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.versions import VersionKind
 
 PIECE_CHARACTERS: Final = 256 * 1024
-"""Entries with more are written in several pieces, so that an envelope has room."""
+"""Longer entries are split over several updates, so that each fits into an envelope."""
 EDIT_MS = 60_000
-"""Changes of a body within this time are one change of its node."""
+"""Edits of a body within this interval count as one change of its node."""
 _TURN_MS = 1_000
-"""The same after another device's change: two editors must not note each letter."""
+"""The interval after a remote change, so that two typists do not record every key."""
 ChangeOrigin: TypeAlias = tuple[int, int]
-"""(local number of a device, sequence of its envelope); of this device, number 0, the
-sequence is 0 until the envelope is sealed."""
+"""(local number of a device, sequence of its envelope).
+
+This device has the number 0, and its sequence is 0 until the envelope is sealed.
+"""
 
 
 @dataclass(slots=True, eq=False)
 class WriteBatch:
-    """The staged changes of some commands, or of other devices' envelopes."""
+    """The staged changes of local commands, or of other devices' envelopes."""
 
     connection: apsw.Connection
     index: GraphIndex
@@ -106,35 +113,35 @@ class WriteBatch:
         default_factory=lambda: defaultdict(dict)
     )
     shards_to_thaw: set[ShardNumber] = field(default_factory=set)
-    """Shards that may already have some of the entries, so that they must be loaded."""
+    """Shards that must be loaded, because they may already have some of the entries."""
     rows: StagedRows = field(default_factory=StagedRows)
     early: EarlyEdges = field(kw_only=True)
     shards: Shards = field(kw_only=True)
     created: list[ShardChange] = field(default_factory=list)
-    """What the shards have got already, for the journal."""
+    """Updates that were already added to the shards, and still go into the journal."""
     awaited: AwaitedNodes = field(kw_only=True)
     versions: TextVersions = field(kw_only=True)
     mixtures: Mixtures = field(kw_only=True)
     is_delayed: bool = True
     """Whether the envelope that is being staged had to wait for a connection."""
     origin: ChangeOrigin | None = None
-    """The envelope that is being staged; None while no other device reads."""
+    """The envelope that is being staged; None while no other device reads the graph."""
     origins: dict[int, ChangeOrigin] = field(default_factory=dict)
     """The envelope with the last change of each node, by number."""
     skips_envelope: bool = False
-    """Whether this device counts an envelope that others cannot get."""
+    """Whether this batch leaves a gap in the chain; see `Outbox.skip_envelope`."""
     skipped: Sequence[Beginning] = ()
-    """What counts as written in that envelope."""
+    """What is recorded as the content of the skipped envelope."""
     _has_bodies: bool | None = None
     """Whether any node has a body; None if not known yet."""
     deletions: list[Deletion] = field(default_factory=list)
-    """The nodes that it moves to the trash, or marks there as not deleted."""
+    """The nodes that the batch moves to the trash, or marks there as not deleted."""
     joined: list[JoinedText] = field(default_factory=list)
-    """Texts in which words or lines met that belong apart."""
+    """Texts in which a merge ran words or lines together that must be separated."""
     joined_characters: int = 0
-    """How many characters these texts have together."""
+    """The total length of these texts."""
     unchecked: set[NodeKey] = field(default_factory=set)
-    """Nodes whose place in a tree the merged changes may have spoilt."""
+    """Nodes whose position in a tree must be checked after the merged changes."""
     counts: StagedCounts = field(init=False)
     energy: StagedEnergy = field(init=False)
     past: StagedPast = field(init=False)
@@ -154,7 +161,7 @@ class WriteBatch:
 
     @property
     def handovers(self) -> Handovers:
-        """Which nodes have taken others over, with the changes of the batch."""
+        """The record of which nodes replaced others, including the staged changes."""
         return Handovers(
             self.node_entries,
             lambda key: self.node(self.index.keys.number(key)),
@@ -167,14 +174,17 @@ class WriteBatch:
         ]
 
     def node(self, number: int) -> Node | None:
-        """Return a node with the changes of the batch, None for 0 and for a ghost."""
+        """Return a node including staged changes; None for number 0 and for a ghost."""
         if number in self.rows.nodes:
             return self.rows.nodes[number]
         is_ghost = self.index.states[number] == GHOST
         return None if is_ghost else read_node(self.connection, number)
 
     def heir(self, node: Node) -> int:
-        """Return the visible node that one in the trash has become in the end, or 0."""
+        """Return the number of a deleted node's visible successor, or 0.
+
+        The successor is found by following the node's renames and merges.
+        """
         passed = set[NodeKey]()
         present: Node | None = node
         while present and (key := became(present)) and key not in passed:
@@ -199,7 +209,7 @@ class WriteBatch:
         return self.bodies.text(number) if self.has_body(number) else ""
 
     def has_more(self, number: int) -> bool:
-        """Whether a ghost has a text or energy, which came before the node itself."""
+        """Whether a ghost has a text or energy that arrived before the node itself."""
         return self.has_body(number) or self.energy.has_any(number)
 
     def written(self, number: int) -> int:
@@ -217,7 +227,7 @@ class WriteBatch:
         return read_edge(self.connection, self.index, number) if number else None
 
     def ensure_number(self, key: NodeKey) -> int:
-        """Return the number of a key; make an unknown key a new ghost."""
+        """Return the number of a key; an unknown key becomes a ghost."""
         number = self.index.keys.number(key)
         if number == 0:
             number = self.index.add_node(key)
@@ -228,9 +238,9 @@ class WriteBatch:
     def ensure_numbers(
         self, keys: Iterable[NodeKey], *, is_by_shard: bool = False
     ) -> dict[str, int]:
-        """Return the numbers of many keys; make unknown keys new ghosts.
+        """Return the numbers of many keys; unknown keys become ghosts.
 
-        `is_by_shard` gives the ghosts their numbers in the order of their shards.
+        With `is_by_shard`, new ghosts are numbered in the order of their shards.
         """
         wanted = dict.fromkeys(keys)
         numbers = self.index.keys.find_all(wanted)
@@ -241,7 +251,7 @@ class WriteBatch:
         return numbers
 
     def add_ghosts(self, unknown: Sequence[NodeKey]) -> range:
-        """Return new numbers for keys that are unknown, each once."""
+        """Add ghosts for distinct unknown keys; return their numbers."""
         new = self.index.add_nodes(unknown)
         self.rows.nodes.update(dict.fromkeys(new))
         self.rows.new_nodes += new
@@ -262,7 +272,7 @@ class WriteBatch:
         prefix = node_prefix(node.key)
         entries = created_entries(node, self.client_id)
         if number:
-            # A ghost: changes by other devices may have come before the node.
+            # The key is a ghost, so remote changes to it may have arrived already.
             self.shards_to_thaw.add(shard)
             held = self._present_entries(shard, NODES, prefix)
             if held:
@@ -277,9 +287,9 @@ class WriteBatch:
         return number
 
     def change_node(self, number: int, before: Node, after: Node) -> None:
-        """Stage a change of a node, and its entries."""
+        """Stage a local change of a node: both its entries and its row."""
         if before.deleted_ms is not None and after.deleted_ms is None:
-            # Somebody wants it beside the one that it had become.
+            # A restore means that the node is wanted in addition to its successor.
             forget_given(self.connection, HANDED_OVER, after.key)
             if (
                 became(before)
@@ -290,7 +300,8 @@ class WriteBatch:
         if after.deleted_ms is not None:
             written = self.written(number) + len(self.index.edges.outgoing(number))
             if self.has_others and not is_unused(after):
-                # Another device may set it aside at the same time: this one decides.
+                # Write the "used" state explicitly, so that this deletion wins if
+                # another device sets the node aside concurrently.
                 known = msgspec.structs.replace(
                     before, metadata=as_unused(before.metadata)
                 )
@@ -300,10 +311,10 @@ class WriteBatch:
         self.set_node(number, before, after)
 
     def note_edit(self, number: int) -> None:
-        """Stage that a body is changed now, which is a change of its node.
+        """Update a node's modification time and version because its body was edited.
 
-        While somebody writes, this is noted once a minute: each time costs an entry.
-        It is noted sooner if the node would else name another device as its author.
+        Each update costs an entry, so it is throttled to one per minute while the user
+        types. It happens sooner if another device is recorded as the last author.
         """
         before = self.node(number)
         if before is None or (age_ms := self.now_ms - before.updated_ms) < _TURN_MS:
@@ -315,7 +326,7 @@ class WriteBatch:
             before,
             updated_ms=self.now_ms,
             version=version,
-            has_body=self.has_body(number),  # `before` can be from before the change
+            has_body=self.has_body(number),  # `before` may predate the edit
         )
         self.write_entries(after.key, body_stamp(after, self.device))
         self.set_node(number, before, after)
@@ -362,12 +373,12 @@ class WriteBatch:
         self.events.append(Event(kind, after.key))
 
     def set_new_node(self, number: int, node: Node) -> None:
-        """Stage the row of a node that was a ghost, which may have a text."""
+        """Stage the row of a node that was a ghost, and so may already have a text."""
         has_body = self.has_body(number)
         self.set_node(number, None, msgspec.structs.replace(node, has_body=has_body))
 
     def fold_again(self, number: int) -> None:
-        """Stage a node in the trash anew after its body has changed."""
+        """Recompute a deleted node from its entries, as a body edit may restore it."""
         before = self.node(number)
         if before is None or before.deleted_ms is None:
             return
@@ -386,7 +397,7 @@ class WriteBatch:
                 self.unchecked.add(after.key)
 
     def make_ghost(self, number: int, before: Node) -> None:
-        """Stage that a node becomes a ghost again, of which only the key is left."""
+        """Turn a node back into a ghost, so that only its key remains."""
         self.rows.rescoped.setdefault(number, before)
         self.past.note_node(number, before, None)
         self.rows.nodes[number] = None
@@ -427,9 +438,9 @@ class WriteBatch:
         return number
 
     def change_edge(self, number: int, before: Edge, after: Edge) -> None:
-        """Stage a change of an edge, and its entries."""
+        """Stage a local change of an edge: both its entries and its row."""
         if before.is_deleted:
-            # Another device may have deleted the base entry as well.
+            # Write the base entry again, because another device may have deleted it.
             prefix = edge_prefix(after.source, after.id)
             shard = self._shard(after.source)
             self.entries[shard][EDGES, prefix] = new_edge_value(after)
@@ -493,9 +504,9 @@ class WriteBatch:
     def write_text(
         self, number: int, key: NodeKey, changed: Callable[[str], str]
     ) -> bool:
-        """Stage a whole text as the body of a node; return whether it changes it.
+        """Replace the whole body of a node; return whether the text changed.
 
-        `changed` returns the new text for the present one.
+        `changed` maps the present text to the new one.
         """
         if not self.bodies.has(number):
             return self._write_first_text(number, key, changed(""))
@@ -517,7 +528,7 @@ class WriteBatch:
         return True
 
     def _write_first_text(self, number: int, key: NodeKey, text: str) -> bool:
-        """Do the same as `write_text` for a body in which nobody wrote before."""
+        """Like `write_text`, for a body that has never been written."""
         if not text:
             return False
         self.past.note_text(number, "", is_typed=False)
@@ -537,7 +548,7 @@ class WriteBatch:
         self.set_body(number, text, hashes, (edit,))
 
     def pulse(self, number: int, node: Node, amount: float) -> None:
-        """Stage energy that the person gives to a node on this device."""
+        """Stage energy that the user adds to a node on this device."""
         half_life, landmark = self.energy.pulse(number, node, amount)
         spent = ((node.key, landmark),)
         self.changes.append(energy_change(self.device, half_life, spent))
@@ -548,7 +559,7 @@ class WriteBatch:
     def import_energy(
         self, number: int, device: DeviceId, half_life: int, landmark: float
     ) -> bool:
-        """Stage an accumulator from a file, if it is new and its date can be right.
+        """Stage an imported energy accumulator, if it is new and its time is plausible.
 
         Returns whether it was staged.
         """
@@ -594,7 +605,7 @@ class WriteBatch:
         return self._present_entries(self._shard(key), NODES, node_prefix(key))
 
     def edge_entries(self, edge: Edge) -> Entries:
-        """Return the overlays of an edge, with the changes of the batch."""
+        """Return the entries that override an edge's base, including staged ones."""
         prefix = edge_prefix(edge.source, edge.id) + SEPARATOR
         return self._present_entries(self._shard(edge.source), EDGES, prefix)
 

@@ -1,4 +1,9 @@
-"""Routes of nodes: create, read, change, delete and restore; neighbours and paths."""
+"""API routes for nodes: create, read, change, delete, restore, neighbours and paths.
+
+A handler that writes builds a command, and awaits the writer thread (`owner`), so the
+change is durable before the response is sent. A single node is read on the event loop,
+and lists are read in a reader thread (`service.read`).
+"""
 
 import base64
 import binascii
@@ -55,20 +60,20 @@ _WRONG_CURSOR: Final = Message(
     "request.invalid_cursor", "must be the 'next' value of an earlier answer"
 )
 _MAX_DIGITS: Final = 10
-"""Of the number of an edge."""
+"""The most digits in a numeric cursor, which is the number of an edge."""
 _MOMENT: Final = re.compile(r"([0-9]{1,15}) ([0-9]{1,15})", re.ASCII)
 _Asked: TypeAlias = AnyCommand | EditTree | EditText
 
 
 async def write(call: Call, command: _Asked) -> Outcome:
-    """Execute a command durably, only once for each idempotency key."""
+    """Execute a command durably, at most once for each idempotency key."""
     return await call.service.owner.write(asked(call, command))
 
 
 def asked(call: Call, command: _Asked) -> _Asked | Once:
-    """Return what carries out a command only once for each idempotency key.
+    """Validate a command, and wrap it in `Once` if the request has an idempotency key.
 
-    Each program has keys of its own: it cannot use up those of others.
+    Keys are namespaced by program, so one program cannot use up the keys of another.
     """
     check_asked(command)
     key = call.request.headers.get(_IDEMPOTENCY_KEY)
@@ -93,12 +98,12 @@ def asked(call: Call, command: _Asked) -> _Asked | Once:
 
 
 def document(call: Call, node: Node) -> shapes.NodeDocument:
-    """Return a node as a document, with its current energy."""
+    """Return the API representation of a node, with its current energy."""
     return documents(call, [node])[0]
 
 
 def documents(call: Call, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
-    """Return nodes as documents, with their current energy."""
+    """Return the API representations of nodes, with energy and replication status."""
     service = call.service
     keys = [node.key for node in nodes]
     call.shown.update(keys)
@@ -129,7 +134,7 @@ def documents(call: Call, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
 def _replication(
     node: tuple[int, bool], relays: int, file: tuple[int, bool] | None
 ) -> shapes.Replication:
-    """Return where a node is, for which its file counts, too."""
+    """Return how many devices have a node; an attachment needs its file, too."""
     count, is_pending = node
     if file is not None:
         count, is_pending = min(count, file[0]), is_pending or file[1]
@@ -138,12 +143,12 @@ def _replication(
 
 
 def encode_cursor(place: str) -> str:
-    """Return the cursor for a place in a list."""
+    """Encode a position in a list as an opaque cursor."""
     return base64.urlsafe_b64encode(place.encode()).decode().rstrip("=")
 
 
 def decode_cursor(cursor: str | None) -> str:
-    """Return the place of a cursor, or an empty string for the beginning."""
+    """Return the position in a cursor, or an empty string for the first page."""
     if cursor is None:
         return ""
     try:
@@ -155,7 +160,7 @@ def decode_cursor(cursor: str | None) -> str:
 
 
 def decode_number(cursor: str | None) -> int:
-    """Return the number of a cursor, or 0 for the beginning."""
+    """Return the number in a cursor, or 0 for the first page."""
     place = decode_cursor(cursor) or "0"
     if not place.isascii() or not place.isdigit() or len(place) > _MAX_DIGITS:
         raise InvalidError("cursor", _WRONG_CURSOR)
@@ -365,7 +370,7 @@ async def _recent(
 
 
 def _decode_moment(cursor: str | None) -> TimePlace | None:
-    """Return the place of a cursor in a list by time, None for the beginning."""
+    """Return the position in a cursor of a list by time; None for the first page."""
     if cursor is None:
         return None
     found = _MOMENT.fullmatch(decode_cursor(cursor))
@@ -429,7 +434,7 @@ async def _energetic(call: Call, query: shapes.NeighboursQuery) -> web.Response:
 async def _edges_of(
     call: Call, query: shapes.NeighboursQuery, neighbours: Sequence[shapes.NodeDocument]
 ) -> dict[str, list[shapes.EdgeDocument]]:
-    """Return the edges to each neighbour by its key, if somebody asks for them."""
+    """Return the edges to each neighbour, by its key, if the query asks for them."""
     if not query.edges:
         return {}
     keys = [each.key for each in neighbours]
@@ -491,7 +496,7 @@ async def get_stream(call: Call, query: shapes.StreamQuery) -> web.Response:
 
 
 def bounds(since: str | None, until: str | None) -> tuple[int, int]:
-    """Return the first and the last time of a requested history, in ms."""
+    """Parse a requested time range into ms; a missing bound is unlimited."""
     return (
         0 if since is None else parse_time(since, "since"),
         MAX_TIME_MS if until is None else parse_time(until, "until"),
@@ -499,7 +504,7 @@ def bounds(since: str | None, until: str | None) -> tuple[int, int]:
 
 
 def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
-    """Return the points of a history as a document."""
+    """Return the API representation of an energy history."""
     return shapes.StreamDocument(
         [
             shapes.StreamPoint(
@@ -547,7 +552,7 @@ async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
     `source`, keeps what others wrote since then.
     """
     text = await read_text(call)
-    base = ",".join(matched_tags(call.request))  # several are no base, and get 409
+    base = ",".join(matched_tags(call.request))  # several tags match no base: 409
     kind = CreateBody if only_creates(call.request) else PutBody
     service, node = call.service, call.service.reader.node(call.path["key"])
     is_linked = query.links is not None or bool(file_name(node))
@@ -559,8 +564,9 @@ async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
         await service.wikilinks.link_edited(
             node.key, former, placeholders=query.links != "existing"
         )
-    # Not the tag of a merged text: the writer has not seen that, and its next write
-    # with that tag would delete what others wrote.
+    # Return the tag of the text that was sent, not of the merged text. The client has
+    # not seen the merged text, so its next write with that tag would delete what others
+    # wrote.
     headers = etag_header(text_tag(text))
     return web.Response(status=HTTPStatus.NO_CONTENT, headers=headers)
 

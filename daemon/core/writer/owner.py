@@ -1,16 +1,18 @@
-"""Runs the replica in a thread of its own, and hands it work from the event loop.
+"""Runs the replica in its own thread, and passes work to it from the event loop.
 
-Writes that arrive in one turn of the event loop, or during a commit, go together into
-the next one (group commit). So under load many writes share one flush to the disk, and
-a single write is flushed at once. When there is no work, the thread maintains the store
-(`upkeep`).
+This writer thread is called the owner. Writes that arrive in the same iteration of the
+event loop, or during a commit, share the next transaction (group commit). So under load
+many writes share one fsync, while a single write is committed at once. When there is no
+work, the thread maintains the store (`upkeep`).
 
 Rules of this file:
+
 1. Only this thread uses the replica, from opening to closing.
 2. The queue is bounded: a caller that finds it full waits (back-pressure).
-3. Watchers are told of every commit, in order. When an awaited write returns, it is
-   durable and they were told.
-4. Work wakes each thread once: what became of it goes to the event loop in one call.
+3. Listeners are notified of every commit, in order. When an awaited write returns, it
+   is durable and the listeners have been notified.
+4. A piece of work wakes each thread only once: its commit and its results go back to
+   the event loop in one call.
 """
 
 import asyncio
@@ -42,14 +44,13 @@ Result = TypeVar("Result")
 MAX_WAITING: Final = 1024
 MAX_GROUP: Final = 2_000
 _EVENTS_AT_ONCE: Final = 2_000
-"""All watchers together take 1 ms for so many."""
+"""Events per notification. All listeners together need about 1 ms for this many."""
 _LATELY_MS: Final = 5_000
 _BUSY_FACTOR: Final = 10
 _MOST_BUSY_MS: Final = 10_000
-"""After work that took long, more may come for so many times as long, or at most so
-long."""
+"""After work, the thread counts as busy for 10 times its duration, up to this limit."""
 _TAKING_MS: Final = 3_000
-"""So long after a sign that another device takes very much, more signs may come."""
+"""How long the thread counts as busy after each call of `note_taking`."""
 _CLOSED: Final = Message(
     "daemon.stopping", "The store is closed; Fractality is stopping."
 )
@@ -72,11 +73,11 @@ class _Task(msgspec.Struct):
 _Work: TypeAlias = _Writes | _Task | None
 """None asks the thread to end."""
 _Answer: TypeAlias = tuple["asyncio.Future[Any]", Any, BaseException | None]
-"""Whom to answer, and the result or the error."""
+"""The future that a caller awaits, and the result or the error to set on it."""
 
 
 class Owner:
-    """Runs a replica in a thread of its own."""
+    """The writer thread, which has exclusive use of the replica."""
 
     def __init__(
         self,
@@ -91,12 +92,12 @@ class Owner:
         self._monotonic_ms = monotonic_ms
         self._tell = tell
         self.last_state: ReplicaState | None = None
-        """The state after the last commit that was told, for a watcher that is new."""
+        """The state of the last notified commit, from which a new listener starts."""
         self._arrived: list[_Work] = []
-        """Work of this turn of the event loop."""
+        """Work submitted in this iteration of the event loop, not yet queued."""
         self._queue: queue.SimpleQueue[Sequence[_Work]] = queue.SimpleQueue()
         self._taken: deque[_Work] = deque()
-        """Work that the thread has taken from the queue and not begun yet."""
+        """Work that the thread has taken from the queue but not started."""
         self._room = asyncio.Semaphore(MAX_WAITING)
         self._thread = threading.Thread(target=self._run, name="owner")
         self._opened: Future[Replica] = Future()
@@ -107,8 +108,7 @@ class Owner:
         self._refusal: StoreError | None = None
         self._ended = asyncio.Event()
         self._untold: deque[tuple[Committed | None, Sequence[_Answer]]] = deque()
-        """Commits of which the watchers must be told, and who is answered after each.
-        """
+        """Commits still to be notified, each with the callers to answer after it."""
 
     async def __aenter__(self) -> Self:
         """Open the replica in its thread, or raise the error that prevented it."""
@@ -127,7 +127,7 @@ class Owner:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Let the thread finish its work and close the replica, then tell the rest."""
+        """Finish the queued work, close the replica, and send the last notices."""
         self._arrived.append(None)
         self._pass_on()
         await asyncio.to_thread(self._thread.join)
@@ -139,7 +139,7 @@ class Owner:
             raise self._failure
 
     def _refuse_late_work(self) -> None:
-        """Answer those who asked while the thread was ending."""
+        """Fail the work that was submitted while the thread was ending."""
         self._pass_on()
         while not self._queue.empty():
             self._taken.extend(self._queue.get_nowait())
@@ -148,7 +148,7 @@ class Owner:
                 work.done.set_exception(StoreError(_CLOSED))
 
     async def write(self, command: Executable) -> Outcome:
-        """Carry out one command durably, or raise the `RefusedError`."""
+        """Execute one command durably, or raise its `RefusedError`."""
         (outcome,) = await self.write_all((command,))
         if isinstance(outcome, RefusedError):
             raise outcome
@@ -157,21 +157,21 @@ class Owner:
     async def write_all(
         self, commands: Sequence[Executable]
     ) -> Sequence[Outcome | RefusedError]:
-        """Carry out commands in order, all in one commit."""
+        """Execute commands in order, in one commit; return the result of each."""
         self._last_write_ms = self._monotonic_ms()
         done: asyncio.Future[Sequence[Outcome | RefusedError]]
         done = self._loop.create_future()
         return await self._hand_over(_Writes(commands, done), done)
 
     def check_writable(self) -> None:
-        """Raise at once the `ReadOnlyError` that a write would meet.
+        """Raise now the `ReadOnlyError` that a write would raise.
 
-        That is for requests which store or answer something before their first write.
+        This is for requests that store or send something before their first write.
         """
         self.replica.check_writable()
 
     def is_shared(self) -> bool:
-        """Whether somebody wrote in the last seconds, who should not wait long."""
+        """Whether there was a recent write, so that long work should leave it room."""
         return self._monotonic_ms() - self._last_write_ms < _LATELY_MS
 
     async def run(self, task: Callable[[Replica], Result]) -> Result:
@@ -180,22 +180,23 @@ class Owner:
         return await self._hand_over(_Task(task, done), done)
 
     async def index_queued(self) -> None:
-        """Index all edited bodies, in turns with other work."""
+        """Add all edited bodies to the full-text index, interleaved with other work."""
         while await self.run(lambda replica: replica.maintenance.index_queued()):
             pass
 
     def is_busy(self) -> bool:
-        """Whether work took long just now, so that more of it may come at once.
+        """Whether long work has just run, so that more is likely to follow.
 
-        An import or a first sync has many steps. What can wait for their end does so.
+        An import or a first sync has many steps. Work that is not urgent waits until
+        they are over.
         """
         return self._monotonic_ms() < max(self._busy_until_ms, self._taken_until_ms)
 
     def note_taking(self) -> None:
-        """Note that another device takes very much; call it again while it does.
+        """Count as busy because a peer is downloading a lot; repeat while it does.
 
-        The thread may have no work, but the disk and the processor are needed for that.
-        On a slow line there is time for other things in between.
+        The thread may be idle, but the transfer needs the disk and the processor. On a
+        slow connection, the gaps between calls leave time for other work.
         """
         self._taken_until_ms = self._monotonic_ms() + _TAKING_MS
 
@@ -213,7 +214,7 @@ class Owner:
         self._refusal = None
 
     async def wait_ended(self) -> None:
-        """Return when the thread has ended; by itself it ends only on a fault."""
+        """Wait until the thread ends, which it does by itself only after a fault."""
         await self._ended.wait()
 
     async def _hand_over(self, work: _Work, done: "asyncio.Future[Result]") -> Result:
@@ -221,15 +222,15 @@ class Owner:
             if not self._thread.is_alive():
                 raise StoreError(_CLOSED)
             self._arrived.append(work)
-            if isinstance(work, _Task):  # it shares no commit with others
+            if isinstance(work, _Task):  # a task shares no commit, so do not wait
                 self._pass_on()
             elif len(self._arrived) == 1:
                 self._loop.call_soon(self._pass_on)
-            # The work goes on even if the caller is cancelled.
+            # If the caller is cancelled here, the work still runs.
             return await done
 
     def _pass_on(self) -> None:
-        """Give the thread what arrived, which wakes it once for all of it."""
+        """Queue all submitted work as one item, so that the thread wakes only once."""
         if self._arrived:
             self._queue.put(self._arrived)
             self._arrived = []
@@ -265,13 +266,13 @@ class Owner:
                 upkeep.note_work()
 
     def _attempt(self, upkeep: Upkeep, step: Callable[[], None]) -> bool:
-        """Do a step of work; return whether the store could write."""
+        """Run one step of work; return whether it succeeded."""
         try:
             step()
         except (RefusedError, PeerError):
-            return False  # the caller gets it; the store is unchanged
+            return False  # the caller gets the error; the store is unchanged
         except Exception as error:  # noqa: BLE001  # the caller gets it
-            # A commit that fails is rolled back as a whole, so go on with the next.
+            # A failed commit is rolled back completely, so it is safe to continue.
             if upkeep.note_fault(type(error)):
                 logger.error("could not write to the store: %s", logged(error))  # noqa: TRY400  # no content
             return False
@@ -284,9 +285,10 @@ class Owner:
             self._report(replica.take_committed(), [])
 
     def _perform(self, replica: Replica, work: _Writes | _Task) -> None:
-        """Carry out work. Its askers get the answer, or the error that it raises."""
+        """Execute work, and send its callers the results or the error."""
         group: Sequence[_Writes | _Task] = [work]
-        # On a read-only device, one write would get all of its group refused.
+        # On a read-only device, do not group: one refused write would fail the whole
+        # group.
         if isinstance(work, _Writes) and not replica.is_read_only:
             group = self._gather(work)
         started_ms = self._monotonic_ms()
@@ -294,7 +296,7 @@ class Owner:
             answers = self._answers(replica, group)
         except Exception as error:
             failed = [(each.done, None, error) for each in group]
-            # It may have failed after a commit.
+            # The work may have committed before it failed, so report that, too.
             self._report(replica.take_committed(), failed)
             raise
         now_ms = self._monotonic_ms()
@@ -305,7 +307,7 @@ class Owner:
     def _answers(
         self, replica: Replica, group: Sequence[_Writes | _Task]
     ) -> list[_Answer]:
-        """Run a task, or carry out writes in one commit."""
+        """Run a task, or execute a group of writes in one commit."""
         first = group[0]
         if isinstance(first, _Task):
             return [(first.done, first.run(replica), None)]
@@ -318,14 +320,15 @@ class Owner:
         ]
 
     def _report(self, committed: Committed | None, answers: Sequence[_Answer]) -> None:
-        """Let the event loop tell watchers, then answer those who asked."""
+        """Pass a commit and its results from the writer thread to the event loop."""
         if committed is not None or answers:
             self._loop.call_soon_threadsafe(self._finish, committed, answers)
 
     def _finish(self, committed: Committed | None, answers: Sequence[_Answer]) -> None:
-        """Tell watchers of a commit, then answer; before that, those of earlier ones.
+        """Notify listeners of a commit and then answer its callers, in commit order.
 
-        After each piece of a large commit, the event loop turns to others.
+        A large commit is notified in pieces, so that the event loop can run other work
+        between them.
         """
         is_telling = bool(self._untold)
         *pieces, last = [None] if committed is None else _in_pieces(committed)
@@ -352,7 +355,7 @@ class Owner:
         return self._taken.popleft()
 
     def _gather(self, first: _Writes) -> list[_Writes]:
-        """Return all writes that wait, in order, up to a limit."""
+        """Take consecutive waiting writes, until they have `MAX_GROUP` commands."""
         group = [first]
         count = len(first.commands)
         while count < MAX_GROUP:
@@ -371,7 +374,7 @@ class Owner:
 
 
 def _in_pieces(committed: Committed) -> list[Committed]:
-    """Divide the events of a large commit; the last piece has all that is no event."""
+    """Split the events of a large commit; the last piece keeps all other fields."""
     last = max(len(committed.events) - 1, 0) // _EVENTS_AT_ONCE * _EVENTS_AT_ONCE
     if not last:
         return [committed]
@@ -388,7 +391,7 @@ def _in_pieces(committed: Committed) -> list[Committed]:
 def _answer(answers: Sequence[_Answer]) -> None:
     for done, result, error in answers:
         if done.done():
-            continue  # who asked was cancelled
+            continue  # the caller was cancelled
         if error is None:
             done.set_result(result)
         else:
