@@ -1,18 +1,21 @@
-"""Runs a session over a link: the I/O around a state machine that only decides.
+"""Runs a session on a connection: the I/O around a state machine that has none.
+
+The sync sessions of both spaces and circles use it.
 
 Rules of this file:
 
-1. The session decides, the callbacks store, the link sends. This file decides nothing
-   about the protocol.
-2. Control frames leave in the order in which the session made them, and so do bulk
-   frames. Writes to the store run in order, and so do reads, at the same time.
-3. Back-pressure: if more than `MAX_WAITING_BYTES` of control frames wait, the peer has
-   stopped reading, and the session ends. The session's flow control bounds bulk frames.
-4. When a session ends, its last frames have `FAREWELL_SECONDS` to leave. Then the link
-   is closed.
-5. Frames of unknown kinds are ignored, but not any number of them.
-6. No session can block the event loop: after each call of `expire`, other tasks have
-   `REST_SECONDS`, whatever the session says is due.
+1. The session makes all protocol decisions, the callbacks access the store, and the
+   link sends. This file only moves data between them.
+2. Control frames are sent in the order in which the session made them, and so are bulk
+   frames. Store writes run in order, and so do reads, concurrently with the writes.
+3. Back-pressure: if more than `MAX_WAITING_BYTES` of control frames are queued, the
+   peer has stopped reading, and the session ends. Bulk frames are bounded by the
+   session's flow control.
+4. When a session ends, its last frames have `FAREWELL_SECONDS` to be sent. Then the
+   link is closed.
+5. Frames of unknown kinds are ignored, up to a rate limit.
+6. A session cannot monopolise the event loop: after each call of `expire`, other tasks
+   get `REST_SECONDS`, even if the session is due again.
 """
 
 import asyncio
@@ -34,13 +37,13 @@ FAREWELL_SECONDS: Final = 2.0
 REST_SECONDS: Final = 0.005
 UNKNOWN_BURST: Final = 1000
 UNKNOWN_PER_SECOND: Final = 100
-"""Frames of later versions of the protocol; beyond this, the peer floods."""
+"""The rate limit for unknown frames, which newer versions may send; more is a flood."""
 LOOK_SECONDS: Final = 0.5
-"""What waits until there is nothing else to send looks at least this often."""
+"""The longest time between two checks in `wait_quiet`."""
 
 Frame = TypeVar("Frame")
 Action = TypeVar("Action")
-"""A decision of a session that the runner's owner carries out."""
+"""An action that a session requests, and that the `perform` callback executes."""
 Cause = TypeVar("Cause")
 """The reason why a session ends."""
 _FrameIn = TypeVar("_FrameIn", contravariant=True)
@@ -68,7 +71,7 @@ class RunnableSession(Protocol[_FrameIn, _ActionOut, _CauseIn]):
 
 
 class Faults(msgspec.Struct, Generic[Cause], frozen=True):
-    """The session's names for the causes with which the runner ends it."""
+    """The causes, in the session's own type, with which the runner can end it."""
 
     version: Cause
     malformed: Cause
@@ -89,7 +92,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         perform: Callable[[Action], None],
         faults: Faults[Cause],
     ) -> None:
-        """Set up; `clock_ms` is monotonic, `perform` carries out one action."""
+        """`clock_ms` is a monotonic clock, and `perform` executes one action."""
         self._session = session
         self._link = link
         self._clock_ms = clock_ms
@@ -111,7 +114,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         self._cause: Cause | None = None
 
     async def run(self, start: Callable[[], Iterable[Action]]) -> Cause:
-        """Run the session to its end and return the cause; the link is closed then.
+        """Run the session until it ends, close the link, and return the cause.
 
         Raises `LinkClosedError` if the link ended first.
         """
@@ -149,7 +152,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         return self._control.waiting_bytes
 
     def perform(self, actions: Iterable[Action]) -> None:
-        """Carry out what the session decided."""
+        """Execute the session's actions, and update its timer."""
         for action in actions:
             self._perform_one(action)
         self._set_timer()
@@ -176,9 +179,9 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         await self._link.send(frame, is_bulk=True)
 
     async def wait_quiet(self, has_time: Callable[[], bool]) -> None:
-        """Return as soon as no frame waits and `has_time`.
+        """Wait until no frame is queued and `has_time` returns true.
 
-        Raises `LinkClosedError` if the session ends before.
+        Raises `LinkClosedError` if the session ends first.
         """
         while not (self._bulk.is_empty and self._control.is_empty and has_time()):
             if self._has_ended.is_set():
@@ -198,7 +201,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         self._readings.put_nowait(work)
 
     def ended(self, cause: Cause) -> None:
-        """Note that the session has ended; `run` returns after the last frames left."""
+        """Mark the session as ended; `run` returns once the last frames are sent."""
         self._cause = cause
         self._has_ended.set()
 
@@ -245,7 +248,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
             self._set_timer()
 
     def _set_timer(self) -> None:
-        """Set the timer for what the session says is due next, if that has changed."""
+        """Reschedule the timer if the session's deadline has changed."""
         due_ms = self._session.due_ms
         if due_ms == self._timer_ms:
             return
@@ -265,7 +268,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
                 self._has_acted.set()
 
     async def _send_last_frames(self) -> None:
-        """Wait until the last control frames have left, if the peer still reads."""
+        """Wait for the last control frames to be sent, but only for a short time."""
         with suppress(TimeoutError):
             async with asyncio.timeout(FAREWELL_SECONDS):
                 await self._control.wait_empty()
@@ -299,7 +302,7 @@ class _SendQueue:
         return frame
 
     def sent(self) -> None:
-        """Note that the frame taken last has left."""
+        """Record that the frame taken last has been sent."""
         self.waiting_bytes -= self._taken_bytes
         self._taken_bytes = 0
         if not self._frames:
@@ -313,11 +316,11 @@ class _SendQueue:
 
     @property
     def is_empty(self) -> bool:
-        """Whether all frames have left."""
+        """Whether all frames have been sent."""
         return self._is_empty.is_set()
 
     async def wait_empty(self) -> None:
-        """Wait until all frames have left."""
+        """Wait until all frames have been sent."""
         await self._is_empty.wait()
 
 

@@ -1,15 +1,19 @@
-"""Validates envelopes of other devices, with cheap checks before costly ones.
+"""Validates the envelopes of other devices, with cheap checks before costly ones.
+
+The order is: author and role, position in the hash chain, signature, decryption, causal
+past, content. An envelope's *past* is the envelopes that its author had merged when
+writing it. A removed device's *cut* is its last envelope that is still accepted.
 
 Specification: docs/protocol/envelope.md, "Arrival". Rules of this file:
 
-1. An envelope is judged by the past that its author names in it, and never by what
-   others wrote at the same time. So all devices judge it alike.
+1. An envelope is judged by the past that it declares, never by concurrent changes. So
+   all devices reach the same verdict.
 2. A refused envelope changes nothing. The one exception is a fork (equivocation): two
    contradicting envelopes signed by one device are kept as proof.
 3. After a refused envelope, later ones of the same device are refused as a gap.
    Envelopes of other devices are not affected.
-4. An envelope that comes before a part of its past is early: it waits, with those that
-   follow it in its chain.
+4. An envelope that arrives before a part of its past is *early*. It waits, and so do
+   those that follow it in its chain.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -56,9 +60,9 @@ class EnvelopeFault(StrEnum):
     UNFOUNDED = "unfounded"
     """It refers to changes that its author cannot have known when making it."""
     HELD = "held"
-    """It deletes so much that the person is asked first."""
+    """It deletes so much that the user must confirm it first."""
     FORK = "fork"
-    """The device signed contradicting envelopes. No more of it are accepted."""
+    """The device signed contradicting envelopes, so no more of its are accepted."""
     COPY_OF_THIS_DEVICE = "copy of this device"
     """This device's key signed it, but it was not written here: the home was copied."""
     FORGED = "forged"
@@ -81,7 +85,7 @@ class Fork(msgspec.Struct, frozen=True):
 
     device: DeviceId
     sequence: int
-    """Sequence of `other`."""
+    """The sequence number of `other`."""
     held: bytes
     """The stored envelope that `other` contradicts; empty if it was deleted."""
     other: bytes
@@ -97,20 +101,20 @@ class AcceptedEnvelope(msgspec.Struct, frozen=True):
     past: Sequence[KnownHead]
     changes: Sequence[ParsedChange]
     applying_us: int
-    """How long it probably takes to apply the changes."""
+    """The estimated time to apply the changes, in microseconds."""
     is_wanted: bool
-    """Whether others have accepted it, so that this device does, too."""
+    """Whether other devices have accepted it, so that this one must, too."""
 
 
 class EarlyEnvelope(msgspec.Struct, frozen=True):
-    """A signed envelope that has to wait for a part of its author's past."""
+    """A validly signed envelope that must wait for a part of its past."""
 
     device: DeviceId
     head: ChainHead
-    """The head of its chain after it."""
+    """The head of its device's chain, once it is accepted."""
     encoded: bytes
     lacking: tuple[DeviceId, int] | None
-    """An envelope (device, sequence) for which it waits; None if for one before it."""
+    """The (device, sequence) that it awaits; None if it awaits its predecessor."""
 
 
 EnvelopeVerdict: TypeAlias = AcceptedEnvelope | EarlyEnvelope | RejectedEnvelope
@@ -119,9 +123,9 @@ EnvelopeVerdict: TypeAlias = AcceptedEnvelope | EarlyEnvelope | RejectedEnvelope
 def check_author(
     header: EnvelopeHeader, space: SpaceId, member: Member | None
 ) -> EnvelopeFault | None:
-    """Return why the author may not write this envelope in a space, None if it may.
+    """Return why the author may not write this envelope, or None if it may.
 
-    `member` is the author. Nothing is read that is encrypted.
+    `member` is the author. Only the unencrypted header is read.
     """
     if header.space != space:
         return EnvelopeFault.FOREIGN_SPACE
@@ -146,26 +150,30 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
     forked: frozenset[DeviceId]
     """Devices that signed contradicting envelopes."""
     held: Callable[[DeviceId, int], bytes | None]
-    """Returns a stored envelope, or None."""
+    """Looks up a stored envelope by device and sequence; None if there is none."""
     mark: Callable[[DeviceId, int], bytes | None]
-    """Returns the mark of an envelope that is or was stored, or None."""
+    """Looks up the mark (hash prefix) of an envelope, even a pruned one; or None."""
     unfounded: Mapping[DeviceId, ChainHead] = {}
     """Per device, an envelope that is refused as unfounded."""
     wanted: Mapping[DeviceId, int] = {}
-    """Per device, the last envelope that others have accepted: they build on it, or a
-    cut includes it. So it is accepted here, too, whatever its author did."""
+    """Per device, the last envelope that other devices have accepted.
+
+    They build on it, or a cut includes it. To converge, this device must accept it too,
+    whatever its author has done.
+    """
     early: Mapping[DeviceId, ChainHead] = {}
-    """Per device, the last of its envelopes that wait."""
+    """Per device, the last of its early envelopes."""
     known_faults: Mapping[tuple[DeviceId, int], EnvelopeFault] = {}
-    """Envelopes that passed all checks here, but that a document refused before."""
+    """Envelopes that pass these checks, but failed earlier when they were applied."""
     forks: list[Fork] = []
     """The forks that were found."""
     _accepted: dict[tuple[DeviceId, int], bytes] = {}
 
     def validate_some(self, encoded: Sequence[bytes]) -> list[EnvelopeVerdict]:
-        """Validate the first envelopes, those that take `MAX_BATCH_US` to apply.
+        """Validate envelopes until applying the accepted ones would take too long.
 
-        This is at least one, if there are any.
+        The limit is `MAX_BATCH_US`. At least one envelope is validated, if there is
+        any.
         """
         verdicts: list[EnvelopeVerdict] = []
         applying = 0
@@ -202,7 +210,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
     def _check_place(
         self, envelope: Envelope, member: Member | None
     ) -> EnvelopeFault | None:
-        """Return why an envelope is refused by the cheap checks, or None."""
+        """Check author and chain position; return the fault, or None."""
         header = envelope.header
         fault = check_author(header, self.keys.space, member)
         if member is None or fault is EnvelopeFault.FOREIGN_SPACE:
@@ -233,7 +241,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         return EnvelopeFault.UNFOUNDED
 
     def _check_own(self, envelope: Envelope, member: Member) -> EnvelopeFault:
-        """Return why an envelope in the name of this very device is refused."""
+        """Return why an envelope that claims to be from this device is refused."""
         device, sequence = envelope.header.device, envelope.header.sequence
         head = self.heads.get(device, EMPTY_CHAIN)
         held = self._held(device, sequence)
@@ -245,7 +253,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
     def _keep_fork(
         self, envelope: Envelope, member: Member, cause: EnvelopeFault
     ) -> EnvelopeFault:
-        """Keep the fork and return `cause` if the envelope's signature is valid."""
+        """Record a fork and return `cause`, unless the signature is forged."""
         try:
             verify(envelope, member.public_key)
         except ForgedError:
@@ -258,7 +266,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         return cause
 
     def _follow(self, envelope: Envelope, member: Member) -> EnvelopeVerdict:
-        """Let an envelope wait behind early ones of its chain, if it follows them."""
+        """Handle a gap: the envelope may wait if it directly follows an early one."""
         device, sequence = envelope.header.device, envelope.header.sequence
         waiting = self.early.get(device, EMPTY_CHAIN)
         match check_next(waiting, envelope):
@@ -278,7 +286,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         return EarlyEnvelope(device, head, envelope.encoded, lacking)
 
     def _lacking(self, past: Sequence[KnownHead]) -> tuple[DeviceId, int] | None:
-        """Return an envelope of this past that is not here, or None."""
+        """Return an envelope of this past that is missing here, or None."""
         for known in past:
             head = self.heads.get(known.device, EMPTY_CHAIN)
             if known.sequence > head.sequence and not self._is_cut_off(known):
@@ -290,13 +298,13 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
                 mark = self.mark(known.device, known.sequence)
                 mark = envelope_hash(accepted)[:MARK_BYTES] if accepted else mark
             if mark is not None and mark != known.mark:
-                return known.device, MAX_SEQUENCE  # of another history
+                return known.device, MAX_SEQUENCE  # from another branch of a fork
         return None
 
     def _is_cut_off(self, known: KnownHead) -> bool:
-        """Whether a checkpoint named an envelope that its device's removal keeps out.
+        """Whether a checkpoint named this envelope, but it is after its device's cut.
 
-        Nobody sends more of it, so waiting is of no use.
+        Nobody will ever send it, so there is no point in waiting.
         """
         member = self.roster.member(known.device)
         cut = None if member is None else member.accepted_through

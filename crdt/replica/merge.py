@@ -1,7 +1,11 @@
-"""Merges another device's changes into documents, and stages the rows that changed.
+"""Merges another device's changes into the Yjs documents, and stages the changed rows.
 
-Rule: changes come here parsed, see `crdt.envelopes.parsed_changes`. If an update still
-does not apply to its document, the whole write batch is rolled back.
+Yjs merges the entries of a shard. Each affected node and edge is then recomputed
+(*folded*) from its entries. If a remote change has overwritten a concurrent local edit,
+that is recorded, so that it is either merged later or reported to the user.
+
+Invariant: changes arrive here already parsed (`crdt.envelopes.parsed_changes`). If an
+update still does not apply to its document, the whole write batch is rolled back.
 """
 
 from collections import Counter
@@ -60,11 +64,11 @@ from crdt.yjs.derived_clients import is_derived
 def merge_changes(
     batch: WriteBatch, shards: Shards, changes: Iterable[ParsedChange], author: int
 ) -> list[Beginning]:
-    """Stage the changes of one envelope, all of whose author's past is stored.
+    """Stage the changes of one envelope, whose whole past must be stored already.
 
-    `author` is the local number of the device. Returns where in the documents begins
-    what was new. Raises `MalformedError` or `ForgedError`, and `UnfoundedError` if a
-    change refers to what the author cannot have known.
+    `author` is the local number of its device. Returns the positions in the documents
+    at which the new content begins. Raises `MalformedError` or `ForgedError`, or
+    `UnfoundedError` if a change refers to something that the author cannot have known.
     """
     found: list[Beginning] = []
     for change in changes:
@@ -84,7 +88,7 @@ def merge_changes(
 def check_past(batch: WriteBatch, changes: Iterable[ParsedChange], author: int) -> None:
     """Raise `UnfoundedError` if a change refers to what its author had not merged.
 
-    The past of the author's envelope is stored. `author` is its local number.
+    The envelope's past must be stored already. `author` is the device's local number.
     """
     made: set[int] = set()
     for change in changes:
@@ -108,10 +112,10 @@ def check_past(batch: WriteBatch, changes: Iterable[ParsedChange], author: int) 
 def stage_content(
     batch: WriteBatch, content: ShardContent, changed: ShardContent
 ) -> None:
-    """Stage every node and edge that has an entry in `changed`, as in `content`.
+    """Recompute from `content` each node and edge that has an entry in `changed`.
 
-    The values in `changed` may be those of `_Written`. Then this device tells which of
-    its edits are lost.
+    If the values in `changed` are `_Written` states, local edits that were overwritten
+    are detected and reported.
     """
     edges = cache(content.edge_counts)
     sources = {key for (key, _), written in changed.edges.items() if "" in written}
@@ -134,20 +138,21 @@ def stage_difference(batch: WriteBatch, shard: ShardNumber, before: AllEntries) 
 
 
 def _hidden(batch: WriteBatch, keys: Iterable[NodeKey]) -> set[NodeKey]:
-    """Return which of these nodes are not visible.
+    """Return those of these nodes that are not visible.
 
-    If a new edge begins at one, somebody may have deleted it without knowing the edge.
+    A new edge from such a node means that it may have been deleted by somebody who did
+    not know the edge.
     """
     number = batch.index.keys.number
     return {key for key in keys if not batch.is_visible(number(key))}
 
 
 def merge_energies(batch: WriteBatch, change: AnyEnergyChange, author: int) -> None:
-    """Stage energy that a device gave to nodes, as `author` says.
+    """Stage the energy that a device gave to nodes, as reported by `author`.
 
-    `author` is the local number of a device. All nodes that it can know have a row here
-    already, also those of which somebody deleted the entries. So energy for any other
-    one is made up, and left out.
+    `author` is the local number of a device. Every node that it can know already has a
+    row here, even if its entries were deleted. So energy for any other key is bogus,
+    and is ignored.
     """
     for key, landmark in change.accumulators:
         number = batch.index.keys.number(key)
@@ -180,12 +185,12 @@ def merge_update(
     *,
     knows_newest: bool = True,
 ) -> None:
-    """Merge an update, then stage every node and edge of which an entry changed.
+    """Merge an update, then stage every node and edge with a changed entry.
 
-    The entries that the update creates are staged even if this device's own value won:
-    other devices' changes of theirs may have arrived earlier. `knows_newest` says
-    whether all entries that it replaces are the newest of their keys. Raises
-    `UnfoundedError` if the shard lacks something to which the update refers.
+    Entries that the update creates are staged even if the local value won, because
+    other devices' changes to them may have arrived earlier. `knows_newest` says whether
+    every entry that it replaces is the newest for its key. Raises `UnfoundedError` if
+    the update refers to something that the shard lacks.
     """
     number, update = change.change.shard, change.change.update
     if not change.fits(shards.clocks(number)):
@@ -201,12 +206,12 @@ def merge_update(
 
 
 class _Written(StrEnum):
-    """What the author of an update knew of an entry that it wrote."""
+    """What the author of an update knew about an entry that it wrote."""
 
     NEW = auto()
     """There was no such entry here."""
     UNSEEN = auto()
-    """The author did not know the entry that was here."""
+    """The write was concurrent: the author did not know the local entry."""
     OTHER = auto()
 
 
@@ -217,7 +222,7 @@ def _written(
     *,
     knows_newest: bool,
 ) -> dict[str, dict[str, str]]:
-    """Return what an update wrote in a shard, with what `_Written` says of it."""
+    """Return the entries that an update wrote, each with its `_Written` state."""
     created = set(change.touched)
     found: dict[str, dict[str, str]] = {name: {} for name in before}
     for name, keys in difference(before, after).items():
@@ -234,14 +239,14 @@ def _written(
 
 
 def _stage_new(batch: WriteBatch, number: ShardNumber, creations: Creations) -> bool:
-    """Stage created nodes and edges if all are unknown here; return whether they are.
+    """Fast path for nodes and edges that are all new here; return if it applied.
 
-    This is the fast way: no document has to be loaded.
+    It needs no loaded document.
     """
     content = shard_content(creations.entries, number, batch.keys.shard_secret)
     found = (*content.nodes.values(), *content.edges.values())
     if sum(map(len, found)) < creations.count:
-        return False  # the shard may already have those that belong elsewhere
+        return False  # some entries are misplaced, and may exist already
     if any(map(batch.index.keys.number, content.nodes)):
         return False
     if _hidden(batch, {key for key, _ in content.edges} - content.nodes.keys()):
@@ -267,10 +272,10 @@ def _stage_new(batch: WriteBatch, number: ShardNumber, creations: Creations) -> 
 def _stage_beside(
     batch: WriteBatch, shards: Shards, number: ShardNumber, creations: Creations
 ) -> bool:
-    """Stage created entries of known nodes if the shard has none of these entries.
+    """Fast path for new entries of known nodes; return whether it applied.
 
-    Two devices that create or change the same node do this. Returns whether it is so;
-    then no document has to be loaded, either.
+    This case arises when two devices create or change the same node. It applies if the
+    shard has none of these entries, and needs no loaded document either.
     """
     held = shards.created_entries(number)
     if held is None:
@@ -292,7 +297,7 @@ def _stage_beside(
 
 
 def _of_nodes(entries: Mapping[str, str], nodes: Container[str]) -> Entries:
-    """Return the entries of some nodes: of all others in a shard, nothing is staged."""
+    """Return only the entries of these nodes, as the others are not staged."""
     return {
         key: value
         for key, value in entries.items()
@@ -335,7 +340,8 @@ def _stage_node(
             changes = fields_of(before), fields_of(after)
             lost = _unseen(batch, number, changes, entries, written)
             lost -= _to_merge(batch, number, before, lost)
-            # Two devices that record one conflict may know its authors differently.
+            # Ignore conflict records: two devices that record the same conflict may
+            # name its authors differently.
             lost = {each for each in lost if not each.startswith(f"m.{CONFLICT}")}
             if lost and _is_own(batch, number, changes[0], lost):
                 _tell_lost(batch, number, key)
@@ -360,15 +366,16 @@ def _unseen(
     entries: Entries,
     written: Entries,
 ) -> set[str]:
-    """Return the fields of a node that were replaced by somebody who did not know them.
+    """Return the fields that were overwritten by a device that had not seen them.
 
-    `changes` are its fields before and after.
+    `changes` are the node's fields before and after.
     """
     replaced = changes[0].different(changes[1])
     found = {each for each in replaced if written.get(each) == _Written.UNSEEN}
     is_made_twice = sum(suffix.startswith("@") for suffix in entries) > 1
     if is_made_twice and is_unknown_edit(batch.connection, batch.past.device, number):
-        # The values of these stood in the entry that made the node.
+        # The node was created on two devices, and the former values of these fields
+        # were in the entry that created it.
         found |= {each for each in replaced if written.get(each) == _Written.NEW}
         if any(suffix.startswith("@") for suffix in written):
             found |= replaced - written.keys()
@@ -376,7 +383,7 @@ def _unseen(
 
 
 def _to_merge(batch: WriteBatch, number: int, node: Node, lost: set[str]) -> set[str]:
-    """Note which properties of a note this device has to merge, and return them."""
+    """Queue a note's overwritten properties for a merge, and return them."""
     if not lost or origin_of(node) is None:
         return set()
     if node.type == "file" and node.deleted_ms is not None:
@@ -417,7 +424,7 @@ def _stage_edge(
     after = fold_edge(source, identity, entries)
     if after is None:
         if not is_edge_id(identity):
-            return  # no edge can ever have it
+            return  # not a valid edge id, so no edge will arrive
         number = batch.index.edge_number(identity)
         before = batch.edge(number)
         if before is None:
@@ -443,7 +450,7 @@ def _stage_edge(
 
 
 def _note_child_edge(batch: WriteBatch, edge: Edge, suffixes: Iterable[str]) -> None:
-    """Note an edge that may be part of a move: it has claims, or was once deleted."""
+    """Queue a tree check for a `child` edge that may be part of a move."""
     if edge.version > 1 and edge.type == DEFAULT_EDGE_TYPE:
         was_deleted = any(suffix.startswith(TOMBSTONE) for suffix in suffixes)
         if edge.is_deleted or was_deleted or claims_in(edge.metadata):
@@ -451,7 +458,7 @@ def _note_child_edge(batch: WriteBatch, edge: Edge, suffixes: Iterable[str]) -> 
 
 
 def _is_edit_lost(before: Edge, after: Edge, written: Entries) -> bool:
-    """Whether what an edge had is replaced by somebody who did not know it."""
+    """Whether an edge's weight or metadata was overwritten by a concurrent write."""
     is_unseen = any(
         known == _Written.UNSEEN and not suffix.startswith(TOMBSTONE)
         for suffix, known in written.items()

@@ -1,7 +1,11 @@
-"""The frames of a space's session: message types, their limits, encoding and decoding.
+"""The frames (messages) of a space's sync session, with their limits and encoding.
 
-Specification: docs/protocol/sync.md. `transport/frame_codec.py` states the rules for
-the frames of every session.
+The limits are part of the types, so decoding rejects a frame that exceeds them. A *side
+frame* is not part of graph sync: the session only passes it on to the daemon. Frames
+are encoded as arrays, so the order of their fields is part of the wire format.
+
+Specification: docs/protocol/sync.md. `transport/frame_codec.py` has the rules that
+apply to the frames of every session.
 """
 
 from enum import IntEnum
@@ -45,7 +49,7 @@ class Condition(IntEnum):
 
     READY = 0
     PAUSED = 1
-    """The person paused the device: it neither sends nor accepts envelopes."""
+    """The user has paused sync: the device neither sends nor accepts envelopes."""
     DISK_FULL = 2
     """The device sends envelopes, but cannot store any."""
 
@@ -60,7 +64,7 @@ class RefusalCode(IntEnum):
     STRANGER = 2
     """The device does not know the author of the envelope."""
     REMOVED = 3
-    """The author was removed, and this envelope comes after its cut."""
+    """The author was removed, and this envelope is after its last accepted one."""
     FORK = 4
     """The device holds a different envelope with the same number."""
     UNREADABLE = 5
@@ -68,11 +72,11 @@ class RefusalCode(IntEnum):
 
 
 class Farewell(IntEnum):
-    """Why a device ends a session, as it tells the peer. People may read it."""
+    """Why a device ends a session. It is sent to the peer, and users may see it."""
 
     CLOSING = 0
     RESERVED = 1
-    """Said by no program any more; who is told this takes it for `CLOSING`."""
+    """No longer sent; a receiver treats it as `CLOSING`."""
     REMOVED = 2
     """The receiver of this farewell was removed from the space."""
     STRANGER = 3
@@ -111,13 +115,13 @@ class PartialCheckpoint(_Frame, frozen=True):
 
 
 class Hello(_Frame, frozen=True, tag=0):
-    """The first frame of each side: its space, its vector and its condition."""
+    """The first frame of each side: its space, version vector and condition."""
 
     space: Annotated[SpaceId, msgspec.Meta(min_length=16, max_length=16)]
     run: Bytes8
-    """Random, new for each start of the sender's process."""
+    """A random id that is new for each start of the sender's process."""
     serial: _Count
-    """Counts the sessions of the sender's process."""
+    """The number of this session within the sender's process."""
     roster: Bytes32
     """Fingerprint of the sender's roster."""
     vector: _Vector
@@ -128,7 +132,7 @@ class Hello(_Frame, frozen=True, tag=0):
 
 
 class RosterHashes(_Frame, frozen=True, tag=1):
-    """The statements that the sender has accepted. It requests all others."""
+    """The hashes of the sender's accepted statements, as a request for all others."""
 
     hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_STATEMENTS)]
 
@@ -150,13 +154,13 @@ class Statements(_Frame, frozen=True, tag=2):
 
 
 class StatementsKept(_Frame, frozen=True, tag=3):
-    """The last `Statements` are stored durably: the next may be sent."""
+    """Acknowledges the last `Statements` as durable, so that more may be sent."""
 
     roster: Bytes32
 
 
 class Envelopes(_Frame, frozen=True, tag=4):
-    """Envelopes. Those of one device are in the order of their numbers."""
+    """Envelopes, in sequence order for each device."""
 
     envelopes: Annotated[
         tuple[
@@ -168,19 +172,19 @@ class Envelopes(_Frame, frozen=True, tag=4):
 
 
 class Acknowledge(_Frame, frozen=True, tag=5):
-    """The envelopes that the sender holds durably, and the credit that it returns.
+    """Says which envelopes the sender has stored durably, and frees window space.
 
     The first one answers the Hello and acknowledges nothing.
     """
 
     received: _Count
-    """Bytes of envelopes and parts that were processed in this session, in total."""
+    """The total bytes of envelopes and checkpoint parts processed in this session."""
     vector: _Vector
-    """The entries that changed since the last `Acknowledge`."""
+    """The entries of the version vector that changed since the last `Acknowledge`."""
 
 
 class EnvelopesRefused(_Frame, frozen=True, tag=6):
-    """Envelopes that were refused. The `Acknowledge` before this frame counts them."""
+    """Lists refused envelopes, whose bytes the preceding `Acknowledge` includes."""
 
     refusals: Annotated[
         tuple[tuple[_Device, _Sequence, RefusalCode], ...],
@@ -217,21 +221,21 @@ class Bye(_Frame, frozen=True, tag=10):
 
 
 class CheckpointOffer(_Frame, frozen=True, tag=11):
-    """The receiver needs a checkpoint: it lacks many envelopes, or pruned ones."""
+    """Offers a checkpoint, as the receiver lacks many envelopes, or pruned ones."""
 
 
 class CheckpointAccept(_Frame, frozen=True, tag=12):
-    """The sender accepts the checkpoint it was offered, and no other until it ends."""
+    """Accepts the offered checkpoint; the sender accepts no other until it ends."""
 
 
 class Presence(_Frame, frozen=True, tag=64):
-    """Who edits which body now. The session only passes it on."""
+    """A side frame that says who is editing which body."""
 
     content: Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_PRESENCE_BYTES)]
 
 
 class Addresses(_Frame, frozen=True, tag=65):
-    """The last known addresses of devices. The session only passes them on."""
+    """A side frame with the last known addresses of devices."""
 
     addresses: Annotated[
         tuple[
@@ -248,7 +252,7 @@ class Addresses(_Frame, frozen=True, tag=65):
 
 
 class Forward(_Frame, frozen=True, tag=66):
-    """Signalling for another device. The session only passes it on."""
+    """A side frame with signalling, to be forwarded to another device."""
 
     content: Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_FORWARD_BYTES)]
 
@@ -273,9 +277,10 @@ class OwnCircle(_Frame, frozen=True):
 
 
 class AnnouncedCircles(_Frame, frozen=True, tag=67):
-    """The circles that the person belongs to. The session only passes them on.
+    """A side frame that lists the circles to which the person belongs.
 
-    A long list is sent in several frames: each concerns only the circles it names.
+    A long list takes several frames, so a frame says nothing about circles that it
+    omits.
     """
 
     circles: Annotated[tuple[OwnCircle, ...], msgspec.Meta(max_length=MAX_CIRCLES)]
@@ -291,11 +296,11 @@ class AnnouncedCircles(_Frame, frozen=True, tag=67):
 
 
 class CheckpointWanted(_Frame, frozen=True, tag=68):
-    """Asks for a checkpoint in place of envelopes: too many, or none that merge."""
+    """Asks for a checkpoint, because the envelopes are too many or do not merge."""
 
 
 class FileNews(_Frame, frozen=True, tag=69):
-    """What the sender holds of attachments, or wants. The session only passes it on."""
+    """A side frame that says which attachments the sender has or wants."""
 
     content: Annotated[
         bytes, msgspec.Meta(min_length=1, max_length=MAX_FILE_NEWS_BYTES)
@@ -311,13 +316,13 @@ class FilePiece(_Frame, frozen=True, tag=70):
 
 
 class ProgramVersion(_Frame, frozen=True, tag=71):
-    """The version of the sender's program. The session only passes it on."""
+    """A side frame with the sender's software version."""
 
     version: VersionText
 
 
 class Confirmed(_Frame, frozen=True, tag=72):
-    """A sealed confirmation, for a relay or from it. The session only passes it on."""
+    """A side frame with an encrypted confirmation, to or from a relay."""
 
     content: Annotated[
         bytes, msgspec.Meta(min_length=1, max_length=MAX_CONFIRMATION_BYTES)
@@ -325,14 +330,14 @@ class Confirmed(_Frame, frozen=True, tag=72):
 
 
 class KeepsConfirmations(_Frame, frozen=True, tag=73):
-    """The sender, a relay, keeps confirmations, and has sent those that it has."""
+    """Says that this relay keeps confirmations, and has sent all that it has."""
 
 
 class EmbeddingState(_Frame, frozen=True, tag=74):
     """The sender's embedding model, and whether it computes vectors now."""
 
     tag: Bytes8 | None
-    """Of the model; None if the sender shares no vectors."""
+    """The tag of the model; None if the sender shares no vectors."""
     is_computing: bool
     computed: _Counter
     """How many texts it has embedded by that model since it started."""

@@ -1,11 +1,14 @@
-"""Receives envelopes and checkpoints from the peer: flow control, storing, acks.
+"""Receives envelopes and checkpoints: queues them, stores them and acknowledges them.
+
+This is a state machine without I/O. To *keep* is to store durably: a `Keep` action asks
+the caller to do so, and `kept` reports the result. Frames that arrive meanwhile are
+stored together in the next transaction.
 
 Specification: docs/protocol/sync.md. Rules of this file:
 
-1. Bytes are acknowledged once they are processed: stored durably, or refused.
-2. Memory holds at most as many bytes as the credit allows, whatever the peer sends.
-3. The peer is told about each entry of the vector that grew, whoever sent the
-   envelopes.
+1. Bytes are acknowledged only once they are processed: stored durably, or refused.
+2. Memory is bounded by the flow-control window, whatever the peer sends.
+3. The peer is told of every increase in our version vector, whoever sent the envelopes.
 """
 
 from collections import deque
@@ -35,12 +38,14 @@ from transport.space_sync.sending import SMALL_BYTES, WINDOW_BYTES
 
 KEEP_BYTES: Final = 1024 * 1024
 KEEP_PARTS_BYTES: Final = 1536 * 1024
-"""The replica may merge so much of a checkpoint at once. Many commits would write the
-same pages of a large store again and again."""
+"""The most checkpoint data to merge in one transaction.
+
+Many small commits would write the same pages of a large store again and again.
+"""
 MAX_USELESS_BYTES: Final = 16 * 1024 * 1024
-"""How many bytes without any news a peer may send in a row: more than two windows."""
+"""The most bytes in a row that may contain nothing new: more than two windows."""
 USELESS_FRAME_BYTES: Final = 4096
-"""The least that a frame without news counts, so that tiny ones reach the limit."""
+"""The least size counted for a useless frame, so that tiny ones reach the limit too."""
 
 
 class Receiver:
@@ -57,11 +62,11 @@ class Receiver:
         self._acknowledged_bytes = 0
         self._useless_bytes = 0
         self.refused: dict[DeviceId, RefusalCode] = {}
-        """Devices whose envelopes were refused and are still lacking, and why."""
+        """Devices whose envelopes were refused and are still missing, and why."""
         self._next_part: tuple[bytes, int] | None = None
         """Id and index of the next part, while a checkpoint is received."""
         self.has_accepted = False
-        """Whether this device accepted the peer's checkpoint, and no part came yet."""
+        """Whether we have accepted the peer's checkpoint, and await its first part."""
         self.has_offer = False
         """Whether the peer has offered a checkpoint and waits for an answer."""
         self._keeping_parts: KeepCheckpointParts | None = None
@@ -69,7 +74,7 @@ class Receiver:
 
     @property
     def is_busy(self) -> bool:
-        """Whether this waits for the local store."""
+        """Whether a write to the local store is in progress."""
         return self._keeping_bytes is not None
 
     @property
@@ -126,9 +131,10 @@ class Receiver:
     def acknowledge(self, vector: Mapping[DeviceId, int]) -> list[Action]:
         """Tell the peer which envelopes have become durable here, if any have.
 
-        While a few of the peer's envelopes are stored, `kept` will soon tell it. That
-        this device holds its own envelopes says nothing new: it sends them. If it sends
-        a checkpoint instead, the session calls `acknowledge_all`.
+        Two cases need no frame. While a small batch from the peer is being stored,
+        `kept` will soon acknowledge everything. And the peer learns of our own
+        envelopes by receiving them; if it gets a checkpoint instead, the session calls
+        `acknowledge_all`.
         """
         if self._keeping_bytes is not None and self._keeping_bytes <= SMALL_BYTES:
             return []
@@ -137,7 +143,7 @@ class Receiver:
         return self.acknowledge_all(vector)
 
     def acknowledge_all(self, vector: Mapping[DeviceId, int]) -> list[Action]:
-        """Tell the peer all that it was not told, also of our own envelopes."""
+        """Tell the peer of every increase, including that of our own envelopes."""
         news = self._grown(vector)
         return [Send(Acknowledge(self._acknowledged_bytes, news))] if news else []
 
@@ -166,7 +172,7 @@ class Receiver:
         return True
 
     def _keep_next(self) -> list[Action]:
-        """Store what waits, with many envelopes or parts in one transaction."""
+        """Request storage of the queued frames, as many as fit in one transaction."""
         if self._keeping_bytes is not None or not self._pending:
             return []
         first = self._pending.popleft()
@@ -186,7 +192,7 @@ class Receiver:
         return [Keep(envelopes)]
 
     def _keep_parts(self, first: CheckpointPart) -> Action:
-        """Store a part, and those that follow it and have come as well."""
+        """Request storage of a part, together with the queued parts that follow it."""
         parts, total = [first.part], first.total
         size = len(first.part)
         while self._pending:
@@ -206,7 +212,7 @@ class Receiver:
 
 
 def _size(frame: Envelopes | CheckpointPart) -> int:
-    """Return how much credit a frame uses, in bytes."""
+    """Return how many bytes of the window a frame uses."""
     if isinstance(frame, CheckpointPart):
         return len(frame.part)
     return sum(map(len, frame.envelopes))

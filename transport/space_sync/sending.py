@@ -1,14 +1,18 @@
-"""Sends envelopes to the peer: in order, fair between devices, with flow control.
+"""Sends envelopes to the peer: in order, fair between authors, with flow control.
+
+This is a state machine without I/O: its methods return actions. If the peer needs
+envelopes that were pruned, or is far behind, it is offered a checkpoint instead.
 
 Specification: docs/protocol/sync.md. Rules of this file:
 
-1. The envelopes of a device are sent in the order of their numbers.
-2. The unacknowledged envelopes of a device are all on one channel of the link, because
-   frames on the two channels may overtake each other. Nothing is sent on the bulk
+1. The envelopes of each device are sent in sequence order.
+2. All unacknowledged envelopes of a device use the same channel of the link, because
+   the control and bulk channels may overtake each other. Nothing is sent on the bulk
    channel before the peer has our Hello.
-3. At most `WINDOW_BYTES` are sent and not acknowledged, or one larger envelope.
-4. Envelopes of other devices are forwarded after a short delay: usually their author
-   sends them to the peer directly, and the acknowledgement is already on its way.
+3. At most `WINDOW_BYTES` are unacknowledged, or a single larger envelope.
+4. Envelopes of other devices are forwarded only after a short delay. Their author
+   usually sends them to the peer directly, so that its acknowledgement is already on
+   the way.
 """
 
 from collections import deque
@@ -45,18 +49,20 @@ LOAD_BYTES: Final = 256 * 1024
 SMALL_BYTES: Final = 16 * 1024
 FORWARD_DELAY_MS: Final = 30
 MANY_ENVELOPES: Final = 256
-"""A peer that lacks more, and has nothing from other devices, gets a checkpoint.
-Who has something gets none for fewer."""
+"""A new peer that lacks more envelopes than this gets a checkpoint instead.
+
+For a peer that already has some of ours, this is only the lower bound.
+"""
 MAX_REWINDS: Final = 8
 RETRY_MS: Final = 10_000
-"""Then envelopes are sent again that lacked others after `MAX_REWINDS` rounds."""
+"""The delay before resending envelopes that were refused as a gap too often."""
 MAX_CHECKPOINTS: Final = 3
 WANTED_MS: Final = 300_000
 """A peer may ask for a checkpoint at most this often."""
 
 
 class _Batch(msgspec.Struct):
-    """Loaded envelopes that wait for credit."""
+    """Envelopes that were loaded, and wait for room in the window."""
 
     device: DeviceId
     first: int
@@ -69,9 +75,9 @@ class Sender:
     held: dict[DeviceId, int]
     """Per device, how many of its envelopes are stored here durably."""
     has_checkpoint: bool
-    """Whether this side can give a checkpoint."""
+    """Whether this side can provide a checkpoint."""
     checkpoint_worth: int | None
-    """How many of our own envelopes cost a peer as much, None if it wants these."""
+    """How many of our envelopes cost as much as a checkpoint; None: send envelopes."""
     may_send: bool
     """Whether the peer may be sent envelopes at present."""
     may_use_bulk: bool
@@ -111,12 +117,12 @@ class Sender:
         self._loading: DeviceId | None = None
         self._last_loaded: DeviceId | None = None
         self._newest: deque[DeviceId] = deque()
-        """Devices whose newest envelope is sent again, for the peer to compare."""
+        """Devices whose newest envelope is resent, so that the peer detects a fork."""
         self._is_loading_newest = False
         self._outgoing: OutgoingCheckpoint | None = None
         self._checkpoints = 0
         self._wanted_ms: int | None = None
-        """When the peer asked for a checkpoint."""
+        """When the peer last asked for a checkpoint."""
 
     @property
     def in_flight_bytes(self) -> int:
@@ -125,20 +131,20 @@ class Sender:
 
     @property
     def is_loading(self) -> bool:
-        """Whether this waits for the local store."""
+        """Whether a read from the local store is in progress."""
         outgoing = self._outgoing
         is_loading = outgoing is not None and outgoing.is_loading
         return is_loading or self._loading is not None
 
     @property
     def is_idle(self) -> bool:
-        """Whether nothing is on its way, and other things may use the bulk channel."""
+        """Whether nothing is in flight, so that others may use the bulk channel."""
         is_busy = self.is_loading or self.in_flight_bytes or self._batch is not None
         return self.may_use_bulk and self._outgoing is None and not is_busy
 
     @property
     def is_giving_checkpoint(self) -> bool:
-        """Whether a checkpoint is offered or on its way; envelopes wait meanwhile."""
+        """Whether a checkpoint is offered or being sent; envelopes wait meanwhile."""
         return self._outgoing is not None
 
     @property
@@ -159,7 +165,7 @@ class Sender:
     def queue_new(
         self, device: DeviceId, sequence: int, envelope: bytes, now_ms: int
     ) -> list[Action]:
-        """Queue a new envelope. Send it at once if nobody else does."""
+        """Handle a new envelope: send our own at once, and forward others later."""
         is_next = self._sent_up_to(device) == sequence - 1
         self.held[device] = max(self.held.get(device, 0), sequence)
         if device != self._me and not self._forwards_at_once:
@@ -177,7 +183,7 @@ class Sender:
         self.held.update(advances(self.held, vector))
 
     def forget(self, chainless: Iterable[DeviceId]) -> None:
-        """Forget what each side holds of devices of which envelopes do not count."""
+        """Drop the vector entries of devices whose envelopes no longer count."""
         for device in chainless:
             self.held.pop(device, None)
             self.held_by_peer.pop(device, None)
@@ -185,7 +191,7 @@ class Sender:
                 self._newest.remove(device)
 
     def pump(self, now_ms: int) -> list[Action]:
-        """Return the frames that can be sent and the envelopes to load now."""
+        """Return the actions that are possible now: frames to send, and loads."""
         for device, not_before_ms in list(self._forward_at_ms.items()):
             if not_before_ms <= now_ms:
                 del self._forward_at_ms[device]
@@ -214,7 +220,7 @@ class Sender:
         return actions
 
     def _retry(self, now_ms: int) -> None:
-        """Unblock devices whose envelopes lacked others some time ago."""
+        """Unblock the devices that have been blocked by a gap for `RETRY_MS`."""
         for device, refusal in list(self.blocked.items()):
             if refusal is not RefusalCode.GAP:
                 continue
@@ -224,7 +230,7 @@ class Sender:
     def loaded(
         self, device: DeviceId, after: int, envelopes: Sequence[bytes]
     ) -> list[Action]:
-        """Queue the envelopes that were loaded. None were found if they are pruned."""
+        """Handle loaded envelopes. If they were pruned, offer a checkpoint."""
         self._loading = None
         if self._is_loading_newest:
             self._is_loading_newest = False
@@ -235,7 +241,8 @@ class Sender:
                 rest = deque(envelopes[through - after :])
                 self._batch = _Batch(device, through + 1, rest) if rest else None
             return []
-        # A checkpoint may have begun during the load. A second one would mix with it.
+        # A checkpoint may have started during the load, and the parts of two
+        # checkpoints must not mix.
         if through > after or not self.may_send or self._outgoing is not None:
             return []
         if self._checkpoints == MAX_CHECKPOINTS or not self.has_checkpoint:
@@ -245,21 +252,22 @@ class Sender:
         return self._offer((device, through))
 
     def queue_newest(self, devices: Iterable[DeviceId]) -> None:
-        """Send the newest envelope of some devices again, for the peer to compare.
+        """Resend the newest envelope of these devices, for the peer to compare.
 
-        Call this when two envelopes may have the same number, as when both sides hold
-        the same numbers and show different graphs. The replica that sees both keeps the
-        proof.
+        Call this when a fork is suspected, for example when the vectors are equal but
+        the digests differ. A replica that sees two envelopes with the same number keeps
+        them as proof.
         """
         self._newest.extend(each for each in sorted(devices) if self.held.get(each))
 
     def acknowledged(self, frame: Acknowledge) -> EndCause | None:
-        """Note what the peer acknowledged; return what is wrong with it."""
+        """Record an acknowledgement; return a cause to end if it is invalid."""
         if not self.acknowledged_bytes <= frame.received <= self.sent_bytes:
             return EndCause.OVERACKNOWLEDGED
         if any(
             count < self.held_by_peer.get(device, 0)
-            # What it wrote itself can overtake what it says of that.
+            # The peer's own envelopes can overtake its acknowledgements, so its own
+            # entry may appear to go backwards.
             for device, count in frame.vector.items()
             if device != self._peer
         ):
@@ -268,7 +276,7 @@ class Sender:
         return self.note_peer_holds(frame.vector)
 
     def note_peer_holds(self, vector: Mapping[DeviceId, int]) -> EndCause | None:
-        """Note which envelopes the peer holds; return a cause if they are too many."""
+        """Record the peer's vector; return a cause to end if it is too large."""
         news = advances(self.held_by_peer, vector)
         for device in news:
             self._rewinds.pop(device, None)
@@ -282,9 +290,9 @@ class Sender:
         )
 
     def report_checkpoint(self) -> list[Action]:
-        """Report which parts of a checkpoint became durable at the peer.
+        """Report which parts of the checkpoint the peer has stored durably.
 
-        After the last part, envelopes follow from where its acknowledgement says.
+        After the last part, envelopes resume from the peer's acknowledged vector.
         """
         if self._outgoing is None:
             return []
@@ -296,12 +304,12 @@ class Sender:
     def refused(
         self, device: DeviceId, sequence: int, refusal: RefusalCode
     ) -> EndCause | None:
-        """Go back to the last envelope that the peer holds of this device."""
+        """Handle a refusal: rewind to the last envelope that the peer has."""
         if not self._refusable:
             return EndCause.OVERACKNOWLEDGED
         self._refusable -= 1
         if sequence > self._sent.get(device, 0):
-            return None  # sent after the refused envelope, and sent again with it
+            return None  # an earlier refusal has already rewound past it
         self._sent.pop(device, None)
         if self._batch is not None and self._batch.device == device:
             self._batch = None
@@ -311,7 +319,7 @@ class Sender:
         return None
 
     def unblock(self) -> None:
-        """Send refused envelopes again, because a roster has changed."""
+        """Allow refused envelopes to be resent, because a roster has changed."""
         self.blocked = {
             device: refusal
             for device, refusal in self.blocked.items()
@@ -319,7 +327,7 @@ class Sender:
         }
 
     def checkpoint_wanted(self, now_ms: int) -> list[Action]:
-        """Offer a checkpoint, as the peer asks for one; at most every `WANTED_MS`."""
+        """Offer a checkpoint that the peer asked for, at most every `WANTED_MS`."""
         is_soon = self._wanted_ms is not None and now_ms - self._wanted_ms < WANTED_MS
         if self._outgoing is not None or is_soon:
             return []
@@ -327,17 +335,17 @@ class Sender:
         return self.offer_checkpoint()
 
     def offer_checkpoint(self) -> list[Action]:
-        """Offer a checkpoint whatever the peer lacks, unless one is on its way."""
+        """Offer a checkpoint regardless of what the peer lacks, unless one runs."""
         if self._outgoing is not None or not self.has_checkpoint:
             return []
         self._outgoing = OutgoingCheckpoint(None, is_wanted=True)
         return [Send(CheckpointOffer())]
 
     def checkpoint_accepted(self) -> list[Action]:
-        """Begin the checkpoint that the peer has accepted.
+        """Start the checkpoint that the peer has accepted.
 
-        The offer may have become void meanwhile. The checkpoint is sent nevertheless,
-        because the peer accepts no other one now; but at most `MAX_CHECKPOINTS` times.
+        The offer may have become obsolete meanwhile. The checkpoint is sent anyway,
+        because the peer now accepts no other; but at most `MAX_CHECKPOINTS` times.
         """
         if not self.is_offering and self._outgoing is not None:
             return []
@@ -375,10 +383,10 @@ class Sender:
         return self.lacking > MANY_ENVELOPES
 
     def _was_far_away(self) -> bool:
-        """Whether a checkpoint is cheaper for a peer that knows the graph as it was.
+        """Whether a checkpoint is cheaper for a peer that has an older graph.
 
-        A checkpoint is signed by this device only. So it stands for no envelopes but
-        its own: the peer trusts nobody more than by these.
+        A checkpoint is signed only by this device. So it may replace only this device's
+        own envelopes; otherwise the peer would have to trust us for what others wrote.
         """
         if self.checkpoint_worth is None:
             return False
@@ -395,7 +403,7 @@ class Sender:
         return [Send(CheckpointOffer())]
 
     def _is_needed(self, outgoing: OutgoingCheckpoint) -> bool:
-        """Whether the peer still needs it: others may have sent envelopes."""
+        """Whether the peer still needs the checkpoint; others may have helped it."""
         if outgoing.is_accepted or outgoing.is_wanted:
             return True
         if outgoing.pruned is None:
@@ -404,7 +412,7 @@ class Sender:
         return self._sent_up_to(device) == through
 
     def _next_device(self) -> DeviceId | None:
-        """Return the device whose envelopes are loaded next: devices take turns."""
+        """Return the device whose envelopes are loaded next, in round-robin order."""
         sent, there = self._sent.get, self.held_by_peer.get
         unsent = {
             device: count
@@ -420,7 +428,7 @@ class Sender:
         return self.may_send and device not in self.blocked
 
     def _sent_up_to(self, device: DeviceId) -> int:
-        """Return the last number of a device that the peer holds or was sent."""
+        """Return the highest sequence of a device that the peer has or was sent."""
         return max(self._sent.get(device, 0), self.held_by_peer.get(device, 0))
 
     def _has_room(self, size: int) -> bool:

@@ -1,14 +1,18 @@
 """The state machine of a sync session between two devices of one space.
 
+The devices greet each other with their version vectors, exchange roster statements, and
+then send the envelopes that the other lacks. When their vectors are equal, they compare
+digests to verify that their graphs are, too. The parts are in `roster`, `sending`,
+`receiving` and `progress`. There is no I/O here: `transport.session_runner` runs the
+session.
+
 Specification: docs/protocol/sync.md. Rules of this file:
 
-1. `TRANSITIONS` states which frame is allowed in which state. Any other frame ends the
+1. `TRANSITIONS` defines which frame is allowed in which state. Any other frame ends the
    session.
-2. Both sides follow the same protocol, whichever of them dialled.
-3. The session has three inputs: frames of the peer, results and changes of the replica,
-   and time. Each returns the actions to perform, in order. `End` is always the last.
-
-`sending`, `receiving`, `roster` and `progress` hold its parts.
+2. The protocol is symmetric: it does not matter which side dialled.
+3. There are three inputs: the peer's frames, the replica's results and changes, and
+   time. Each returns the actions to perform, in order. `End` is always the last.
 """
 
 from collections.abc import Sequence
@@ -87,21 +91,23 @@ HELLO_MS: Final = 15_000
 """The time in which the peer has to send its Hello."""
 TICK_MS: Final = 1000
 REST_MS: Final = 60_000
-"""The same while both devices hold the same, and neither says anything."""
+"""The timer interval, instead of `TICK_MS`, while the session is in sync and idle."""
 _NEEDS_PROOF: Final = (Farewell.FORKED, Farewell.ROLLED_BACK)
-"""A device says the truth about these. A relay has to show a signed envelope."""
+"""A device is believed when it claims these. A relay must send a signed envelope."""
 _LIMITED: Final = (Presence, Addresses, Forward, AnnouncedCircles, Confirmed)
-"""Side frames that are dropped if there are too many."""
+"""Side frames that are dropped when they exceed the rate limit."""
 
 ActionsOrEnd: TypeAlias = list[Action] | EndCause
 
 
 class SyncSession:
-    """One side of a session. `me` and `peer` have authenticated each other.
+    """One side of a session. `me` and `peer` have already authenticated each other.
 
-    1. At most one `Load`, `Keep`, `KeepStatements` and `KeepCheckpointParts` each waits
-       for its result: memory is bounded by the credit.
-    2. Everything that was acknowledged to the peer is durable here.
+    Invariants:
+
+    1. At most one each of `Load`, `Keep`, `KeepStatements` and `KeepCheckpointParts` is
+       outstanding, so memory is bounded by the flow-control window.
+    2. Everything that was acknowledged to the peer is durable on this device.
     """
 
     def __init__(
@@ -115,7 +121,7 @@ class SyncSession:
         is_relay_here: bool = False,
         is_relay_there: bool = False,
     ) -> None:
-        """Begin a session. A relay writes nothing, and is not believed."""
+        """A relay authors no envelopes, and its claims are not trusted."""
         self.name: Final = name
         self.state = State.GREETING
         self.greeted: Greeted | None = None
@@ -144,9 +150,9 @@ class SyncSession:
     def start(
         self, now_ms: int, wall_ms: int, partial: PartialCheckpoint | None = None
     ) -> list[Action]:
-        """Send our Hello. `partial` is an interrupted checkpoint, stored in part.
+        """Send our Hello. `partial` is a checkpoint that was interrupted.
 
-        `now_ms` is the time of a monotonic clock, here and in all other methods.
+        `now_ms` is from a monotonic clock, here and in all other methods.
         """
         hello = Hello(
             space=self.name.space,
@@ -162,7 +168,7 @@ class SyncSession:
 
     @property
     def due_ms(self) -> int | None:
-        """When `expire` must be called at the latest, None if the session is over."""
+        """The latest time to call `expire`; None if the session has ended."""
         if self.state is State.ENDED:
             return None
         due_ms = self._sender.due_ms
@@ -171,7 +177,7 @@ class SyncSession:
 
     @property
     def has_time(self) -> bool:
-        """Whether no envelope or part is on its way to a peer that would take some."""
+        """Whether the peer accepts data and none is in flight, so files may be sent."""
         return self._sender.may_send and self._sender.is_idle
 
     @property
@@ -195,7 +201,7 @@ class SyncSession:
         answer = self._handle(frame, now_ms)
         if isinstance(frame, Envelopes) and not isinstance(answer, EndCause):
             self._wake(now_ms)
-            return answer  # nothing else follows from them before they are stored
+            return answer  # nothing else changes until they are stored
         return self._follow_up(answer, now_ms)
 
     def _handle(self, frame: Frame, now_ms: int) -> ActionsOrEnd:
@@ -283,16 +289,17 @@ class SyncSession:
     def send_new(
         self, envelopes: Sequence[tuple[DeviceId, int, bytes]], now_ms: int
     ) -> list[Action]:
-        """Send the new envelopes of a commit that can leave at once.
+        """Send those new envelopes of a commit that can go at once.
 
-        The peer waits for them. `advanced` must follow, without them or with them.
+        This is the fast path, for low latency. The caller must then call `advanced`,
+        with or without the same envelopes.
         """
         if self.state is State.ENDED:
             return []
         actions: list[Action] = []
         written = [each[1] for each in envelopes if each[0] == self.name.peer]
         if written and self._receiver.is_busy:
-            # The peer has just sent what it wrote, so it holds it.
+            # The peer has just sent us its own envelopes, so it has them.
             vector = {self.name.peer: max(written)}
             self._sender.note_peer_holds(vector)
             actions.append(NoteAcknowledged(vector))
@@ -306,7 +313,7 @@ class SyncSession:
         holdings: Holdings,
         now_ms: int,
     ) -> list[Action]:
-        """Note the new envelopes of a commit, and what the replica holds now."""
+        """Handle a commit: its new envelopes, and the replica's new state."""
         actions = self.send_new(envelopes, now_ms)
         actions += self._note_covered(holdings)
         self._update_holdings(holdings)
@@ -333,7 +340,8 @@ class SyncSession:
             if refusal is RefusalCode.FORK and device == self.name.peer:
                 if not self._is_relay_here:
                     return answer + self.end(EndCause.FORKED)
-                # The device does not believe a relay, only what it signed itself.
+                # The device will not take a relay's word for the fork, so send it the
+                # envelope that it signed itself.
                 self._sender.queue_newest({device})
             if refusal in {RefusalCode.STRANGER, RefusalCode.NO_KEY}:
                 answer += self._roster.request(now_ms)
@@ -358,7 +366,7 @@ class SyncSession:
         return self._follow_up(self._roster.kept(roster), now_ms)
 
     def roster_changed(self, roster: RosterState, now_ms: int) -> list[Action]:
-        """Note that the roster changed for another reason."""
+        """Handle a change of the roster that did not come from this session."""
         self._sender.unblock()
         return self._follow_up(self._roster.changed(roster), now_ms)
 
@@ -369,7 +377,7 @@ class SyncSession:
         return self._follow_up([Send(Changed(condition))] if tells else [], now_ms)
 
     def offer_checkpoint(self, now_ms: int) -> list[Action]:
-        """Offer a checkpoint that nobody asked for; nothing if that is not possible."""
+        """Offer a checkpoint unasked; return no actions if that is not possible."""
         if self.state is not State.SYNCING or not self._sender.may_send:
             return []
         offer = self._sender.offer_checkpoint()
@@ -388,7 +396,7 @@ class SyncSession:
         return self._follow_up(actions, now_ms)
 
     def checkpoint_possible(self, now_ms: int) -> list[Action]:
-        """Ask again for admission, if the peer's checkpoint waits for it."""
+        """Retry accepting the peer's checkpoint, if it waits for its turn."""
         return self._follow_up(
             [AdmitCheckpoint()] if self._receiver.has_offer else [], now_ms
         )
@@ -409,10 +417,10 @@ class SyncSession:
         return self._follow_up(actions, now_ms)
 
     def _note_covered(self, holdings: Holdings) -> list[Action]:
-        """Note that the peer holds its own envelopes that its checkpoint covered.
+        """Record that the peer has those of its own envelopes that its checkpoint had.
 
-        It may not have acknowledged them, and they do not exist here as envelopes. So
-        it would be offered a checkpoint in return.
+        It may never have acknowledged them, and we do not have them as envelopes.
+        Without this, we would offer it a checkpoint in return.
         """
         peer = self.name.peer
         count = holdings.vector.get(peer, 0)
@@ -429,7 +437,7 @@ class SyncSession:
         self._sender.checkpoint_worth = holdings.checkpoint_worth
 
     def expire(self, now_ms: int) -> list[Action]:
-        """Do what is due by now: report stalls, and end a session that is stuck."""
+        """Handle the timer: report stalls, and end a session that is stuck."""
         if self.state is State.ENDED:
             return []
         self._expired_ms = now_ms
@@ -455,7 +463,7 @@ class SyncSession:
         return actions
 
     def _wake(self, now_ms: int) -> None:
-        """Go on as if this had never ceased to look each second."""
+        """Leave the idle state, as if the timer had kept ticking every second."""
         if self._is_at_rest:
             self._is_at_rest = False
             self._expired_ms = now_ms - (now_ms - self._expired_ms) % TICK_MS
@@ -470,7 +478,7 @@ class SyncSession:
         return [Send(Bye(farewell)), End(cause)]
 
     def _handle_bye(self, farewell: Farewell) -> list[Action]:
-        """End the session because the peer said so."""
+        """End the session because the peer has ended it."""
         self.state = State.ENDED
         cause = END_CAUSES.get(farewell, EndCause.PEER_LEFT)
         if self._is_relay_there and farewell in _NEEDS_PROOF:
@@ -480,7 +488,7 @@ class SyncSession:
         return [End(cause, farewell)]
 
     def _follow_up(self, answer: ActionsOrEnd, now_ms: int) -> list[Action]:
-        """Add the actions that have become possible by the last input."""
+        """Add the actions that the last input has made possible; runs after inputs."""
         if self.state is State.ENDED:
             return []
         self._wake(now_ms)
@@ -499,7 +507,7 @@ class SyncSession:
         )
         actions += self._sender.pump(now_ms)
         if self.state is State.SYNCING and self._roster.is_done:
-            if self._is_checkpoint_wanted:  # before, the peer would not take the offer
+            if self._is_checkpoint_wanted:  # earlier, the peer would reject the offer
                 self._is_checkpoint_wanted = False
                 actions += self._sender.checkpoint_wanted(now_ms)
             there = self._sender.held_by_peer
@@ -512,10 +520,11 @@ class SyncSession:
         return self._with_vector(actions)
 
     def _with_vector(self, actions: list[Action]) -> list[Action]:
-        """Acknowledge our own envelopes if a checkpoint is sent in their place.
+        """Add our own vector entry to the actions when we send a checkpoint.
 
-        A relay takes our vector before the offer as what is covered. A device must also
-        hear of later ones, or it would get them by a checkpoint and think we lack them.
+        A relay assumes that the checkpoint covers the vector that it got before the
+        offer. A device must also be told of later envelopes, or it would receive them
+        in the checkpoint and conclude that we lack them.
         """
         offer = Send(CheckpointOffer())
         if self._is_relay_there and self._sender.is_offering and offer in actions:
@@ -526,7 +535,7 @@ class SyncSession:
         return actions
 
     def _check_members(self) -> EndCause | None:
-        """Begin to sync once the statements are exchanged; end if one is no member."""
+        """Start syncing once the rosters are exchanged; end if a side is no member."""
         if self.state is State.AGREEING and not self._roster.awaits_answer:
             self.state = TRANSITIONS[self.state, Trigger.AGREED]
         if self.state is not State.SYNCING or not self._roster.is_done:

@@ -1,7 +1,8 @@
-"""Records what one other device has said, and derives its status.
+"""Records what one peer has reported, and derives its sync status from that.
 
-Rule: the record keeps what the device said, unchanged. Whether it is in step is
-computed from this when somebody asks.
+Invariant: the record stores the peer's reports as they came. Whether the peer is in
+sync ("in step") is computed on demand, so a local change needs no update here. In
+names, "here" means this device and "there" the peer.
 """
 
 from collections.abc import Mapping
@@ -69,12 +70,12 @@ from transport.space_sync.frames import MAX_DEVICES, Condition, RefusalCode
 
 
 class ThisDevice(msgspec.Struct, frozen=True):
-    """The state of this device at one moment."""
+    """A snapshot of this device's state, with which a peer is compared."""
 
     device: DeviceId
     vector: VersionVector
     is_sealed: bool
-    """Whether all changes are in envelopes."""
+    """Whether all local changes are in envelopes."""
     is_removed: bool
     is_paused: bool
     is_disk_full: bool
@@ -85,24 +86,24 @@ class ThisDevice(msgspec.Struct, frozen=True):
 
 
 class ByRelays(msgspec.Struct, frozen=True):
-    """What the relays mean for one other device; each is named by its address."""
+    """What the relays can do for one peer. Relays are given by their addresses."""
 
     full: str | None = None
-    """A linked one that has everything for it."""
+    """A connected relay that has everything that the peer lacks."""
     is_old: bool = False
-    """Whether that one keeps no confirmations."""
+    """Whether that relay is too old to keep confirmations."""
     unknown: str | None = None
-    """One that the device may not know."""
+    """A relay that the peer may not know about."""
 
 
 _NO_RELAYS: Final = ByRelays()
 
 
 class PeerRecord(msgspec.Struct, eq=False):
-    """The state of one other device."""
+    """What this device knows about the sync state of one peer."""
 
     vector: dict[DeviceId, int] = {}
-    """The envelopes that it acknowledged as durable."""
+    """The version vector that the peer has acknowledged as durable."""
     last_ack_ms: int | None = None
     condition: Condition = Condition.READY
     in_step_at: VersionVector | None = None
@@ -112,26 +113,26 @@ class PeerRecord(msgspec.Struct, eq=False):
     stalled: StallCause | None = None
     lacks_key_there: bool = False
     pending: Progress | None = None
-    """What both sides lacked, by the last report of the session."""
+    """How much each side lacked, according to the session's last report."""
     progress: CheckpointProgress | None = None
     ended: EndCause | None = None
-    """Why the last session ended; a fault stays until there is progress again."""
+    """Why the last session ended. A fault is kept until there is progress again."""
     of_unknown: dict[DeviceId, int] = {}
-    """What it holds of devices that the roster lacks: it says so only once."""
+    """Its vector entries for devices not yet in our roster; it sends them only once."""
     tells_all: bool = False
-    """Whether its next acknowledgement is complete, not only what grew."""
+    """Whether its next acknowledgement is a whole vector, rather than increases."""
     folder: str | None = None
-    """A folder that it uses, as this device does, and that can be read now."""
+    """A transfer folder that both devices use, and that is readable now."""
     skew_ms: int | None = None
     """How far its clock was ahead of ours in its last refused offer."""
     version: str | None = None
-    """That of its program, as it said in its last session. 0.1.0 does not say it."""
+    """Its software version, from its last session. 0.1.0 does not send one."""
     confirmation: Confirmation | None = None
-    """The newest one that a relay or folder has brought since the start."""
+    """Its newest confirmation that came through a relay or folder since startup."""
     confirmed_at: str | None = None
-    """That relay or folder."""
+    """The relay or folder through which that confirmation came."""
     through: str | None = None
-    """The same, if its confirmation showed the graph of `in_step_at`."""
+    """The relay or folder whose confirmation established `in_step_at`, if any."""
     unknown_relays: dict[DeviceId, int] = {}
     """See `PeerNotes`."""
     held_back: int = 0
@@ -139,7 +140,7 @@ class PeerRecord(msgspec.Struct, eq=False):
 
     @property
     def notes(self) -> PeerNotes:
-        """What is stored of it beside its acknowledgements."""
+        """The fields that are stored in the database, beside the acknowledgements."""
         in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
         return PeerNotes(
             in_step_at, self.through, dict(self.unknown_relays), self.held_back
@@ -148,9 +149,10 @@ class PeerRecord(msgspec.Struct, eq=False):
     def confirm(
         self, said: Confirmation, held: VersionVector, place: str, now_ms: int
     ) -> bool:
-        """Note a confirmation, of which `held` counts; return if anything is to store.
+        """Record a confirmation; return whether anything changed that must be stored.
 
-        What it holds says which of two is newer: its clock may have been set back.
+        `held` is the part of its vector that counts. Confirmations are ordered by their
+        vectors first, because the peer's clock may have been set back.
         """
         last = self.confirmation
         if last is None or (
@@ -166,7 +168,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         return bool(more) or self.last_ack_ms != before
 
     def acknowledge(self, vector: VersionVector, now_ms: int) -> None:
-        """Note what it holds durably: everything after a hello, else what grew."""
+        """Record an acknowledgement: a whole vector after a Hello, else increases."""
         if self.tells_all:
             self.vector.clear()
             self.of_unknown.clear()
@@ -175,20 +177,20 @@ class PeerRecord(msgspec.Struct, eq=False):
         self.last_ack_ms = now_ms
 
     def note_unknown(self, vector: VersionVector, roster: Roster) -> None:
-        """Keep its entries for devices whose additions have not arrived here yet."""
+        """Keep the vector entries of devices that are not in our roster yet."""
         if len(self.of_unknown) < MAX_DEVICES:
             self.of_unknown |= {
                 d: n for d, n in vector.items() if d not in roster.members
             }
 
     def follow_roster(self, roster: Roster) -> None:
-        """Count the entries of the devices that have chains now."""
+        """Re-evaluate which vector entries count, after the roster has changed."""
         early, self.of_unknown = self.of_unknown, {}
         self.vector = roster.counted({**early, **self.vector})
         self.note_unknown(early, roster)
 
     def note(self, news: News, here: VersionVector) -> None:
-        """Note a result of a session; `here` is our version vector."""
+        """Record a session's news; `here` is our version vector."""
         match news:
             case Greeted(condition=condition):
                 self.condition = condition
@@ -200,7 +202,7 @@ class PeerRecord(msgspec.Struct, eq=False):
                 self.condition = condition
             case Progress():
                 self._progressed(news)
-                self.unknown_relays.clear()  # it is told only while the rosters agree
+                self.unknown_relays.clear()  # progress implies equal rosters
             case CheckpointProgress(done, total):
                 self.progress = news if done < total else None
                 self.ended = None
@@ -221,15 +223,15 @@ class PeerRecord(msgspec.Struct, eq=False):
                 self.lacks_key_there = False
 
     def note_gap(self, me: DeviceId, sequence: int) -> None:
-        """Note that it refused an envelope of this device with the code `GAP`.
+        """Record that the peer refused one of our envelopes with the code `GAP`.
 
-        If it has all earlier ones, there is no gap: it holds this one back.
+        If it has all earlier ones, there is no real gap: it is holding this one back.
         """
         if sequence == self.vector.get(me, 0) + 1:
             self.held_back = sequence
 
     def _progressed(self, now: Progress) -> None:
-        """Note what both sides lack; a fault is over once one of them lacks less."""
+        """Record what each side lacks, and clear a fault that progress disproves."""
         before, self.pending = self.pending, now
         if not now.lacking_there:
             self.lacks_key_there = False
@@ -243,13 +245,13 @@ class PeerRecord(msgspec.Struct, eq=False):
             self.ended = None
 
     def session_ended(self, cause: EndCause | None) -> None:
-        """Note that the session ended, and with it any stall."""
+        """Record the end of a session, which also ends any stall."""
         self._forget_session()
         if cause is not None or self.ended not in _FAULTS:
             self.ended = cause
 
     def link_made(self) -> None:
-        """Note that there is a link, so that nothing prevents one any more."""
+        """Record a new connection, which clears the obstacles to connecting."""
         self._forget_session()
         self.skew_ms = None
 
@@ -270,11 +272,11 @@ class PeerRecord(msgspec.Struct, eq=False):
         return PeerStatus(
             device=member.device,
             link=link,
-            # Changes that are in no envelope yet will need at least one.
+            # Unsealed changes will need at least one more envelope.
             pending_out=count_missing(self.vector, here.vector) + (not here.is_sealed),
             pending_in=count_missing(here.vector, self.vector),
             last_ack_ms=self.last_ack_ms,
-            # A relay has no graph that could differ.
+            # A relay has no graph, and so no digest that could differ.
             is_digest_equal=is_relay(member) or self.in_step_at == dict(here.vector),
             trouble=foremost(self._troubles(member, here, link, reason, relays)),
             is_stalled=link is not None and self.stalled is not None,
@@ -375,7 +377,7 @@ def _is_cut_short(reason: Reason) -> bool:
 
 
 def _is_reached(reason: Reason) -> bool:
-    """Whether links work, so that only the end of sessions keeps them apart."""
+    """Whether connecting works, so that only failing sessions prevent sync."""
     return isinstance(reason, Linked | SuspectLink | Dialling | DialPending) or (
         _is_cut_short(reason)
     )
@@ -389,7 +391,7 @@ _FAULTS: Final = frozenset(EndCause) - {
     EndCause.REMOVED_HERE,
     EndCause.REMOVED_THERE,
 }
-"""The causes that are no normal end of a session."""
+"""The causes that mean that a session ended abnormally."""
 _BROKEN: Final = _FAULTS - {
     *_FORKED_HERE,
     *_FORKED_THERE,
@@ -401,6 +403,6 @@ _BROKEN: Final = _FAULTS - {
 _OVER_BY_GIVING: Final = frozenset(
     {EndCause.DISK_FULL_THERE, EndCause.REJECTED, EndCause.STALLED}
 )
-"""These faults are over when the other device has stored something."""
+"""These faults are cleared once the peer has stored something."""
 _OVER_BY_TAKING: Final = _FAULTS - {EndCause.DISK_FULL_THERE, EndCause.REJECTED}
-"""These faults are over when this device has stored something."""
+"""These faults are cleared once this device has stored something."""

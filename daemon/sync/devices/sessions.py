@@ -1,4 +1,11 @@
-"""Runs the sync sessions of this device, one on each link, and notes their results."""
+"""Runs one sync session on each connection of a space, and records the results.
+
+The protocol is in `transport.space_sync`. This module connects the sessions to the rest
+of the daemon: it notifies all of them of each commit, and keeps what they report in the
+peers' records. It also coordinates them, so that only one peer at a time sends a
+checkpoint. A *link* is a connection, and a *side frame* is a message that uses the
+connection but is not part of graph sync, such as a presence or a piece of a file.
+"""
 
 import logging
 from collections.abc import Callable, Mapping
@@ -52,7 +59,7 @@ TellDeviceEvent: TypeAlias = Callable[[str, DeviceId], None]
 
 
 class Sessions:
-    """Runs a session on each link, and passes results from one to the others."""
+    """All sync sessions of one space on this device."""
 
     def __init__(
         self,
@@ -69,13 +76,13 @@ class Sessions:
         checkpoint_given: Callable[[DeviceId], None] = lambda _: None,
         caught_up: Callable[[DeviceId], None] = lambda _: None,
     ) -> None:
-        """Run no session yet.
+        """Register the callbacks.
 
-        `roster_changed` is called with new statements, `greeted` with a peer that said
-        hello, `key_missing` with a peer that refuses envelopes as it lacks their key,
-        `heard` with frames that are not part of the graph, `checkpoint_given` with a
-        peer that has stored a whole checkpoint of this device, `caught_up` with a peer
-        of which this device has everything.
+        `roster_changed` is called with new statements, and `heard` with side frames.
+        The others are called with a peer: `greeted` when it has sent its Hello,
+        `key_missing` when it refuses envelopes for lack of their key,
+        `checkpoint_given` when it has stored our whole checkpoint, and `caught_up` when
+        we have all that it has.
         """
         self._checkpoint_given = checkpoint_given
         self._caught_up = caught_up
@@ -92,7 +99,7 @@ class Sessions:
         self._serial = 0
         self._exchanges: dict[DeviceId, Exchange] = {}
         self._giver: DeviceId | None = None
-        """The device from which this one receives a checkpoint."""
+        """The peer that is currently allowed to send us a checkpoint."""
         self._backlog_until_ms: dict[DeviceId, int] = {}
         self.unsaved: set[DeviceId] = set()
         """Devices whose newest acknowledgements are not stored yet."""
@@ -128,7 +135,7 @@ class Sessions:
                 self._ended(peer, cause)
 
     def committed(self, committed: Committed) -> None:
-        """Let every session send what became durable here."""
+        """Notify every session of a commit, so that it sends the new envelopes."""
         exchanges = list(self._exchanges.items())
         for _, exchange in exchanges:
             exchange.send_new(committed.envelopes)
@@ -143,9 +150,9 @@ class Sessions:
             exchange.roster_changed(self._view.roster_state(peer))
 
     def send(self, frame: SideFrame, to: DeviceId | None = None) -> bool:
-        """Send a frame that is not part of the graph to one peer or all.
+        """Send a side frame to one peer, or to all.
 
-        Returns whether there is a session that it goes to.
+        Returns whether there is a session with any of these peers.
         """
         peers = self._exchanges if to is None else {to} & self._exchanges.keys()
         for peer in filter(partial(self._is_shared_with, frame), peers):
@@ -153,7 +160,7 @@ class Sessions:
         return bool(peers)
 
     def has_agreed(self, peer: DeviceId) -> bool:
-        """Whether there is a session with a peer, and it has all our statements."""
+        """Whether a peer has a session with us, and all our roster statements."""
         exchange = self._exchanges.get(peer)
         return exchange is not None and exchange.has_agreed
 
@@ -163,9 +170,9 @@ class Sessions:
         return exchange is not None and exchange.offer_checkpoint()
 
     async def give_piece(self, peer: DeviceId, piece: BulkFrame) -> None:
-        """Send a piece of a file, or vectors, when there is nothing else for the peer.
+        """Send a piece of a file, or vectors, once nothing else waits for the peer.
 
-        Returns when the link has taken it. Raises `LinkClosedError`.
+        Returns when the link has accepted it. Raises `LinkClosedError`.
         """
         exchange = self._exchanges.get(peer)
         if exchange is None:
@@ -173,14 +180,14 @@ class Sessions:
         await exchange.give_piece(piece)
 
     async def wait_quiet(self, peer: DeviceId) -> None:
-        """Return when nothing is to be sent to a peer; raises `LinkClosedError`."""
+        """Wait until nothing is queued for a peer; raises `LinkClosedError`."""
         exchange = self._exchanges.get(peer)
         if exchange is None:
             raise LinkClosedError(LinkEnd.LOST)
         await exchange.wait_quiet()
 
     def break_off(self, peer: DeviceId) -> None:
-        """End the session with a peer that breaks the rules."""
+        """End the session with a peer that has violated the protocol."""
         exchange = self._exchanges.get(peer)
         if exchange is not None:
             exchange.stop(EndCause.MALFORMED)
@@ -194,7 +201,7 @@ class Sessions:
         return self._view.holdings_for(peer)
 
     def may_hand_in(self, peer: DeviceId) -> bool:
-        """Whether a peer was not removed, or may get that undone."""
+        """Whether a peer is not removed, or may still get its removal reversed."""
         roster = self._view.holding.roster
         return roster.member(peer) is None or roster.may_still_state(peer)
 
@@ -207,7 +214,7 @@ class Sessions:
         self._roster_changed(change)
 
     def acknowledged(self, peer: DeviceId, vector: Mapping[DeviceId, int]) -> None:
-        """Note what a peer holds durably; `vector` has the entries that grew."""
+        """Record what a peer has stored durably; `vector` has the increases."""
         if not self.may_hand_in(peer):
             return
         record = self._view.record(peer)
@@ -216,26 +223,27 @@ class Sessions:
         record.note_unknown(vector, self._view.holding.roster)
         self.unsaved.add(peer)
         if covers(record.vector, self._view.holding.vector):
-            # Both sides may have compared their digests before this acknowledgement.
+            # The digests may have been compared before this acknowledgement arrived, so
+            # the peer may be in sync only now.
             self._tell("sync.state", peer)
 
     def lost(self, relay: DeviceId) -> None:
-        """Note that a relay has nothing of this space any more."""
+        """Record that a relay has lost all its data of this space."""
         self._view.record(relay).vector.clear()
         self.unsaved.add(relay)
 
     def note_set_back(self) -> None:
-        """Note that a member signed that it had more envelopes of this device."""
+        """Record a rollback: a member has more of our envelopes than we do."""
         self._view.is_set_back = True
 
     def disk_is_full(self) -> None:
-        """Note that the disk had no room for what arrived."""
+        """Record that the disk is full, and tell the peers to stop sending."""
         if not self._view.is_disk_full:
             self._view.is_disk_full = True
             self.tell_condition()
 
     def report(self, peer: DeviceId, news: News) -> None:
-        """Note a result or a change of state of a session."""
+        """Record a session's news, call the callbacks, and emit an event."""
         self._view.record(peer).note(news, self._view.holding.vector)
         match news:
             case Greeted():
@@ -273,14 +281,14 @@ class Sessions:
         self._tell("sync.state", peer)
 
     def is_resuming(self, peer: DeviceId) -> bool:
-        """Whether a pause or a full disk held up the session until a moment ago."""
+        """Whether the session has just resumed after a pause or a full disk."""
         return self._clocks.steady_ms() < self._backlog_until_ms.get(peer, 0)
 
     def _expect_backlog(self, peer: DeviceId) -> None:
         self._backlog_until_ms[peer] = self._clocks.steady_ms() + LIVE_MS
 
     def may_give_checkpoint(self, peer: DeviceId) -> bool:
-        """Whether this peer may send a checkpoint: one device at a time does."""
+        """Whether a peer may send a checkpoint; if so, reserve the turn for it."""
         if self._giver is None:
             self._giver = peer
         return self._giver == peer
@@ -292,14 +300,15 @@ class Sessions:
             exchange.checkpoint_possible()
 
     def receive_side_frame(self, peer: DeviceId, frame: SideFrame) -> None:
-        """Pass on a frame of a peer that is not part of the graph."""
+        """Pass a peer's side frame on to the daemon, if that peer may send it."""
         if self._is_shared_with(frame, peer):
             self._heard(peer, frame)
 
     def _is_shared_with(self, frame: SideFrame, peer: DeviceId) -> bool:
-        """Whether such a frame goes to or comes from a peer.
+        """Whether this kind of side frame may be exchanged with this peer.
 
-        Relays only pass on what is sealed. They are told nothing else, nor believed.
+        Relays are untrusted: they only carry encrypted signalling and confirmations. No
+        other side frame is sent to them or accepted from them.
         """
         if isinstance(frame, Confirmed | KeepsConfirmations):
             return self._view.is_relay(peer)
@@ -336,7 +345,7 @@ class Sessions:
         return Condition.DISK_FULL if self._view.is_disk_full else Condition.READY
 
     def tell_condition(self) -> None:
-        """Tell every peer whether this device exchanges envelopes now."""
+        """Tell every peer whether this device is ready, paused or out of space."""
         for peer, exchange in list(self._exchanges.items()):
             self._expect_backlog(peer)
             exchange.condition_changed(self._condition(peer))
@@ -348,7 +357,7 @@ class Sessions:
 
 
 def _partial(replica: Replica) -> PartialCheckpoint | None:
-    """Return which checkpoint was interrupted, and its next part."""
+    """Return the id and the next part of an interrupted checkpoint, if any."""
     present = replica.installation
     if present is None:
         return None
