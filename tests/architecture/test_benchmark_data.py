@@ -14,7 +14,6 @@ SOURCES = {
     "land": ("openData", "task-specific-datasets", "oos-eval"),
     "languages": ("mainlp/xsid",),
     "opinions": ("KPA_2021", "openData"),
-    "polis_replay": ("openData",),
     "quality": ("task-specific-datasets", "openData"),
     "real_input": ("foambubble/foam", "openData"),
     "resonance": ("task-specific-datasets", "oos-eval", "openData"),

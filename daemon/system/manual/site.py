@@ -86,7 +86,7 @@ def site_files() -> dict[str, bytes]:
 
 def _document(name: str, pages: dict[str, _Rendered]) -> str:
     top = "../" * name.count("/")
-    lines = []
+    lines: list[str] = []
     for part in PARTS:
         lines += f"<h2>{part.title()}</h2>", "<ul>"
         for other in (each for each in pages if each.startswith(f"{part}/")):

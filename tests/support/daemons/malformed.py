@@ -111,7 +111,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "is_report_public": (1, "yes"),
     "count": (0, 20_001, 1.5, "1", None),
     "ids": (1, None, "a", [], ["0" * 64] * 1_001),
-    "texts": (1, None, "a", [], ["a"] * 201),
+    "texts": (1, None, "a", [], [*map(str, range(201))]),
     "accept": (None, 1, "yes"),
     "question": (1, [], "two\nlines", "q" * 281, "a\u202eb"),
     "description": (1, [], "a\tb", "d" * 4001, "a\u202eb"),
@@ -639,7 +639,7 @@ EXAMPLES: Final = {
     "GET /v1/circles/{id}/guests/report": Example(CIRCLE, refusal=409),
     "GET /v1/circles/{id}/guests/records": Example(CIRCLE, refusal=409),
     "POST /v1/circles/{id}/posts": Example(
-        CIRCLE, document={"texts": ["A bench"], "dry_run": True}
+        CIRCLE, document={"texts": ["A bench"], "dry_run": True}, refusal=503
     ),
     "POST /v1/circles/{id}/note-posts/preview": Example(
         CIRCLE,
