@@ -1,4 +1,4 @@
-"""A working day in the page. Its pictures are those of docs/reference/web-app.md."""
+"""A working day in the page. Its pictures are those of the guide."""
 
 import pytest
 from playwright.sync_api import Browser, expect
