@@ -1,4 +1,9 @@
-"""The baseline of a folder: what each file and its node were when they agreed last."""
+"""The baseline of a folder: the state of each file and its node at their last sync.
+
+It is the common ancestor in the three-way comparison, and so shows which side has
+changed. An entry's *item* is the file's path as all devices know it. Its *path* is the
+one on this disk, which differs if that name is taken or not allowed here.
+"""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -18,7 +23,7 @@ _Value = TypeVar("_Value")
 
 
 class KeysByValue(Generic[_Value]):
-    """An index of nodes. Nearly all values have one, so tuples save memory."""
+    """Maps a value to node keys. Most values have one key, so tuples save memory."""
 
     def __init__(self) -> None:
         """Hold none."""
@@ -39,14 +44,14 @@ class KeysByValue(Generic[_Value]):
 
 
 class Baseline:
-    """The entries in memory, indexed so that no change needs a pass over all."""
+    """The baseline in memory, indexed so that no change needs a pass over all of it."""
 
     def __init__(self) -> None:
         """Have no entry."""
         self.clear()
 
     def clear(self) -> None:
-        """Forget all, in memory only."""
+        """Remove all entries, from memory only."""
         self.entries: dict[NodeKey, BaselineEntry] = {}
         self.paths: dict[str, NodeKey] = {}
         self.by_folded_path = KeysByValue[str]()
@@ -55,11 +60,11 @@ class Baseline:
         self.counts = Counter[SyncKind]()
         self.unsaved: dict[NodeKey, BaselineEntry | None] = {}
         self.rewritten: set[NodeKey] = set()
-        """Entries that got other bytes since somebody emptied this."""
+        """Entries whose content changed since the caller last cleared this set."""
         self.movable: set[NodeKey] = set()
-        """Entries that may get better paths, since somebody emptied this."""
+        """Entries whose proper path may be free now. The caller clears this set."""
         self._misplaced: set[NodeKey] = set()
-        """Entries whose paths are not their items."""
+        """Entries whose path on this disk differs from their item."""
 
     def at(self, path: str) -> BaselineEntry | None:
         """Return the entry of a file."""
@@ -67,16 +72,16 @@ class Baseline:
         return None if key is None else self.entries[key]
 
     def mark_at(self, path: str) -> FileMark | None:
-        """Return which mark a file had when it was agreed on."""
+        """Return the mark that a file had at its last sync."""
         entry = self.at(path)
         return None if entry is None else entry.file
 
     def keys_at(self, paths: Iterable[str]) -> set[NodeKey]:
-        """Return the nodes of those of some files that are known."""
+        """Return the node keys of those of these files that are in the baseline."""
         return {self.paths[path] for path in paths if path in self.paths}
 
     def put(self, entry: BaselineEntry, *, is_stored: bool = False) -> None:
-        """Add or replace an entry. Unless it `is_stored`, that is done later."""
+        """Add or replace an entry. Unless it `is_stored`, it is marked as unsaved."""
         key, before = entry.node, self.entries.get(entry.node)
         if before is not None:
             self._remove(before, frees_path=before.path != entry.path)
@@ -90,7 +95,7 @@ class Baseline:
         self.by_item.add(entry.item, key)
         self.counts[kind_at(entry.path)] += 1
         if "~" in entry.path and marked_path("", key) in entry.path:
-            self._misplaced.add(key)  # its item may have lost the mark since
+            self._misplaced.add(key)  # its item may have lost that suffix since
         if entry.item not in (entry.path, item_at(entry.path)):
             self._misplaced.add(key)
             self.movable |= self.keys_at([entry.item])

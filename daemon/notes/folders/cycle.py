@@ -1,10 +1,16 @@
-"""Syncs one folder with the graph: scan, reconcile, guard, apply, record.
+"""The sync cycle of one notes folder: scan, reconcile, guard, apply, record.
+
+Each round compares three states: the files, their nodes, and the baseline, which is the
+last state in which both were equal. A round does only the next action for each file.
+For example, if both sides have changed, one round merges the file into its node, and
+the next writes the result to the file.
 
 Rules of this file:
 
-1. All work that is pending is queued here.
-2. If many files are gone at once, nothing is done until the person has answered.
-3. After a fault everything is compared anew, as after a kill.
+1. All pending work is queued here.
+2. If many files are gone at once, nothing is done until the user has confirmed it.
+3. After a fault, everything is compared again from the stored baseline, as after a
+   crash.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
@@ -63,24 +69,24 @@ from daemon.notes.moving.folder_tree import is_within
 
 _ROUNDS: Final = 8
 _WORKER_MS: Final = 100
-"""So often the results of the worker are collected, and applied together."""
+"""The interval at which the worker's results are collected and applied together."""
 
 
 class CycleDeps(msgspec.Struct, frozen=True):
-    """What a cycle needs beside its two sides."""
+    """The dependencies of a cycle, other than the disk and the graph."""
 
     store: FileBytes
     submit: Submit
     """Runs a job in the worker, after the earlier ones."""
     awake_ms: Callable[[], int]
     is_read_only: Callable[[], bool]
-    """Whether only files can be changed."""
+    """Whether the graph is read-only, so that only files can be changed."""
     neighbours: Callable[[], Mapping[str, str]] = dict
     """Returns the folders of other spaces, each with its `RemoveNode.moved_to`."""
 
 
 class FolderCycle:
-    """One folder and the nodes of its source. All methods block."""
+    """Syncs one folder with its nodes in the graph. All methods block."""
 
     def __init__(self, disk: NotesDisk, graph: FolderGraph, deps: CycleDeps) -> None:
         """Compare nothing yet."""
@@ -109,13 +115,13 @@ class FolderCycle:
         self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
-        """Nodes that have to be read again."""
+        """Nodes that may have changed, and must be reloaded."""
         self._waiting: dict[NodeKey, str] = {}
-        """Nodes that are planned for when the file at a path has been read."""
+        """Nodes whose planning waits until the file at this path has been read."""
         self._expected: set[str] = set()
-        """New files of which the graph was told."""
+        """New, unread files that were announced to the graph; see `_expect`."""
         self._erased: dict[str, FileNow] = {}
-        """Files that were held back, as they were then."""
+        """Files held back as possible copies of erased notes, as they were then."""
         self._accepted: set[str] = set()
         self._rejected: list[str] = []
         self._gone_disks: dict[str, bool] = {}
@@ -123,12 +129,12 @@ class FolderCycle:
 
     @property
     def baseline(self) -> Baseline:
-        """What was agreed on each file; only for reading."""
+        """The last synced state of each file. Callers must not change it."""
         return self._baseline
 
     @property
     def nodes(self) -> FolderNodes:
-        """The nodes of the source; only for reading."""
+        """The folder's nodes, as last loaded. Callers must not change them."""
         return self._nodes
 
     @property
@@ -138,7 +144,7 @@ class FolderCycle:
 
     @property
     def left_out(self) -> dict[str, str]:
-        """Files that are not in step, with the reasons."""
+        """Files that are not in sync, with the reasons."""
         unwritten = self._writes.permissions.failed | dict(
             self._writes.blocked.values()
         )
@@ -146,23 +152,23 @@ class FolderCycle:
 
     @property
     def remarks(self) -> Mapping[str, str]:
-        """Files that are in step, but have something to mend."""
+        """Files that are in sync, but have a problem that the user should fix."""
         notes = self._graph.intake.remarks.by_path
         return {**self._disk.ignore.remarks, **notes, **self._folders.remarks}
 
     @property
     def marked(self) -> list[str]:
-        """The subfolders that it leaves to shared spaces, and no pattern ignores."""
+        """The subfolders of shared spaces, unless a pattern ignores them."""
         return self._disk.ignore.rules.marked_only()
 
     @property
     def notes(self) -> int:
-        """How many notes both sides have."""
+        """The number of notes that both sides have."""
         return self._baseline.counts[SyncKind.NOTE]
 
     @property
     def gone(self) -> GoneFiles | None:
-        """What is gone on one side, if the person must say what that means."""
+        """The mass deletion that awaits the user's answer, if there is one."""
         return self._guard.gone
 
     def waiting(self) -> Set[str] | None:
@@ -170,35 +176,35 @@ class FolderCycle:
         return None if self._disk.ignore.is_outdated() else self._files.unread()
 
     def unread(self) -> list[str]:
-        """Return the files that are left out with what was saved in them."""
+        """Return the files that are left out and may have unsynced content."""
         reasons = (self._files.skipped | self._files.left_out).items()
         harmless = CONFLICT_COPY, PLACEHOLDER, NO_FILE
         return [path for path, why in reasons if why not in harmless]
 
     def files_changed(self, paths: Iterable[str]) -> None:
-        """Look at some files again."""
+        """Queue files to be checked again."""
         self._files.add(filter(self._files.is_wanted, paths))
 
     def files_reported(self, paths: Collection[str]) -> None:
-        """Look at files that the system reports, and name those that cannot sync."""
+        """Queue files from the watcher; scan fully if one of them cannot sync."""
         self.files_changed(paths)
         self._must_walk = self._must_walk or self._files.has_obstacle(paths)
 
     def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
-        """Look at some nodes again."""
+        """Queue nodes to be reloaded."""
         self._touched.update(keys)
 
     def look_again(self) -> None:
-        """Compare the marks of all files, in case that a change was not reported."""
+        """Request a full scan, in case a change was not reported."""
         self._must_walk = True
 
     def answer(self, *, are_deleted: bool) -> None:
-        """Say what `gone` means; without a question it means nothing."""
+        """Answer the question in `gone`; do nothing if there is none."""
         if self.gone is not None:
             self._guard.answer(are_deleted=are_deleted)
 
     def answer_erased(self, *, are_deleted: bool) -> None:
-        """Delete the files that may be old copies of erased ones, or sync them."""
+        """Delete, or else sync, the files that may be old copies of erased notes."""
         held = [path for path, why in self._files.left_out.items() if why == ERASED]
         if are_deleted:
             self._rejected = held
@@ -207,15 +213,15 @@ class FolderCycle:
         self._files.add(held)
 
     def forget_disk(self, mount: str, *, are_deleted: bool) -> None:
-        """Say that a missing disk is gone for good; its files are deleted or return."""
+        """Give up on a missing disk: its files are deleted, or else written again."""
         self._gone_disks[mount] = are_deleted
 
     def step(self, is_ended: Callable[[], bool] = lambda: False) -> int | None:
-        """Bring both sides into step, as far as they have settled.
+        """Sync everything that has settled, in up to `_ROUNDS` rounds.
 
-        Returns in how many milliseconds there is more to do, None if nothing waits.
-        Raises `FolderFaultError`, `IgnoreFileError` or a `StoreError`; the next call
-        begins anew.
+        Returns the milliseconds until the next call is due, or None if nothing is
+        pending. Raises `FolderFaultError`, `IgnoreFileError` or a `StoreError`; the
+        next call then starts again from the stored baseline.
         """
         is_complete = False
         try:
@@ -244,12 +250,12 @@ class FolderCycle:
         finally:
             self._is_begun = is_complete
             if not is_complete:
-                # It may be older than what was planned and stored since.
+                # Discard unsaved entries: they may be older than what was stored since.
                 self._baseline.unsaved = {}
         return self._next_ms()
 
     def save(self) -> None:
-        """Store what is only in memory. Without it the next start takes longer."""
+        """Store the baseline's unsaved entries, which makes the next start faster."""
         self._graph.record(self._baseline)
 
     def cancel_transfers(self) -> None:
@@ -257,7 +263,7 @@ class FolderCycle:
         self._transfers.release(lambda _: False)
 
     def _begin(self) -> None:
-        """Load the baseline, and compare everything with it."""
+        """Load the baseline, recover interrupted writes, and compare everything."""
         baseline = self._baseline
         baseline.clear()
         self.cancel_transfers()
@@ -268,7 +274,7 @@ class FolderCycle:
             baseline.put(entry, is_stored=True)
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):
                 baseline.put(replace(entry, file=IGNORED))
-        self.save()  # the rules may change during a stop
+        self.save()  # the ignore rules may change while the daemon is stopped
         self._disk.remove_leftovers()
         self._files.is_folding = self._disk.is_folding()
         self._writes.permissions.begin()
@@ -276,7 +282,7 @@ class FolderCycle:
         keys = {*self._graph.all_keys(), *baseline.entries, *self._nodes.visible}
         self._learn(keys)
         self._waiting = dict.fromkeys(keys, "")
-        # A kill may have left open which nodes are still as their files.
+        # After a crash, it may be unknown which nodes still match their files.
         for group in in_groups([e for e in baseline.entries.values() if not e.state]):
             for entry in self._graph.unchanged(group):
                 baseline.put(entry)
@@ -290,7 +296,7 @@ class FolderCycle:
         self._disk.settings.follow(self._graph.share_settings)
         self._touched |= self._writes.try_again()
         self._touched |= self._baseline.keys_at(self._files.left_out)
-        for path in self._files.left_out:  # a node may wait for such a file to go
+        for path in self._files.left_out:  # a node may be waiting for this path
             self._touched.update(e.key for e in self._nodes.with_item(item_at(path)))
         return self._files.walk()
 
@@ -299,7 +305,8 @@ class FolderCycle:
         for mount, are_deleted in [*self._gone_disks.items()]:
             if mount in mounts.missing():
                 if not are_deleted:
-                    # Like files that were ignored, these come back from the graph.
+                    # Treat them as formerly ignored files, which are restored from the
+                    # graph.
                     for entry in [*self._baseline.entries.values()]:
                         if is_within(entry.path, mount):
                             self._baseline.put(replace(entry, file=IGNORED))
@@ -310,7 +317,7 @@ class FolderCycle:
             del self._gone_disks[mount]
 
     def _queue_due(self) -> None:
-        """Queue what the worker has finished, what was answered, and retries."""
+        """Queue the worker's finished jobs, the user's answers, and due retries."""
         for job in self._transfers.take_finished(self._deps.awake_ms()):
             if job.path not in self._files.seen and self._files.is_wanted(job.path):
                 self._files.add_settled({job.path: job.mark})
@@ -329,7 +336,7 @@ class FolderCycle:
             self._files.add(paths)
 
     def _round(self) -> bool:
-        """Do the next thing for each file; return whether there was anything to do."""
+        """Run the five stages once; return whether there was anything to do."""
         if self._must_walk:
             self._files.add(self._walk())
         if self._disk.ignore.is_outdated():
@@ -338,7 +345,7 @@ class FolderCycle:
         self._graph.store_inner_mounts(self.inner_mounts)  # before their files
         if not files and not keys:
             return bool(self._touched)
-        if not self._marker.is_current():  # the files may be those of another folder
+        if not self._marker.is_current():  # the folder may have been replaced
             self._postpone(files, keys)
             return False
 
@@ -353,7 +360,7 @@ class FolderCycle:
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():
-            removals.pop(self._writes.blocked[key][0], None)  # it was allowed before
+            removals.pop(self._writes.blocked[key][0], None)  # already allowed
         now_ms = self._deps.awake_ms()
         decision = self._guard.check(removals, self._files.vanishing(), now_ms)
         if decision is GuardDecision.DEFER:
@@ -376,7 +383,8 @@ class FolderCycle:
         return decision is GuardDecision.ALLOW or bool(actions)
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
-        # A folder that is gone may be part of a mass deletion.
+        # A missing folder may be part of a mass deletion, so unlist none while files
+        # are vanishing.
         is_calm = not self._files.vanishing()
         is_needed = is_calm or self._folders.are_affected(actions)
         if is_needed and not self._disk.ignore.is_outdated():
@@ -385,14 +393,15 @@ class FolderCycle:
             self._are_folders_due = bool(actions) or not is_calm
 
     def _scan(self) -> tuple[Scanned, set[NodeKey]]:
-        """Return the files and the nodes for which to plan now."""
+        """Return the files and the nodes that are ready to be planned."""
         self._expect()
         touched, self._touched = self._touched, set()
         if LAND_KEY in touched:
             touched.update(self._graph.changed_editor_keys())
             self._are_folders_due = True
         gone, renamed = self._learn(touched)
-        # Notes do not name what is in the trash.
+        # A note's properties do not name deleted nodes, so the notes that link to them
+        # may change.
         self._touched |= self._graph.linking(gone)
         self._touched |= self._applier.to_graph.name_anew(renamed)
         files = self._files.take()
@@ -410,7 +419,10 @@ class FolderCycle:
         return files, keys
 
     def _expect(self) -> None:
-        """Let links wait for new files. Else all devices would make placeholders."""
+        """Announce new, unread files to the graph, so that links wait for them.
+
+        Otherwise every device would create placeholders for those links.
+        """
         new = (
             path for path in self._files.unread() if path not in self._baseline.paths
         )
@@ -420,7 +432,7 @@ class FolderCycle:
             self._expected = paths
 
     def _learn(self, keys: Collection[NodeKey]) -> tuple[list[NodeKey], list[NodeKey]]:
-        """Read some nodes; return those that are gone, and those with new names."""
+        """Reload nodes from the graph; return those now gone, and those renamed."""
         gone, renamed = list[NodeKey](), list[NodeKey]()
         for group in in_groups([*keys]):
             found = self._graph.nodes(group, self._baseline.entries)
@@ -477,7 +489,7 @@ class FolderCycle:
         self._files.add_settled({path: self._disk.mark(path) for path in settled})
 
     def _retry_ms(self) -> int | None:
-        """Return when files are tried again whose obstacles pass by themselves."""
+        """Return the time until files with a temporary problem are retried."""
         waits = [PASSING_MS[why] for why in self.left_out.values() if why in PASSING_MS]
         passed_ms = self._deps.awake_ms() - self._retried_ms
         return max(0, min(waits) - passed_ms) if waits else None

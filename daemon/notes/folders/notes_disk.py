@@ -1,16 +1,20 @@
-"""Reads and writes the notes of one folder, beside the programs that edit them.
+"""Reads and writes the files of one folder, while other programs may be editing them.
+
+No lock keeps those programs out, so every change is optimistic: check, change, check
+again. A file's *mark* (size, times and inode) shows whether it has changed.
 
 Rules of this file:
 
-1. A note appears under its name only when it is whole and flushed.
+1. Writes are atomic: a file appears under its name only when it is complete and
+   flushed.
 2. Before a file is replaced, moved or removed, it is compared with what was read. If it
-   was changed since, it stays, and `NoteChangedError` says so. What took its place is
-   compared once more: another program may have saved it in between.
+   has changed, it is left alone and `NoteChangedError` is raised. The displaced file is
+   compared once more afterwards, because another program may have saved it in between.
 3. Nothing is read or written through a symbolic link, or by a name that the system
-   misreads, as Windows does with a backslash, `a:b` and `NUL`.
-4. What is wrong with one file or subfolder is no fault of the folder. One that the
-   system lists is never reported as gone.
-5. A temporary file is at no moment open to more people than the note will be.
+   would misinterpret, as Windows does with a backslash, `a:b` and `NUL`.
+4. A problem with one file or subfolder does not stop the folder. A file that the system
+   lists is never reported as gone.
+5. A temporary file never has wider permissions than the final file will have.
 """
 
 import hashlib
@@ -81,11 +85,11 @@ MAX_FILES: Final = 400_000
 _CHUNK_BYTES: Final = 1024 * 1024
 _NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
 _TICK_NS: Final = 2_100_000_000
-"""Disks with FAT note times only to two seconds."""
+"""FAT file systems store times with a resolution of two seconds."""
 
 
 class NotesDisk:
-    """The files of one folder. All methods block and raise `FolderFaultError`."""
+    """The files of one folder. All methods block, and may raise `FolderFaultError`."""
 
     def __init__(
         self,
@@ -93,9 +97,9 @@ class NotesDisk:
         advance: Callable[[], object] = bool,
         space: str | None = None,
     ) -> None:
-        """Touch nothing yet; `advance` is told whenever work goes on.
+        """`advance` is called to signal progress.
 
-        `space` is the id of the shared space whose marker the folder must have.
+        `space` is the id of the shared space whose marker file the folder must have.
         """
         self._space = space
         self._advance = advance
@@ -103,7 +107,7 @@ class NotesDisk:
         self._root = Path(platform.long_path(folder.path))
         self._start = os.path.join(self._root, "")
         self._moved: dict[str, str] = {}
-        """For files that seem gone, the unreadable file or folder that may be each."""
+        """Maps a missing file to the unreadable path to which it may have moved."""
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
         self.ignore: Final = IgnoreFile(self._root, folder.shared_paths)
@@ -119,9 +123,10 @@ class NotesDisk:
         return self._name
 
     def check(self) -> int:
-        """Return the inode of the folder itself, if it is there."""
+        """Check that the folder is present and readable; return its inode."""
         if self._mount is not None and not os.path.ismount(self._mount):
-            # An empty folder stays where a disk was: its notes were not deleted.
+            # An unmounted disk leaves an empty folder, which must not look as if its
+            # notes were deleted.
             raise FolderFaultError(FolderFault.ABSENT)
         try:
             found = self._root.stat()
@@ -131,11 +136,12 @@ class NotesDisk:
             raise FolderFaultError(FolderFault.ABSENT) from error
         if not stat.S_ISDIR(found.st_mode):
             raise FolderFaultError(FolderFault.ABSENT)
-        # Before its ignore file or its marker gets the blame.
+        # Check this first, so that the error does not blame the ignore file or the
+        # marker.
         with folder_faults(FolderFault.UNREADABLE):
             os.scandir(self._root).close()
         if self._space is not None and not is_marked_for(self._root, self._space):
-            # A personal notes folder around it may have put its own files here.
+            # Without the marker, these may be files of an enclosing personal folder.
             raise FolderFaultError(FolderFault.UNMARKED)
         return found.st_ino
 
@@ -148,18 +154,18 @@ class NotesDisk:
         return found
 
     def is_ignored(self, path: str) -> bool:
-        """Whether this device leaves a file alone."""
+        """Whether a file is excluded from sync on this device."""
         if kind_at(path) is SyncKind.EDITOR and not self.editor.has_file(path):
             return True
         return self.ignore.rules.ignores(path)
 
     def classifier(self, is_wanted: Callable[[str], bool]) -> PathClassifier:
-        """Return what judges paths by the present rules."""
+        """Return a classifier of paths, with the current ignore rules."""
         rules = self.ignore.rules
         return PathClassifier(self._root, rules, self.editor, self.mounts, is_wanted)
 
     def is_folding(self) -> bool:
-        """Whether the disk takes names for one that differ only in case."""
+        """Whether the file system is case-insensitive; a probe file shows that."""
         try:
             temporary = self.prepare(f"{self._prefix}probe", [])
         except BlockedFileError as error:
@@ -170,7 +176,7 @@ class NotesDisk:
             self.discard(temporary)
 
     def allowed_mode(self) -> int | None:
-        """Return the bits that the umask leaves, None if the disk keeps no modes."""
+        """Return the bits that the umask allows; None if the disk has no modes."""
         probe = self._root / self.aside("probe")
         with folder_faults():
             file = platform.open_file(probe, _NEW_FILE, PERMISSIONS)
@@ -188,7 +194,7 @@ class NotesDisk:
         return allowed
 
     def mode(self, path: str, mark: FileMark | None = None) -> int | None:
-        """Return the mode of a file; None if there is none, or not the marked one."""
+        """Return a file's mode; None if it is missing or does not match `mark`."""
         try:
             found = os.lstat(self._at(path))
         except OSError:
@@ -199,7 +205,7 @@ class NotesDisk:
         return found.st_mode & PERMISSIONS if is_same_file else None
 
     def set_mode(self, path: str, mark: FileMark, mode: int) -> None:
-        """Give the marked file a mode, or raise `NoteChangedError`."""
+        """Set the mode of the file with this mark, or raise `NoteChangedError`."""
         self.check_reachable(path)
         with self._faults(), changes(), self._open(path) as file:
             if not _is_marked(os.fstat(file.fileno()), mark):
@@ -211,10 +217,10 @@ class NotesDisk:
         is_wanted: Callable[[str], bool] = is_note,
         passed: dict[str, str] | None = None,
     ) -> dict[str, FileMark]:
-        """Return the mark of each note, or other file, by its path in the folder.
+        """Return the mark of each wanted file, by its path in the folder.
 
-        `passed` gets the files and folders that the person would miss, with reasons;
-        for that, `is_wanted` must accept all files that sync.
+        `passed` is filled with the skipped files and folders that the user should know
+        about, and the reasons. For that, `is_wanted` must accept all files that sync.
         """
         found: dict[str, FileMark] = {}
         passed = {} if passed is None else passed
@@ -234,7 +240,7 @@ class NotesDisk:
         return found
 
     def mark(self, path: str) -> FileMark | None:
-        """Return the mark of the note at a path, None if there is none to be seen."""
+        """Return the mark of the regular file at a path; None if none is visible."""
         if not platform.allows_path(path) or self._meets_link(path):
             return None
         if self.mounts.missing_around(path) is not None:
@@ -249,9 +255,10 @@ class NotesDisk:
         return _mark(self._at(path), found) if is_file else None
 
     def check_reachable(self, path: str, *, is_new: bool = False) -> None:
-        """Raise `BlockedFileError` if a file that cannot be seen may still be there.
+        """Raise `BlockedFileError` if a file that seems missing may still exist.
 
-        A link is no reason for one that `is_new`: that gets another name.
+        A symbolic link does not block a file that `is_new`, which gets another name
+        instead.
         """
         self._check_mounted(path)
         if not platform.allows_path(path):
@@ -277,7 +284,7 @@ class NotesDisk:
         self._moved[path] = to
 
     def why_unreadable(self, path: str) -> str | None:
-        """Return why a listed file, or a folder with its final `/`, cannot be read."""
+        """Return why a listed file, or a folder (ending in `/`), is unreadable."""
         if not platform.allows_path(path):
             return UNOPENABLE if self.is_listed(path) else None
         whole = self._root / path
@@ -297,7 +304,7 @@ class NotesDisk:
         return None
 
     def spelt(self, path: str) -> str:
-        """Return a path in the Unicode form that its folders and its file have here."""
+        """Return a path in the Unicode normal form that it has on this disk."""
         if path.isascii() or self.has(path) or not platform.allows_path(path):
             return path
         *folders, name = path.split("/")
@@ -314,20 +321,21 @@ class NotesDisk:
         return of_a_mac if is_other else found + name
 
     def date(self, temporary: str, path: str, time_ms: int) -> None:
-        """Give a temporary file the time at which its content was made.
+        """Set a temporary file's modification time to when its content was made.
 
-        That of the file at `path` never goes back: other programs would miss a change.
+        The time at `path` never goes backwards, or other programs would miss the
+        change.
         """
         before, own = self.mark(path), self.mark(temporary)
         time_ns = time_ms * 1_000_000
         if own and (before.time_ns if before else 0) < time_ns < own.time_ns:
-            with suppress(OSError):  # not all disks can
+            with suppress(OSError):  # not all file systems support it
                 os.utime(self._root / temporary, ns=(own.time_ns, time_ns))
 
     def read(self, path: str, max_bytes: int) -> tuple[FileMark, bytes] | None:
-        """Return a note as it is, None if it is gone.
+        """Return the mark and the content of a note, or None if it is gone.
 
-        Raises `NoteChangedError` if it was changed while it was read, or may not be.
+        Raises `NoteChangedError` if it changed during the read, or may not be read.
         """
         before = self.mark(path)
         if before is None:
@@ -335,7 +343,7 @@ class NotesDisk:
         with self._read_faults(path):
             try:
                 with self._open(path) as file:
-                    # For more, Python would take that much memory each time.
+                    # Limit the size: Python allocates as much as is requested.
                     content = file.read(min(before.size, max_bytes) + 1)
             except FileNotFoundError:
                 return None
@@ -345,7 +353,7 @@ class NotesDisk:
         return before, content
 
     def contents(self, paths: Iterable[str], max_bytes: int) -> dict[str, bytes]:
-        """Return what is in some notes, without those that are just changing."""
+        """Return the contents of notes, omitting those that are being changed."""
         found: dict[str, bytes] = {}
         for path in paths:
             with suppress(NoteChangedError):
@@ -354,9 +362,9 @@ class NotesDisk:
         return found
 
     def chunks(self, path: str, mark: FileMark) -> Iterator[bytes]:
-        """Yield the bytes of a large file that had this mark.
+        """Yield the content of a large file that had this mark.
 
-        Raises `NoteChangedError` at the end if it has another one now.
+        Raises `NoteChangedError` at the end if its mark has changed.
         """
         with self._read_faults(path), changes():
             if mark.is_still(self.mark(path)):
@@ -380,14 +388,14 @@ class NotesDisk:
         shared: int = READABLE,
         group: FlushGroup | None = None,
     ) -> str:
-        """Write a temporary file beside a path; return its path.
+        """Write a temporary file next to `path`, and return the temporary's path.
 
-        It is flushed at once, or with its `group`. It has the mode of the file there,
-        as far as the `shared` mode allows.
+        It is flushed at once, or later with its `group`. It gets the mode of the
+        existing file, as far as the synced mode `shared` allows.
         """
         temporary, folder = self.aside(path), PurePosixPath(path).parent
         self._check_way(path)
-        if platform.is_held(self._root / path):  # before all is written in vain
+        if platform.is_held(self._root / path):  # fail before writing in vain
             raise BlockedFileError(HELD)
         with self._faults():
             self._make_folder(folder)
@@ -421,17 +429,18 @@ class NotesDisk:
     def place(
         self, temporary: str, path: str, expected: bytes | FileMark | None
     ) -> FileMark:
-        """Give a temporary file its name; return its mark.
+        """Atomically move a temporary file to `path`; return its mark.
 
-        The file that it replaces must have the digest or mark `expected`; None: there
-        is none.
+        The file that it replaces must have the digest or mark `expected`. With None,
+        there must be no file.
         """
         before = self._check_same(path, expected)
         if before is not None:
             platform.copy_attributes(self._at(path), self._at(temporary))
             platform.copy_creation_time(self._at(path), self._at(temporary))
             self._narrow(temporary, path)
-        # Not afterwards: somebody may have written another file there by then.
+        # Take the mark before the rename: afterwards, another program may already have
+        # replaced the file.
         found = self.mark(temporary)
         if found is None:
             message = "A note is gone since it was written. The folder is read again."
@@ -446,18 +455,18 @@ class NotesDisk:
                 self.discard(temporary)
             else:
                 exchange(here, there)
-                if not found.is_renamed(self.mark(temporary)):  # saved once more
+                if not found.is_renamed(self.mark(temporary)):  # saved yet again
                     exchange(here, there)
                 raise NoteChangedError(CHANGED)
         placed = self.mark(path)
         return placed if placed and found.is_renamed(placed) else found
 
     def is_done(self, planned: PlannedWrite, path: str, replaced: bytes) -> bool:
-        """Whether the file at `path` was replaced or removed before a kill.
+        """After a crash, return whether a planned write or removal had happened.
 
-        Then the file that had the name is the temporary one, or gone. If that is not
-        the one with the digest `replaced`, another program had just saved it: it gets
-        its name back, or another one if there is a newer file by now.
+        If it had, the former file is gone or has the temporary name. If that file does
+        not have the digest `replaced`, another program had just saved it. It then gets
+        its name back, or a new name if a newer file exists by now.
         """
         size = len(planned.digest or replaced)
         aside = self._digest(planned.temporary)[:size]
@@ -474,7 +483,7 @@ class NotesDisk:
                 with suppress(FileExistsError):
                     rename_if_free(here, there)
                     return False
-            with suppress(FileExistsError):  # then it has the same bytes
+            with suppress(FileExistsError):  # that file has the same content
                 rename_if_free(here, self._at(second_version(path, aside)))
         return True
 
@@ -488,7 +497,7 @@ class NotesDisk:
         return platform.allows_path(path) and os.path.lexists(self._at(path))
 
     def is_listed(self, path: str) -> bool:
-        """Whether a file has this very name, and not only one in another case."""
+        """Whether a file has exactly this name, with the same case."""
         folder = self._root
         try:
             for part in path.split("/"):
@@ -500,7 +509,7 @@ class NotesDisk:
         return True
 
     def move(self, path: str, to: str, expected: bytes | FileMark) -> None:
-        """Give a file another name that is free."""
+        """Rename a file to a path that is free."""
         self._check_same(path, expected)
         self._check_way(to)
         before, after = self._at(path), self._at(to)
@@ -521,26 +530,26 @@ class NotesDisk:
     def remove(
         self, path: str, expected: bytes | FileMark, leaving: str | None = None
     ) -> None:
-        """Remove a file, and the folders that are empty then.
+        """Remove a file, and any folders that this leaves empty.
 
-        It first gets the name `leaving`. If that is stored before, `is_done` says after
-        a kill what became of it.
+        The file is first renamed to `leaving`. If the caller has stored that name,
+        `is_done` can tell after a crash whether the removal happened.
         """
         before, leaving = self._check_same(path, expected), leaving or self.aside(path)
         with self._faults(), changes():
             os.rename(self._root / path, self._root / leaving)
             if before is None or not before.is_renamed(self.mark(leaving)):
-                with suppress(FileExistsError):  # it was saved once more meanwhile
+                with suppress(FileExistsError):  # it was saved again meanwhile
                     rename_if_free(self._at(leaving), self._at(path))
                 raise NoteChangedError(CHANGED)
             self.discard(leaving)
             self.folders.prune(posixpath.dirname(path))
 
     def remove_leftovers(self) -> None:
-        """Remove temporary files that a kill left."""
+        """Remove the temporary files that a crash has left."""
         with folder_faults():
             for path, entry, _ in self._files(bool, {}):
-                # Until 0.6.0, those of attachments had one more letter.
+                # Until 0.6.0, the prefix for attachments had one more letter.
                 if entry.name.startswith(self._prefix.removesuffix("-")):
                     self.discard(path)
 
@@ -555,7 +564,7 @@ class NotesDisk:
             raise BlockedFileError(MISSING_DISK)
 
     def _at(self, path: str) -> str:
-        """Return a path in the folder as the system needs it; quicker than `Path`."""
+        """Return the system path for a path in the folder; faster than `Path`."""
         return self._start + path.replace("/", os.sep)
 
     def _open(self, path: str) -> BinaryIO:
@@ -573,7 +582,7 @@ class NotesDisk:
 
     @contextmanager
     def _faults(self) -> Iterator[None]:
-        """Raise errors for one file, unless the whole folder has the fault."""
+        """Turn an `OSError` into an error of one file, or else of the whole folder."""
         self._advance()
         with folder_faults():
             try:
@@ -587,7 +596,7 @@ class NotesDisk:
 
     @contextmanager
     def _read_faults(self, path: str) -> Iterator[None]:
-        """Raise an error for one file, whatever failed, unless its disk is gone."""
+        """Turn any `OSError` into an error of one file, unless its disk is gone."""
         self._advance()
         try:
             yield
@@ -597,28 +606,28 @@ class NotesDisk:
             raise BlockedFileError(read_failure(error, self._at(path))) from error
 
     def _digest(self, path: str) -> bytes:
-        """Return the hash of a file, an empty one if there is none."""
+        """Return the hash of a file, or empty bytes if there is no file."""
         mark = self.mark(path)
         return b"" if mark is None else self.sha256(path, mark)
 
     def _create(self, path: str, replaced: int | None, shared: int) -> BinaryIO:
         mode = first_mode(replaced, shared)
         file = platform.open_file(self._root / path, _NEW_FILE, mode)
-        if replaced is not None:  # it may have more than the umask leaves
-            with suppress(OSError):  # not all disks keep modes
+        if replaced is not None:  # restore bits that the umask removed
+            with suppress(OSError):  # not all file systems have modes
                 platform.set_mode(file, mode)
         return open(file, "wb")
 
     def _narrow(self, temporary: str, path: str) -> None:
-        """Keep a `chmod` that took something away since a file was prepared."""
+        """Preserve a `chmod` that has restricted the file since `prepare`."""
         own, other = self.mode(temporary), self.mode(path)
         if own and other and own & ~other and (mark := self.mark(temporary)):
             self.set_mode(temporary, mark, own & other)
 
     def aside(self, path: str) -> str:
-        """Return a path for a temporary file beside another file.
+        """Return a new path for a temporary file next to `path`.
 
-        No name comes twice, because the store knows some of them after a kill.
+        Names are never reused, because the store may still refer to one after a crash.
         """
         name = f"{self._prefix}{secrets.token_hex(8)}.tmp"
         return str(PurePosixPath(path).parent / name)
@@ -626,7 +635,7 @@ class NotesDisk:
     def _check_same(
         self, path: str, expected: bytes | FileMark | None
     ) -> FileMark | None:
-        """Return the mark of a file that is as expected."""
+        """Return a file's mark; raise `NoteChangedError` if it is not as expected."""
         if expected is None:
             mark, is_same = None, not self.has(path)
         elif isinstance(expected, FileMark):
@@ -641,9 +650,9 @@ class NotesDisk:
         return mark
 
     def _check_way(self, path: str) -> None:
-        """Raise `NameRefusedError` if no file can be at a path.
+        """Raise `NameRefusedError` if no file can be created at a path.
 
-        There may be a folder or a link, or a file in place of the folder around it.
+        A folder or a link may be there, or a file may be in place of a parent folder.
         """
         self._check_mounted(path)
         if not platform.allows_path(path):
@@ -657,7 +666,7 @@ class NotesDisk:
                     raise NameTakenError(message)
 
     def _meets_link(self, path: str) -> bool:
-        """Whether a folder on the way to a file is a symbolic link."""
+        """Whether any parent folder of a path is a symbolic link."""
         end = path.rfind("/")
         while end > 0:
             if os.path.islink(self._at(path[:end])):
@@ -667,12 +676,12 @@ class NotesDisk:
 
 
 def disk_at(folder: Path) -> NotesDisk:
-    """Return the files of a folder for a single job; no ignore file is read yet."""
+    """Return a `NotesDisk` for a one-off job; it has not read any ignore file."""
     return NotesDisk(NotesFolder(str(folder), "", "-"))
 
 
 def _rename_to_new(path: str, to: str) -> None:
-    """Give a file a free name. exfat-fuse refuses one by saying "no such file"."""
+    """Rename to a free name. exfat-fuse reports a refused name as "no such file"."""
     try:
         rename_if_free(path, to)
     except FileNotFoundError as error:
@@ -682,12 +691,12 @@ def _rename_to_new(path: str, to: str) -> None:
 
 
 def _are_one(path: str, other: str) -> bool:
-    """Whether the disk takes two names for that of one file."""
+    """Whether two names refer to the same file."""
     return os.path.lexists(other) and os.path.samestat(os.lstat(path), os.lstat(other))
 
 
 def _is_marked(found: os.stat_result, mark: FileMark) -> bool:
-    """Whether a file is the marked one, whatever its name and its mode are now."""
+    """Whether a file matches a mark, ignoring changes of its name and mode."""
     now = FileMark(found.st_size, found.st_mtime_ns, found.st_ino % 2**64)
     return mark.is_renamed(now)
 

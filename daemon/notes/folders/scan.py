@@ -1,7 +1,15 @@
-"""Reads the files that have changed, those together that may be one renamed file.
+"""The scan stage: reads the files that have changed, once they have settled.
 
-A file is present or absent only when it has settled. One that cannot be read is
-neither, and is reported. Kinds do not wait for each other.
+A file has *settled* when it has stopped changing. Its *mark* (size, times and inode)
+shows whether it has changed, without reading it.
+
+Invariants:
+
+- A file counts as present or absent only once it has settled. An unreadable file is
+  neither, and is reported.
+- The old and new path of a possible rename are returned together, so that a rename is
+  not mistaken for a deletion.
+- Files of one kind never wait for those of another kind.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -30,15 +38,15 @@ _MOVED_MS: Final = 10_000
 
 
 class _Search(msgspec.Struct, frozen=True):
-    """A search for files that are gone."""
+    """A search for the new paths of files that have disappeared."""
 
     since_ms: int
     found: Mapping[str, FileMark] = {}
-    """The unknown files that it saw last."""
+    """The unknown files that the last attempt found."""
 
 
 class FolderScanner(SettlingFiles):
-    """The files of a folder that may have changed."""
+    """Tracks the files of a folder that may have changed, until they are read."""
 
     def __init__(
         self,
@@ -55,18 +63,18 @@ class FolderScanner(SettlingFiles):
         self._transfers = transfers
         self._searches: dict[SyncKind, _Search] = {}
         self.is_folding = False
-        """Whether the disk takes names for one that differ only in case."""
+        """Whether the file system is case-insensitive."""
         self.left_out: dict[str, str] = {}
-        """Files that cannot be taken into the graph, with the reasons."""
+        """Files that cannot be synced to the graph, with the reasons."""
         self.skipped: dict[str, str] = {}
         """Files and folders that are not even read, with the reasons."""
 
     def __contains__(self, path: object) -> bool:
-        """Whether a file has still to settle, or the worker has it."""
+        """Whether a file has yet to settle, or the worker is processing it."""
         return path in self.seen or path in self._transfers.pending
 
     def is_wanted(self, path: str) -> bool:
-        """Whether a file is synced; one stays so if former rules have made it so."""
+        """Whether a file syncs. One that synced under earlier rules still does."""
         is_kept = (
             path in self._baseline.paths
             or is_synced(path)
@@ -75,13 +83,13 @@ class FolderScanner(SettlingFiles):
         return is_kept and not self._disk.is_ignored(path)
 
     def has_obstacle(self, paths: Iterable[str]) -> bool:
-        """Whether a walk would report one of some new paths."""
+        """Whether a full scan would report a problem with one of these new paths."""
         classifier = self._disk.classifier(self.is_wanted)
         new = (path for path in paths if path not in self._baseline.paths)
         return any(isinstance(classifier.of_path(e)[1], PathObstacle) for e in new)
 
     def _is_moved_helper(self, path: str) -> bool:
-        """Whether a helper file is a known one whose folder was renamed."""
+        """Whether a helper file is an already synced one whose folder was renamed."""
         with suppress(FolderFaultError):
             if is_helper(path) and (mark := self._disk.mark(path)) is not None:
                 entry = self._baseline.by_inode.get(mark.inode)
@@ -93,7 +101,7 @@ class FolderScanner(SettlingFiles):
         return False
 
     def walk(self) -> dict[str, FileMark | None]:
-        """Look at all files; return the marks that differ from the baseline."""
+        """Scan all files; return the marks that differ from the baseline."""
         skipped: dict[str, str] = {}
         found = self._disk.scan(self.is_wanted, skipped)
         self.skipped = {at: why for at, why in skipped.items() if at not in found}
@@ -109,13 +117,13 @@ class FolderScanner(SettlingFiles):
         return {**dict.fromkeys(sorted(missing)), **changed}
 
     def add_again(self, files: Scanned) -> None:
-        """Look once more at files that were just taken."""
+        """Queue files again that `take` has just returned."""
         self.add_settled(
             {at: file.mark if file else None for at, file in files.items()}
         )
 
     def recheck(self, entry: BaselineEntry) -> None:
-        """Stop reporting a file that is as in the baseline; a plan may do it anew."""
+        """Stop reporting a file that matches the baseline again."""
         if entry.path in self.left_out and entry.file.proves(
             self._disk.mark(entry.path)
         ):
@@ -127,17 +135,17 @@ class FolderScanner(SettlingFiles):
         return {*self.seen, *(job.path for job in jobs if not job.is_write)}
 
     def vanishing(self) -> set[str]:
-        """Return the known files that are gone or empty, but are not read yet."""
+        """Return the known files that are gone or empty, but not yet processed."""
         marks = {at: e.mark for at, e in self._transfers.pending.items() if e.mark}
         looked = {**marks, **{at: each.mark for at, each in self.seen.items() if each}}
         gone = (at for at, mark in looked.items() if mark is None or not mark.size)
         return {at for at in gone if at in self._baseline.paths}
 
     def take(self) -> Scanned:
-        """Return how the files are that have settled.
+        """Read and return the files that have settled; None for one that is gone.
 
-        What is new at a path waits while a known file leaves, and the other way round:
-        it may be the same file under a new name, also under that of another one.
+        A new file waits while a known file is disappearing, and vice versa. They may be
+        the same file, renamed to a new name or over another file.
         """
         now_ms, taken = self._awake_ms(), dict[str, FileNow | None]()
         for kind, handler in self._handlers.items():
@@ -158,7 +166,7 @@ class FolderScanner(SettlingFiles):
         known = self._baseline.paths
         ready: list[str] = []
         displaced = set[int]()
-        """Inodes of files whose paths have files that are still being written."""
+        """The inodes of known files that were replaced by files still being written."""
         is_leaving = is_coming = False
         for path in paths:
             seen = self.seen[path]
@@ -168,7 +176,7 @@ class FolderScanner(SettlingFiles):
                 and mark is not None
                 and mark.proves(self._agreed_mark(path))
             ):
-                # The system also reports what this program has written.
+                # Unchanged: the system also reports the daemon's own writes.
                 del self.seen[path]
                 continue
             if mark is None and path in known and self._is_hidden(path):
@@ -184,7 +192,7 @@ class FolderScanner(SettlingFiles):
                 if agreed is not None and agreed.inode != mark.inode:
                     displaced.add(agreed.inode)
         gone = [path for path in ready if self._inode(path) is None]
-        # What has to wait is still to come for those that have left.
+        # A settled file that has to wait may still be the new name of one that is gone.
         is_coming = is_coming or (is_leaving and len(gone) < len(ready))
         moving = {
             path
@@ -217,7 +225,7 @@ class FolderScanner(SettlingFiles):
         return files
 
     def _awaits_hash(self, files: Scanned, kind: SyncKind) -> bool:
-        """Whether a file that is gone may be one that the worker has."""
+        """Whether a missing file may be one that the worker is still hashing."""
         marks = (self._agreed_mark(path) for path, file in files.items() if not file)
         sizes = {mark.size for mark in marks if mark}
         return bool(sizes) and any(
@@ -229,10 +237,10 @@ class FolderScanner(SettlingFiles):
     def _search_gone(
         self, files: dict[str, FileNow | None], kind: SyncKind, now_ms: int
     ) -> bool:
-        """Look at all files before one counts as deleted; return if there are new ones.
+        """Scan for new files before any counts as deleted; return if there are some.
 
-        It may just have been renamed once more, and the system has not told yet. If it
-        may be a file that cannot be read, it is removed from `files`.
+        A missing file may have been renamed again, with the notification still to come.
+        If it may be one of the unreadable files, it is removed from `files`.
         """
         inodes = {file.mark.inode for file in files.values() if file is not None}
         marks = ((at, self._agreed_mark(at)) for at in files if files[at] is None)
@@ -247,7 +255,7 @@ class FolderScanner(SettlingFiles):
             for path, mark in self._disk.scan(self.is_wanted, skipped).items()
             if path not in files and not is_known(path) and kind_at(path) is kind
         }
-        # What was found before and is still not read cannot be read.
+        # A file that the last attempt found, and that is still unread, is unreadable.
         new = [path for path in found if found[path] != search.found.get(path)]
         if new and now_ms - search.since_ms < _MOVED_MS:
             self._searches[kind] = _Search(search.since_ms, found)
@@ -261,7 +269,7 @@ class FolderScanner(SettlingFiles):
         return False
 
     def _follow_case(self, files: dict[str, FileNow | None]) -> None:
-        """Of two names that the disk takes for one, the unlisted one is gone."""
+        """Resolve names that differ only in case: the one not listed is gone."""
         for path in [
             e for e in files if self.is_folding and e not in self._baseline.paths
         ]:
@@ -272,9 +280,9 @@ class FolderScanner(SettlingFiles):
                     del files[path]
 
     def _finds_leaving(self, files: Scanned) -> bool:
-        """Look at the known files that some new ones were; return if there are any.
+        """Queue the old paths of new files with known inodes; return if there are any.
 
-        The news that a file has left its old name may come later.
+        The notification that a file has left its old path may arrive later.
         """
         left = [
             entry.path
@@ -288,7 +296,7 @@ class FolderScanner(SettlingFiles):
         return bool(left)
 
     def _is_hidden(self, path: str) -> bool:
-        """Whether a file that cannot be seen may still be there; then it is named."""
+        """Whether a file that seems gone may only be unreachable; if so, report it."""
         try:
             self._disk.check_reachable(path)
         except BlockedFileError as error:
@@ -297,11 +305,11 @@ class FolderScanner(SettlingFiles):
         return False
 
     def _inode(self, path: str) -> int | None:
-        """Return the inode that a file had when somebody last looked."""
+        """Return the inode that a file had when it was last checked."""
         seen = self.seen[path]
         return None if seen is None or seen.mark is None else seen.mark.inode
 
     def _may_move(self, path: str, now_ms: int) -> bool:
-        """Whether a file left so lately that it may come under another name."""
+        """Whether a file vanished so recently that it may reappear under a new name."""
         seen = self.seen[path]
         return seen is not None and now_ms - seen.since_ms < _MOVED_MS

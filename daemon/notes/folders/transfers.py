@@ -1,7 +1,8 @@
-"""Hashes and copies attachments in a worker, so that no note waits for them.
+"""Hashes and copies attachments in a worker thread, so that they do not delay notes.
 
-The cycle asks for a result. If that is not ready, the file is left out of this round,
-and planned anew when it is. So the worker decides nothing, and changes no visible file.
+The cycle asks for a result. If it is not ready, the file is skipped in this round, and
+planned again once it is. So the worker decides nothing, and never changes a file that
+the user can see.
 """
 
 from collections.abc import Callable, Hashable
@@ -37,17 +38,17 @@ _BATCH_MS: Final = 1_000
 
 
 class TransferPendingError(FractalityError):
-    """The worker is not done with a file."""
+    """The worker has not finished with this file yet."""
 
 
 class Transfer(msgspec.Struct, frozen=True):
-    """Names a job."""
+    """Identifies a job of the worker."""
 
     path: str
     mark: FileMark | None
     purpose: Hashable
     is_write: bool = False
-    """Whether its result is a temporary file, which can be used once."""
+    """Whether its result is a temporary file, which can be used only once."""
 
 
 class Transfers:
@@ -60,10 +61,14 @@ class Transfers:
         self._jobs: dict[Transfer, Future[Any]] = {}
         self._taken_ms = 0
         self.pending: dict[str, Transfer] = {}
-        """By path, the jobs of whose end the cycle has not heard; oldest first."""
+        """The jobs that the cycle still waits for, by path, oldest first."""
 
     def result(self, job: Transfer, work: Callable[[], _Result]) -> _Result:
-        """Return what `work` returned; raise its error, or `TransferPendingError`."""
+        """Return the result of `work`, starting it in the worker if necessary.
+
+        Raises `TransferPendingError` until it has finished, and then any error of
+        `work`.
+        """
         if job not in self._jobs and job.path not in self.pending:
             self._jobs[job] = Future()
             self._submit(partial(_run, self._jobs[job], work))
@@ -76,10 +81,10 @@ class Transfers:
         return future.result()
 
     def take_finished(self, now_ms: int) -> list[Transfer]:
-        """Return jobs that have ended; in batches while many more are to come.
+        """Return the finished jobs; in batches while many more are pending.
 
-        Part of a round's cost grows with the folder, so a round for every few files
-        would take quadratic time.
+        Part of a round's cost grows with the size of the folder, so a round for every
+        few files would take quadratic time.
         """
         jobs, pending = self._jobs, self.pending
         done = [*takewhile(lambda e: e not in jobs or jobs[e].done(), pending.values())]
@@ -90,7 +95,7 @@ class Transfers:
         return [pending.pop(each.path) for each in done]
 
     def release(self, is_needed: Callable[[Transfer], bool]) -> None:
-        """Cancel jobs, and drop results, that are not needed."""
+        """Cancel the jobs and drop the results that are no longer needed."""
         for job in [each for each in self._jobs if not is_needed(each)]:
             future = self._jobs.pop(job)
             if not future.cancel() and job.is_write:
@@ -110,7 +115,7 @@ def _run(future: Future[_Result], work: Callable[[], _Result]) -> None:
 
 
 def _for_one_file(error: Exception) -> Exception:
-    """Let a file that is missing or too large cost only itself."""
+    """Convert an error so that it blocks only this file, not the whole folder."""
     match error:
         case NotFoundError():
             return BlockedFileError(ELSEWHERE)

@@ -1,9 +1,12 @@
-"""Tells which files of a folder change, as the operating system reports it.
+"""Watches a folder for changed files, using the operating system's notifications.
 
-Rule: whenever a report may be missing, the watches are set anew, and then all files are
-looked at. The library does not say so itself: it ends at a name that is not UTF-8, and
-it is silent when the system's queue overflows or a disk is unmounted. When it polls, it
-compares times in whole seconds, so it misses a second change within one.
+Invariant: whenever a notification may have been missed, the watches are set up again,
+and then a full scan is requested.
+
+This module must detect those cases itself, because the library (watchfiles) does not
+report them. It stops at a name that is not UTF-8, and is silent when the system's queue
+overflows or a disk is unmounted. When it polls, it compares times in whole seconds, and
+so misses a second change within the same second.
 """
 
 import logging
@@ -34,33 +37,36 @@ from daemon.notes.foreign_files import is_conflict_copy, stands_for
 from fractality_client import platform
 
 logger = logging.getLogger(__name__)
-logging.getLogger("watchfiles").setLevel(logging.WARNING)  # it tells each change
+logging.getLogger("watchfiles").setLevel(logging.WARNING)  # it logs every change
 
 _STEP_MS: Final = 100
-"""Changes that follow each other faster are told together,"""
+"""Debounce: changes that follow each other faster than this are reported together."""
 _TOGETHER_MS: Final = 400
-"""but the first of them waits no longer than this."""
+"""The longest that the debounce may delay a change."""
 _LOOK_MS: Final = 60_000
 _BEGIN_SECONDS: Final = 10.0
-"""On a slow disk, nobody waits longer for the first changes to be seen."""
+"""The longest that `Watcher.wait` waits for the watches, as on a slow disk."""
 _CHECK_SECONDS: Final = 1.0
 _PAUSE_SECONDS: Final = 0.3
 _STALL_SECONDS: Final = 2.0
 _MANY: Final = 1_000
-"""After standing still so long, or so many changes, the queue may have overflowed."""
+"""After such a stall, or this many changes, the system's queue may have overflowed."""
 _MANY_IN_TREE: Final = 50
-"""Windows has room for some hundred events, and macOS, too, drops some under load."""
+"""The same for recursive watches.
+
+Windows buffers only some hundred events, and macOS also drops events under load.
+"""
 _REPEAT_SECONDS: Final = 2.1
-"""When files are polled, a change is told again after this time."""
+"""When polling, each change is reported a second time after this delay."""
 _POLLING_VARIABLE: Final = "WATCHFILES_FORCE_POLLING"
 UNWATCHED_SECONDS: Final = 5.0
-"""If the system refuses to watch, all files are looked at so often,"""
+"""The interval of full scans if the system refuses to watch the folder."""
 _UNWATCHED_LOOKS: Final = 6
-"""and after so many looks it is asked again."""
+"""After this many such scans, watching is tried again."""
 
 
 class Watcher:
-    """Watches the files of a folder in a thread of its own until `end`."""
+    """Watches the files of a folder in its own thread, until `end` is called."""
 
     def __init__(
         self,
@@ -68,7 +74,7 @@ class Watcher:
         tell: Callable[[Collection[str] | None], None],
         editor: EditorChoice = NO_EDITOR_FILES,
     ) -> None:
-        """Begin at once. `tell` gets the paths that changed; None: look at all."""
+        """Start watching. `tell` gets the changed paths, or None for a full scan."""
         self._folder, self._root = root, str(root)
         self._tell = tell
         self._editor = editor
@@ -82,21 +88,25 @@ class Watcher:
         self._have_mounts_changed: Callable[[], bool] = bool
         self._asked = self._checked = 0.0
         self.is_watching = False
-        """Whether all changes are told now."""
+        """Whether the watches are active, so that all changes are being reported."""
         self.is_refused = False
-        """Whether the system does not watch the folder, as at its limit of watches."""
+        """Whether the system refuses to watch the folder, as at its watch limit."""
         threading.Thread(target=self._run, name="watch", daemon=True).start()
 
     def wait(self) -> None:
-        """Wait until all changes from now on are told.
+        """Wait until the watches are active.
 
-        If that takes too long, `tell` is asked to look at all as soon as it is so.
+        If that takes too long, return anyway, and request a full scan once they are.
         """
         if not self._begun.wait(_BEGIN_SECONDS):
             self._is_late = True
 
     def is_set(self) -> bool:
-        """Whether to stop. The library asks this again and again while it watches."""
+        """Whether the library should stop watching.
+
+        The library treats this object as its stop event, and polls this method. So the
+        first call also shows that the watches are active.
+        """
         if not self.is_watching:
             if self._folders != dict(_folders(self._root, self._rules, self._editor)):
                 return True
@@ -111,11 +121,11 @@ class Watcher:
         return self._ended.is_set() or self._may_have_missed()
 
     def end(self) -> None:
-        """Stop soon."""
+        """Ask the thread to stop; do not wait for it."""
         self._ended.set()
 
     def _repeat_later(self, files: Collection[str] | None) -> None:
-        """Tell of files again when the second in which they changed is over."""
+        """When polling, report files again once the second of their change is over."""
         if self._is_polling:
             self._repeats.append((time.monotonic() + _REPEAT_SECONDS, files))
 
@@ -143,7 +153,7 @@ class Watcher:
                 self._repeats.clear()
                 self._rules_stamp = ignore_stamp(Path(self._root))
                 self._settings_stamp = settings_stamp(self._folder)
-                with suppress(IgnoreFileError):  # the cycle says so
+                with suppress(IgnoreFileError):  # the cycle reports the error
                     self._rules = read_rules(Path(self._root))
                 self._folders = dict(_folders(self._root, self._rules, self._editor))
                 if not self._folders:
@@ -160,10 +170,10 @@ class Watcher:
                 return
 
     def _watch(self) -> bool:
-        """Watch until a change may be missed; return False if the system refuses."""
+        """Watch until a change may have been missed; False if the system refuses."""
         try:
-            # On Linux not recursive: the library would give up at a folder that it may
-            # not read, follow links, and spend watches on `.git`.
+            # Not recursive on Linux: the library would give up at an unreadable folder,
+            # follow symbolic links, and waste watches on `.git`.
             for changes in watch(
                 *([self._root] if platform.WATCHES_TREES else self._folders),
                 watch_filter=None,
@@ -174,7 +184,7 @@ class Watcher:
                 raise_interrupt=False,
                 recursive=platform.WATCHES_TREES,
                 ignore_permission_denied=False,
-                force_polling=self._is_polling,  # else it polls all disks of WSL
+                force_polling=self._is_polling,  # else it polls all disks under WSL
             ):
                 files = self._files(changes)
                 if files is None:
@@ -196,17 +206,17 @@ class Watcher:
         return True
 
     def _files(self, changes: Collection[tuple[Change, str]]) -> list[str] | None:
-        """Return the files that changed, None if a whole folder may have."""
+        """Return the changed files, or None if a full scan is needed."""
         if len(changes) >= (_MANY_IN_TREE if platform.WATCHES_TREES else _MANY):
             return None
         files = set[str]()
         for change, text in changes:
             if text in self._folders:
                 if platform.WATCHES_TREES and change is Change.modified:
-                    continue  # a file in it, which is told, too
+                    continue  # a file in it changed, and has its own event
                 return None
             if not text.startswith(os.path.join(self._root, "")):
-                return None  # the system spells the folder in another way
+                return None  # the system spells the folder's path differently
             path = _inner(text, self._root)
             path = stands_for(path) or path
             if path == IGNORE_FILE or path.rpartition("/")[2] == MARKER_FILE:
@@ -221,14 +231,14 @@ class Watcher:
             if os.path.isdir(text) and not self._rules.ignores_folder(path):
                 return None
             if change is Change.added and path in self._rules.marked:
-                return None  # the folder reports it
+                return None  # a full scan reports it
             if not self._rules.ignores(path):
                 files.add(path)
         return sorted(files)
 
 
 def _is_polled(folder: Path) -> bool:
-    """Whether a folder must be polled, or the library's own variable asks for that."""
+    """Whether a folder needs polling; the library's environment variable overrides."""
     wish = os.environ.get(_POLLING_VARIABLE, "").lower()
     if wish:
         return wish not in {"false", "disable", "disabled"}
@@ -250,7 +260,7 @@ def _identity(path: str) -> tuple[int, int] | None:
 def _folders(
     root: str, rules: IgnoreRules, editor: EditorChoice
 ) -> Iterator[tuple[str, tuple[int, int]]]:
-    """Yield a folder and those in it whose files are read, each with its identity."""
+    """Yield the folder and its synced subfolders, each with (device, inode)."""
     waiting = [root]
     while waiting:
         folder = waiting.pop()

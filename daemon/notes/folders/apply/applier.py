@@ -1,7 +1,7 @@
-"""Carries out the actions of a plan in batches, those that free paths first.
+"""The apply stage: executes a plan's actions in batches, those that free paths first.
 
-Rule: that a path is free is stored before another file gets it. Else a kill could leave
-two entries with one path.
+Invariant: the release of a path is stored before another file gets that path. Otherwise
+a crash could leave two baseline entries with the same path.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -66,7 +66,7 @@ class PlanApplier:
         *,
         is_read_only: bool,
     ) -> Followup:
-        """Do what was planned for some files and nodes."""
+        """Execute a plan; return what the next round must look at."""
 
         def of(kind: type[_Action]) -> list[_Action]:
             return [each for each in actions if isinstance(each, kind)]
@@ -96,7 +96,7 @@ class PlanApplier:
         return then
 
     def restore(self, removals: Collection[FileAction], files: Scanned) -> Followup:
-        """Let files that are gone or empty on one side come back from the other one."""
+        """Reject a mass deletion: restore each removal from the other side."""
         emptied = [each for each in removals if isinstance(each, TakeFile)]
         entries = [
             replace(each.entry, file=each.file.mark, digest=each.file.digest, state=b"")
@@ -122,12 +122,12 @@ class PlanApplier:
     def _refuse(
         self, actions: Sequence[TakeFile], files: Scanned, then: Followup
     ) -> None:
-        """Report files that may not be taken, unless they are equal to their nodes."""
+        """In read-only mode, report changed files unless they match their nodes."""
         met: list[BaselineEntry] = []
         for each in self.to_graph.incoming(actions, files):
             then.left_out[each.path] = READ_ONLY
             if (node := each.node) is not None:
-                # So the node is written when the file has made way.
+                # Mark the node as blocked, so that it is written once the file is gone.
                 self.to_disk.blocked[node.key] = each.path, READ_ONLY
                 state = each.file.mark, each.file.digest, b""
                 met.append(BaselineEntry(node.key, node.item, each.path, *state))

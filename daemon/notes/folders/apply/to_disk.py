@@ -1,11 +1,11 @@
-"""Writes, moves and removes files, so that they show their nodes.
+"""Writes, moves and removes files, so that they match their nodes.
 
 Rules of this file:
 
-1. What a file is about to become is stored before it happens. So after a kill between
-   any two steps it is known which side has changed since.
-2. A file that cannot be written costs only itself: it is named, and tried again at each
-   look at all files.
+1. Write-ahead: the intended change of a file is stored before it is made. So after a
+   crash at any point, it is known which side has changed since.
+2. A file that cannot be written does not affect the others. It is reported, and retried
+   at each full scan.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -64,10 +64,10 @@ class DiskChanges:
         self.refused: dict[str, NodeKey] = {}
         """Paths that the disk does not allow."""
         self.blocked: dict[NodeKey, tuple[str, str]] = {}
-        """The path and the reason of each file that cannot follow its node."""
+        """The path of each file that cannot be updated, and the reason, by node."""
 
     def try_again(self) -> set[NodeKey]:
-        """Return the nodes whose files had something in their way: it may be gone."""
+        """Return the nodes whose files were blocked, so that they are retried."""
         refused, self.refused = self.refused.values(), {}
         return {
             *refused,
@@ -76,7 +76,7 @@ class DiskChanges:
         }
 
     def after_kill(self, entry: BaselineEntry) -> BaselineEntry | None:
-        """Return what counts as agreed if the daemon was killed while it wrote."""
+        """Return the baseline entry, resolving a write that a crash interrupted."""
         planned = entry.planned
         if planned is None:
             return entry
@@ -94,7 +94,7 @@ class DiskChanges:
     def move(
         self, actions: Sequence[MoveFile], nodes: FolderNodes, then: Followup
     ) -> None:
-        """Give files the names of their items, which are stored before."""
+        """Move files to the paths of their items, after storing the new items."""
         entries = self._baseline.entries
         moved = [(entries[e.node], nodes.visible[e.node].item) for e in actions]
         self._graph.mend_links([each for each in moved if is_note(each[1])])
@@ -165,13 +165,13 @@ class DiskChanges:
                     self._place(entry, then)
 
     def follow_modes(self, keys: Iterable[NodeKey], nodes: FolderNodes) -> None:
-        """Let the modes of some files and their nodes follow each other."""
+        """Sync permission bits between these nodes and their files."""
         entries, is_urgent = self._baseline.entries, False
         known = [entries[key] for key in keys if key in entries]
         for key, modes in self.permissions.compare(known, nodes).items():
             is_urgent |= modes != (entries[key].modes or NEW_FILE)
             self._baseline.put(replace(entries[key], modes=modes))
-        if is_urgent:  # else after a kill nobody knows which side has changed since
+        if is_urgent:  # else a crash would hide which side changed
             self._graph.record(self._baseline)
 
     def _expected(self, entry: BaselineEntry) -> bytes | FileMark:
@@ -199,7 +199,7 @@ class DiskChanges:
     def _prepare(
         self, file: RenderedFile, action: WriteFile, group: FlushGroup, then: Followup
     ) -> BaselineEntry | None:
-        """Write the temporary file for a node, if it needs one; return the plan."""
+        """Write a node's temporary file, if needed; return its planned entry."""
         key, now = action.node, file.now
         known = self._baseline.entries.get(key)
         path = known.path if known else self._disk.spelt(action.path)
@@ -225,9 +225,9 @@ class DiskChanges:
         return replace(entry, planned=PlannedWrite(temporary, file.digest, now.state))
 
     def _waits(self, key: NodeKey, path: str, then: Followup) -> bool:
-        """Whether a file must be planned anew, as another one could not leave a path.
+        """Whether the path still belongs to another entry; if so, plan again later.
 
-        That may be gone from there all the same: somebody has just renamed it.
+        The disk may not show this, if that entry's file has just been renamed.
         """
         is_taken = self._baseline.paths.get(path, key) != key
         if is_taken:
@@ -235,7 +235,7 @@ class DiskChanges:
         return is_taken
 
     def _place(self, entry: BaselineEntry, then: Followup) -> None:
-        """Give a temporary file its name, unless the file there was changed."""
+        """Move a temporary file into place, unless the file there has changed."""
         planned = entry.planned
         if planned is None:
             return
@@ -254,9 +254,10 @@ class DiskChanges:
         then.nodes.add(entry.node)
 
     def _unplanned(self, entry: BaselineEntry) -> BaselineEntry | None:
-        """Store that a file stays as it is; return the entry if there is a file.
+        """Store that a planned write is cancelled; return the entry if a file exists.
 
-        Its temporary file is removed only afterwards: nobody will ask for it any more.
+        The temporary file must be removed only afterwards, when recovery no longer
+        needs it.
         """
         if entry.digest:
             self._graph.save([entry])
@@ -267,7 +268,7 @@ class DiskChanges:
     def _failed(
         self, error: FractalityError, key: NodeKey, then: Followup, *paths: str
     ) -> None:
-        """Let a file wait, get another path, or be looked at again."""
+        """Handle a failed change: block the file, rescan it, or try another path."""
         if isinstance(error, BlockedFileError):
             self.blocked[key] = paths[0], message_of(error)
             return

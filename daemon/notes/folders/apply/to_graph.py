@@ -1,4 +1,4 @@
-"""Lets nodes follow their files."""
+"""Updates, renames and deletes nodes, so that they match their files."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Final
@@ -51,7 +51,7 @@ class GraphChanges:
         self._handlers = handlers
 
     def take(self, actions: Sequence[TakeFile], files: Scanned, then: Followup) -> None:
-        """Take new and changed files into the graph."""
+        """Merge new and changed files into the graph."""
         for kind, handler in self._handlers.items():
             asked = (each for each in actions if kind_at(each.path) is kind)
             incoming = {each.path: each for each in self.incoming(asked, files)}
@@ -61,7 +61,7 @@ class GraphChanges:
     def incoming(
         self, actions: Iterable[TakeFile], files: Scanned
     ) -> Iterator[IncomingFile]:
-        """Yield files with all that their plan knew of them."""
+        """Yield each file together with its baseline entry and its node."""
         for each in actions:
             entry = self._baseline.entries.get(each.node) if each.node else None
             node = self._nodes.get(each.node) if each.node else None
@@ -84,9 +84,10 @@ class GraphChanges:
     def follow_moves(
         self, actions: Sequence[FileMoved], files: Scanned, then: Followup
     ) -> None:
-        """Note new names of files; what their nodes follow is durable at once."""
+        """Record that files were renamed, and rename their nodes durably."""
         entries = self._baseline.entries
-        # A file that only resembles a note may be a part of it, which lacks the rest.
+        # A file that only resembles a note may be an excerpt of it, so do not treat it
+        # as a save from an older version.
         found = ((each.node, files[each.path]) for each in actions)
         guessed = [key for key, e in found if e and e.digest != entries[key].digest]
         self._graph.intake.stale_saves.rule_out(guessed)
@@ -102,7 +103,7 @@ class GraphChanges:
     def pair(
         self, given: Sequence[GiveItem], renamed: Sequence[NodeRenamed], then: Followup
     ) -> None:
-        """Give nodes items of their own, and files the new keys of their nodes."""
+        """Give clashing nodes distinct items, and pair files with rekeyed nodes."""
         self._graph.give_items(given)
         then.nodes |= {key for each in given for key in (each.node, each.first) if key}
         for each in renamed:
@@ -114,7 +115,7 @@ class GraphChanges:
         then.nodes |= self.name_anew([each.to for each in renamed])
 
     def name_anew(self, renamed: Collection[NodeKey]) -> set[NodeKey]:
-        """Outdate and return the notes whose properties may name some renamed files."""
+        """Invalidate and return the notes whose properties may name renamed files."""
         outdated = set[NodeKey]()
         for key in self._graph.linking(renamed):
             entry, node = self._baseline.entries.get(key), self._nodes.get(key)
@@ -140,7 +141,7 @@ class GraphChanges:
                 then.left_out[file.path] = _OTHER
             case str():
                 if file.entry is not None and not is_note(file.path):
-                    self._baseline.forget(file.entry.node)  # it meets the other node
+                    self._baseline.forget(file.entry.node)  # pair it again later
                 then.changing.append(file.path)
                 then.nodes.update(filter(None, (result, known)))
             case _:

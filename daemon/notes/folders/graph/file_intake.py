@@ -1,7 +1,9 @@
-"""Takes the notes of a folder into the graph, in the thread that owns the replica.
+"""Merges new and changed note files into their nodes, in the writer thread.
 
-What a file gives and what was agreed on it are written in one transaction. So after a
-kill nothing is read twice, and no text is merged with itself.
+To *take* a file is to merge it into the graph, and to *agree* on it is to record its
+baseline entry. Invariant: a file's changes and its baseline entry are written in one
+transaction. So after a crash no change is applied twice, and no text is merged with
+itself.
 """
 
 from collections.abc import Callable, Container, Iterator, Sequence
@@ -46,37 +48,37 @@ from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
 
 _LATE_MS: Final = 2_000
-"""If a change is taken sooner, the time of its node is that of the file."""
+"""A change that is read later than this also records the file's own time."""
 _SITTING_MS: Final = 3_600_000
-"""Edits of a note within this time give it one pulse."""
+"""Edits of a note within this interval add energy (a pulse) only once."""
 _BY_HAND: Final = 3
-"""If more files change at once, a program has done it."""
+"""If more files than this change at once, a program did it, and they get no pulse."""
 _Result: TypeAlias = BaselineEntry | NodeKey | RefusedError
 
 
 class _Staged(msgspec.Struct, frozen=True):
-    """What a file changes, before it is committed."""
+    """The changes that one file makes, before they are committed."""
 
     read: ReadNote
     agreed: BaselineEntry
     commands: Sequence[Executable]
     placeholders: Sequence[str]
     is_alone: bool
-    """Whether only the file has changed since it was agreed on."""
+    """Whether only the file, and not its node, has changed since the last sync."""
 
 
 class _Transaction:
-    """Files that are committed together. None sees the changes of the others."""
+    """Files that are committed together. None is staged with the others' changes."""
 
     def __init__(self) -> None:
         self.files: list[_Staged] = []
         self._keys: set[NodeKey] = set()
         self._items: set[str] = set()
         self._placeholders: dict[str, str] = {}
-        """Their keys, by the names that links may spell in any case."""
+        """The keys of their placeholders, by case-folded name."""
 
     def conflicts(self, staged: _Staged) -> bool:
-        """Whether a file would change something else after these are committed."""
+        """Whether a file depends on these, and must be staged after their commit."""
         return (
             staged.agreed.node in self._keys
             or staged.agreed.item in self._items
@@ -94,7 +96,7 @@ class _Transaction:
 
 
 class FileIntake:
-    """Takes changed and new files of one folder. All methods block."""
+    """Merges the new and changed notes of one folder. All methods block."""
 
     def __init__(
         self,
@@ -116,17 +118,18 @@ class FileIntake:
     def take(
         self, read: Sequence[ReadNote], paired: Container[NodeKey]
     ) -> list[_Result]:
-        """Take files into the graph, and agree on each, in one transaction.
+        """Merge files into the graph, and record their baseline, in one transaction.
 
-        If something else than the file was changed, too, `state` is empty. If a file
-        belongs to another node by now, nothing is done, and that node is returned. The
-        same holds for a new file if a node that is `paired` with another has its item.
+        A returned entry has an empty `state` if the node has other changes, too. If a
+        file now belongs to another node, nothing is done, and that node's key is
+        returned. The same holds for a new file whose item belongs to a node that is
+        already `paired` with another file.
         """
 
         def take(replica: Replica) -> list[_Result]:
             self._source.notes(replica).follow(())
             for each in read:
-                if each.agreed is None:  # before any file of these gets a key
+                if each.agreed is None:  # before any of these files gets a key
                     self._source.set_apart_at(replica, each.item)
             self.stale_saves.note_lines(replica, read)
             results: dict[str, _Result] = {}
@@ -142,7 +145,7 @@ class FileIntake:
                     if isinstance(staged, _Staged) and transaction.conflicts(staged):
                         results |= self._commit(replica, transaction.files)
                         transaction = _Transaction()
-                        self._source.forget_notes()  # it has given this file a key
+                        self._source.forget_notes()  # it cached a key for this file
                         staged = self._stage(replica, each)
                 except RefusedError as error:
                     results[each.path] = error
@@ -161,11 +164,11 @@ class FileIntake:
     def take_many(
         self, read: Iterator[ReadNote], name: str, paired: Container[NodeKey]
     ) -> tuple[dict[str, RefusedError], set[str]]:
-        """Take many new files of a folder called `name`; links may lead to any of them.
+        """Import many new files, whose links may point to each other.
 
-        Returns the faults by item, also for files that are taken in spite of them, and
-        the paths that were skipped because a `paired` node has their item. `agree`
-        follows.
+        `name` is the folder's name. Returns the errors by item, including those of
+        files that were imported anyway, and the paths that were skipped because a
+        `paired` node has their item. The caller must then call `agree`.
         """
         options = ReadingOptions(
             file_name=name, source=self._source.name, has_only_notes=True
@@ -185,13 +188,13 @@ class FileIntake:
         for step in reading.steps(reader.commands(files(), reading.known)):
             for refusal in self._in_owner(step).refusals:
                 faults[refusal.item] = refusal.error
-        self._source.forget_notes()  # it knows none of these
+        self._source.forget_notes()  # its cache lacks the imported notes
         return faults, skipped
 
     def agree(
         self, read: Sequence[ReadNote], paired: Container[NodeKey]
     ) -> list[BaselineEntry]:
-        """Agree on files that `take_many` took as they are; others are left out."""
+        """Record the baseline of the files that `take_many` imported unchanged."""
 
         def agree(replica: Replica) -> list[BaselineEntry]:
             found = {k: e for e in read if (k := self._taken_by(replica, e, paired))}
@@ -203,7 +206,7 @@ class FileIntake:
         return self._in_owner(agree)
 
     def _stage(self, replica: Replica, read: ReadNote) -> _Staged | NodeKey:
-        """Return what a file changes, or the other node to which it belongs now."""
+        """Return a file's changes, or the key of the other node that now has it."""
         notes, agreed = self._source.notes(replica), read.agreed
         if agreed is not None:
             self._revive(replica, agreed.node)
@@ -215,7 +218,8 @@ class FileIntake:
             owner = notes.keys().get(item, agreed.node)
             if visible_node(replica, owner) is not None:
                 return owner
-            # Several nodes of this item are in the trash; this one has the file.
+            # Several nodes with this item are in the trash. Restore the one that the
+            # file belongs to.
             self._source.write(replica, commands=[RestoreNode(agreed.node)])
             if notes.keys().get(item) != agreed.node:
                 agreed = None
@@ -224,7 +228,7 @@ class FileIntake:
         taken = notes.take(file, own)
         held = None if agreed is None else self._source.content(replica, agreed)
         base = None if held is None else self.stale_saves.base_of(replica, read, held)
-        is_stale = base != held  # the save lacks the changes from `base` to `held`
+        is_stale = base != held  # the editor saved over changes it had not seen
         said = SaidItem(source=self._source.name, item=item)
         if base is not None:
             said = notes.said(ArchivedFile(item, base), taken)
@@ -240,7 +244,7 @@ class FileIntake:
         return _Staged(read, found, commands, taken.placeholders, is_alone)
 
     def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:
-        """Write files in one transaction; one that is refused costs only itself."""
+        """Commit files together; on a refusal, bisect so that only that file fails."""
         if not files:
             return {}
         try:
@@ -261,7 +265,7 @@ class FileIntake:
         return {each.read.path: self._after_commit(replica, each) for each in files}
 
     def _after_commit(self, replica: Replica, staged: _Staged) -> BaselineEntry:
-        """Return an agreement, with the state of its node if the file shows that."""
+        """Return the baseline entry, with the node's state if the file matches it."""
         found, content = staged.agreed, staged.read.content
         if is_as_read(replica, self._source.name, found.item):
             self._source.linker(replica).note_derived([found.node])
@@ -273,9 +277,9 @@ class FileIntake:
         return found
 
     def _revive(self, replica: Replica, key: NodeKey) -> None:
-        """Let a node that has become another one take the edit of its file.
+        """Revive a node that was renamed or merged, so that it can take a file edit.
 
-        The edit then follows it, as if another device had made it.
+        The edit then moves on to its successor, as if another device had made it.
         """
         node, notes = any_node(replica, key), self._source.notes(replica)
         origin = origin_of(node) if node and became(node) else None
@@ -289,7 +293,7 @@ class FileIntake:
         notes.follow([key])
 
     def _pulse(self, replica: Replica, read: Sequence[ReadNote]) -> None:
-        """Let notes come alive that somebody has edited just now."""
+        """Add energy to the notes that the user has just edited."""
         now_ms, last = self._wall_ms(), self._pulsed_ms
         edited = [
             each.agreed.node
@@ -304,7 +308,7 @@ class FileIntake:
             replica.apply([Pulse(key, 1.0) for key in edited], now_ms)
 
     def _own(self, read: ReadNote, replica: Replica, key: NodeKey) -> Metadata:
-        """Return what the node of a file learns about it, beside what it says."""
+        """Return the internal metadata for a file's node, such as its time and mode."""
         if read.agreed is None:
             made = first_meetings.birth_marks(replica, self._settings, key, read.item)
             return (
@@ -318,14 +322,14 @@ class FileIntake:
         return edited | (_dated(read) if is_late else {})
 
     def _is_as_agreed(self, replica: Replica, agreed: BaselineEntry | None) -> bool:
-        """Whether the node of a known file has not changed since they agreed."""
+        """Whether the node of a known file is unchanged since the last sync."""
         if agreed is None:
             return False
         now = self._source.shown.now(replica, agreed.node)
         return now is not None and now.state == agreed.state
 
     def _agreed(self, replica: Replica, read: ReadNote, key: NodeKey) -> BaselineEntry:
-        """Return the agreement on a file that was just read."""
+        """Return the baseline entry for a file that was just imported."""
         now = self._source.shown.now(replica, key)
         item, digest = item_at(read.path), content_digest(read.content)
         is_same = now is not None and is_as_read(replica, self._source.name, item)
@@ -335,7 +339,7 @@ class FileIntake:
     def _taken_by(
         self, replica: Replica, read: ReadNote, paired: Container[NodeKey]
     ) -> NodeKey | None:
-        """Return the node that has taken a file with just these bytes."""
+        """Return the node into which exactly this content was imported, if any."""
         item = item_at(read.path)
         given = replica.read_store(
             partial(read_given, source=self._source.name, item=item)
@@ -350,7 +354,7 @@ class FileIntake:
 def _agreement(
     read: ReadNote, key: NodeKey, item: str, before: BaselineEntry | None
 ) -> BaselineEntry:
-    """Return the agreement on a file whose node may have other changes, too."""
+    """Return the baseline entry for a file whose node may have other changes, too."""
     digest, modes = content_digest(read.content), before.modes if before else None
     return BaselineEntry(key, item, read.path, read.mark, digest, b"", modes=modes)
 

@@ -1,4 +1,4 @@
-"""Says what the cycle needs from each kind of file."""
+"""The interface that each kind of file implements for the sync cycle."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Protocol, TypeAlias
@@ -15,31 +15,31 @@ from daemon.notes.folders.reconcile.states import FileNow, NodeNow
 
 
 class IncomingFile(msgspec.Struct, frozen=True):
-    """A file that is to be taken into the graph, as the plan saw it."""
+    """A file to be merged into the graph, in the state that the plan saw."""
 
     path: str
     file: FileNow
     item: str
-    """The item for a new node."""
+    """The item (the path on all devices) to use if a new node is created."""
     entry: BaselineEntry | None
     node: NodeNow | None
 
 
 class TakenFile(msgspec.Struct, frozen=True):
-    """The new entry of a file."""
+    """The baseline entry of a file that was merged."""
 
     entry: BaselineEntry
     is_stored: bool = True
 
 
 TakeResult: TypeAlias = TakenFile | NodeKey | FractalityError
-"""A key is that of another node, to which the file belongs by now."""
+"""A key means that the file now belongs to that other node."""
 
 
 class FileHandler(Protocol):
     """Reads, merges and writes files of one kind. All methods block.
 
-    For one file they may raise `NoteChangedError` or `TransferPendingError`.
+    They may raise `NoteChangedError` or `TransferPendingError` for a single file.
     """
 
     def read(self, path: str, mark: FileMark) -> FileNow:
@@ -49,13 +49,13 @@ class FileHandler(Protocol):
         """Merge files into their nodes; yield each path with its result."""
 
     def render(self, nodes: Sequence[NodeNow]) -> Sequence[RenderedFile]:
-        """Return what the files of some nodes should be."""
+        """Return the contents that the files of these nodes should have."""
 
     def prepare(self, path: str, file: RenderedFile, group: FlushGroup) -> str:
-        """Write a temporary file for a path, and return its own path."""
+        """Write a temporary file for `path`, and return the temporary's path."""
 
     def expected(self, entry: BaselineEntry) -> bytes | FileMark:
-        """Return what shows that a file is still as in the baseline."""
+        """Return the digest or mark that proves a file unchanged since the baseline."""
 
 
 Handlers: TypeAlias = Mapping[SyncKind, FileHandler]

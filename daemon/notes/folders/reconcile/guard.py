@@ -1,7 +1,8 @@
-"""Asks the person before many files are taken for deleted.
+"""The guard stage: asks the user before a mass deletion is synced.
 
-A question and its answer hold for each file that was asked about, also for one that
-settles later than the others, or whose removal is tried again.
+Many files that vanish at once may be an accident, which sync would spread to all
+devices. The answer applies to every file that the question covered, including one that
+settles later than the others, or whose removal is retried.
 """
 
 from collections import deque
@@ -26,13 +27,13 @@ _RECENT_MS: Final = 60_000
 
 
 class GoneFiles(msgspec.Struct, frozen=True):
-    """Files that are gone on one side, and the person must say what that means."""
+    """A mass deletion on one side, which the user must confirm or reject."""
 
     paths: Sequence[str]
     known: int
-    """How many files there were."""
+    """The number of files before the deletion."""
     is_in_graph: bool = False
-    """Whether the nodes are gone and the files are there, not the other way."""
+    """Whether the nodes are gone and the files remain, rather than the reverse."""
 
 
 class GuardDecision(Enum):
@@ -40,7 +41,7 @@ class GuardDecision(Enum):
 
     ALLOW = auto()
     DEFER = auto()
-    """Wait for other files that are just vanishing."""
+    """Wait: more files are vanishing, and should be part of the same question."""
     ASK = auto()
     RESTORE = auto()
 
@@ -48,7 +49,7 @@ class GuardDecision(Enum):
 def removals_in(
     actions: Iterable[FileAction], known: Known, files: Scanned
 ) -> dict[str, FileAction]:
-    """Return the actions that pass on a deleted or emptied file, by its path."""
+    """Return the actions that propagate a deleted or emptied file, by path."""
     found: dict[str, FileAction] = {}
     for each in actions:
         if isinstance(each, RemoveFile | RemoveNode):
@@ -65,27 +66,27 @@ def removals_in(
 
 
 class DeletionGuard:
-    """The one question of a folder."""
+    """Checks the removals in a folder's plans. At most one question is open."""
 
     def __init__(self, baseline: Baseline, is_waiting: Callable[[str], bool]) -> None:
         """`is_waiting` says whether a file has still to be read."""
         self._baseline = baseline
         self._is_waiting = is_waiting
         self._removed_ms = {False: deque[int](), True: deque[int]()}
-        """When files were removed lately, by whether they were the editor's."""
+        """The times of recent removals, by whether they were editor settings."""
         self._asked: set[str] = set()
         self._are_deleted: bool | None = None
         self.gone: GoneFiles | None = None
-        """What is asked now."""
+        """The open question, if any."""
 
     def answer(self, *, are_deleted: bool) -> None:
-        """Say what `gone` means."""
+        """Answer the open question: confirm the deletion, or restore the files."""
         self._are_deleted, self.gone = are_deleted, None
 
     def check(
         self, removals: Mapping[str, FileAction], vanishing: Set[str], now_ms: int
     ) -> GuardDecision:
-        """Decide on some removals; the `vanishing` files may soon be among them."""
+        """Decide on a plan's removals; the `vanishing` files may soon join them."""
         paths, before = {*removals}, self.gone
         waiting = set(filter(self._is_waiting, self._asked - paths))
         self._asked, self.gone = (self._asked & paths) | waiting, None
@@ -115,7 +116,7 @@ class DeletionGuard:
         return GuardDecision.ALLOW
 
     def _is_accident(self, gone: Set[str]) -> bool:
-        """Whether too many are gone. The editor's files are counted apart."""
+        """Whether too many files are gone. Editor settings are counted separately."""
         settings = sum(kind_at(path) is SyncKind.EDITOR for path in gone)
         all_settings = self._baseline.counts[SyncKind.EDITOR]
         others = len(gone) - settings, len(self._baseline.entries) - all_settings

@@ -1,13 +1,17 @@
-"""Decides what to do with each file, from the baseline, the disk and the graph.
+"""The reconcile stage: a pure function from baseline, disk and graph to actions.
+
+A side has changed if it differs from the baseline. To *take* a file is to merge it into
+its node. A node's *item* is the path that its file should have.
 
 Rules of this file:
 
-1. The side that did not change follows the other one. If both changed, the file is read
-   first: its kind merges both, and the file follows in the next round.
-2. Who deletes a file loses against who edits it.
-3. Nothing is written over a file that the plan does not know.
-4. An ignored file is neither read, written, moved nor removed. Ignoring deletes
-   nothing, not even later: a side that is gone by then comes back from the other one.
+1. If only one side has changed, the other follows it. If both have, the file is taken
+   first, which merges both changes, and is rewritten in the next round.
+2. An edit wins over a concurrent deletion.
+3. A file that the plan does not know is never overwritten.
+4. An ignored file is not read, written, moved or removed. Ignoring deletes nothing, not
+   even later: if one side is gone when the file syncs again, it is restored from the
+   other.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -60,7 +64,7 @@ from daemon.notes.folders.reconcile.versions import has_more
 def plan(known: Known, files: Scanned, touched: Iterable[NodeKey]) -> list[FileAction]:
     """Return the next actions; `touched` are the nodes that may have changed.
 
-    Later actions for the same file follow from another plan.
+    If a file needs further actions after these, the next plan has them.
     """
     paths = known.baseline.paths
     found = {at: file for at, file in files.items() if file and at not in paths}
@@ -76,7 +80,10 @@ def plan(known: Known, files: Scanned, touched: Iterable[NodeKey]) -> list[FileA
 def plan_identities(
     known: Known, files: Scanned, touched: Iterable[NodeKey]
 ) -> list[FileAction]:
-    """Return what pairs files and nodes anew. `plan` waits until there is nothing."""
+    """Return the actions that change which file belongs to which node.
+
+    The cycle calls `plan` only once there are none left.
+    """
     concerned = _concerned(known, files, touched)
     if known.is_read_only:
         return [*renamed_nodes(known, concerned)]
@@ -97,7 +104,7 @@ def _concerned(
 
 
 class _Planner:
-    """Compares the three states of files."""
+    """Compares the three states of each file, and allocates paths."""
 
     def __init__(
         self, known: Known, files: Scanned, moved: Mapping[NodeKey, str]
@@ -109,10 +116,10 @@ class _Planner:
         self._moved = moved
         self._fold = folded if known.is_folding else item_at
         self._taken = {self._fold(at): True for at, file in files.items() if file}
-        """Paths that the plan takes or frees. Of the others the baseline tells."""
+        """Paths that this plan takes (True) or frees; the baseline has the rest."""
 
     def known_file(self, key: NodeKey) -> Iterator[FileAction]:
-        """Yield what to do with a file of the baseline."""
+        """Yield the actions for a file that is in the baseline."""
         entry, node = self._baseline.entries.get(key), self._nodes.visible.get(key)
         if entry is None:
             return
@@ -137,7 +144,7 @@ class _Planner:
     def new_files(
         self, paths: Iterable[str], touched: Iterable[NodeKey]
     ) -> Iterator[FileAction]:
-        """Yield what to do with files and nodes that the baseline does not have."""
+        """Yield the actions for files and nodes that are not in the baseline."""
         fresh = (key for key in touched if key not in self._baseline.entries)
         nodes = {e.key: e for e in map(self._nodes.visible.get, fresh) if e}
         keys = {
@@ -155,7 +162,8 @@ class _Planner:
                 if not self._known.is_ignored(path):
                     yield WriteFile(node.key, path)
                     continue
-            # Its own path is too long or refused, and the substitute would not sync.
+            # Its own path is too long or not allowed, and the substitute path would be
+            # ignored.
             is_refused = wanted is not None or not is_safe_path(node.item)
             is_expected = is_synced(node.item) and not self._known.is_ignored(node.item)
             if is_refused and is_expected:
@@ -168,7 +176,7 @@ class _Planner:
         if node is not None and (
             self._known.is_ignored(node.item) or self._is_held_back(node, entry.path)
         ):
-            entry = replace(entry, item=node.item)  # it keeps its path here
+            entry = replace(entry, item=node.item)  # it keeps its local path
         if entry != before:
             yield UpdateEntry(entry)
         if node is None:
@@ -198,7 +206,8 @@ class _Planner:
         return WriteFile(entry.node, entry.path, is_gone=True)
 
     def _taking(self, path: str, key: NodeKey | None) -> TakeFile:
-        # A known file may have got this item elsewhere, and have another path here.
+        # Another device may have given this item to a known file that has a different
+        # path here. Then this file needs an item of its own.
         item = item_at(path)
         named = (each.key for each in self._nodes.with_item(item))
         others = {*named, *self._baseline.by_item[item]} - {key}
@@ -207,7 +216,7 @@ class _Planner:
         return TakeFile(path, key, item)
 
     def _better_path(self, node: NodeNow, present: str) -> str | None:
-        """Return a path that is nearer to the one of a node than the present one."""
+        """Return the path to which a node's file should move, or None if it stays."""
         wanted = self._path_of(node, present)
         if wanted is None:
             return None
@@ -219,9 +228,10 @@ class _Planner:
         return path
 
     def _path_of(self, node: NodeNow, present: str = "") -> str | None:
-        """Return the path that a node should get, None if it has it or can have none.
+        """Return the path that a node should get; None if it has it or can have none.
 
-        Of several nodes with one item, the first has it as its path.
+        If several nodes have the same item, the one with the smallest key gets that
+        path, and the others get a suffix.
         """
         name, named = self._fold(node.item), self._nodes.named(node.item)
         is_first = node.key == min(e.key for e in named if self._fold(e.item) == name)
@@ -235,7 +245,7 @@ class _Planner:
         return None if self._known.is_ignored(node.item) else path
 
     def _follows(self, node: NodeNow, present: str) -> bool:
-        """Whether a helper file that was synced before can move with its folder."""
+        """Whether an already synced helper file can move along with its folder."""
         return (
             is_device_file(present)
             and may_be_attachment(node.item)
@@ -243,11 +253,11 @@ class _Planner:
         )
 
     def _is_held_back(self, node: NodeNow, present: str) -> bool:
-        """Whether the new name of a file is one that stays free for this device."""
+        """Whether a file's new name is reserved for this device's own files."""
         return is_device_file(node.item) and not self._follows(node, present)
 
     def _take_path(self, wanted: str, node: NodeNow) -> str:
-        """Return a free path; the wanted one may be free in the next round."""
+        """Reserve and return a free path; the wanted one may be free next round."""
         path = wanted
         while self._is_taken(path):
             path = marked_path(path, node.key)

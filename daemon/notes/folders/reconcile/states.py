@@ -1,4 +1,4 @@
-"""The three states of a folder: its baseline, its files and its nodes."""
+"""The inputs of a plan: the baseline, and the current state of files and nodes."""
 
 from collections.abc import Callable, Container, Mapping
 from enum import Enum, auto
@@ -15,30 +15,30 @@ from daemon.notes.folders.note_paths import folded
 
 
 class FileNow(msgspec.Struct, frozen=True):
-    """A file that was read whole."""
+    """The current state of a file that was read completely."""
 
     mark: FileMark
     digest: bytes
 
 
 class NodeNow(msgspec.Struct, frozen=True):
-    """A visible node that has a file in this folder, or shall get one."""
+    """The current state of a visible node that has, or should get, a file here."""
 
     key: NodeKey
     item: str
     state: bytes
     """See `BaselineEntry.state`."""
     is_new: bool = False
-    """Whether the node does not belong to the source yet."""
+    """Whether the node does not belong to this folder's source yet."""
     is_born_as_file: bool = False
-    """Whether its key only follows from a file, so that no file follows the key."""
+    """Whether its key was derived from a file, so no file is named after the key."""
     may_name_others: bool = True
-    """Whether it has edges that its properties may show, by the names of notes."""
+    """Whether it has edges that its properties may show as names of notes."""
     mode: int = READABLE
     file: DescribedFile | None = None
-    """What an attachment says of its file."""
+    """For an attachment, the description of its file."""
     time_ms: int = 0
-    """When that file became like this."""
+    """When that file got its present content."""
 
     def has_new_name(self, before: "NodeNow | None") -> bool:
         """Whether its file was renamed, or an existing node got its first file."""
@@ -52,17 +52,17 @@ class Absence(Enum):
 
     DELETED = auto()
     MOVED = auto()
-    """A shared space has it now."""
+    """It was moved to a shared space."""
     UNSEEN = auto()
-    """Whoever deleted it did not know this version of the file."""
+    """It was deleted by a device that had not seen this version of the file."""
     MIXED = auto()
-    """The file must become a new node, see `first_meetings`."""
+    """Unrelated files had the same key, so each gets a new node (`first_meetings`)."""
     NO_FILE = auto()
-    """It exists, but is no attachment of this source any more."""
+    """It exists, but is no longer an attachment of this source."""
 
 
 class FolderNodes:
-    """The nodes of a source, as they were last read."""
+    """A cache of the folder's nodes, as they were last loaded."""
 
     def __init__(self) -> None:
         """Know of none."""
@@ -71,7 +71,7 @@ class FolderNodes:
         self._by_name = KeysByValue[str]()
 
     def put(self, key: NodeKey, node: NodeNow | Absence | None) -> None:
-        """Learn how a node is now; None if it does not concern the folder."""
+        """Update the state of a node; None if it does not concern the folder."""
         self.absent.pop(key, None)
         if (before := self.visible.pop(key, None)) is not None:
             self._by_name.remove(folded(before.item), key)
@@ -82,7 +82,7 @@ class FolderNodes:
             self.absent[key] = node
 
     def named(self, item: str) -> list[NodeNow]:
-        """Return the nodes whose items differ from one at most in case."""
+        """Return the nodes that have this item, ignoring case."""
         return [self.visible[key] for key in self._by_name[folded(item)]]
 
     def with_item(self, item: str) -> list[NodeNow]:
@@ -91,28 +91,28 @@ class FolderNodes:
 
 
 Scanned: TypeAlias = Mapping[str, FileNow | None]
-"""What is now at each path that may have changed."""
+"""The current state of each path that may have changed; None if there is no file."""
 
 
 class Known(msgspec.Struct, frozen=True):
-    """All that is known of a folder and its source."""
+    """Everything that a plan knows about a folder, except for the scanned files."""
 
     baseline: Baseline
     nodes: FolderNodes
     is_ignored: Callable[[str], bool]
     is_folding: bool = False
-    """Whether the disk takes names for one that differ only in case."""
+    """Whether the file system is case-insensitive."""
     is_read_only: bool = False
-    """Whether the graph cannot follow the files: a file that is gone comes back."""
+    """Whether the graph is read-only, so that a deleted file is written again."""
     refused: Container[str] = ()
     """Paths that the disk does not allow."""
     likely: Mapping[str, NodeKey] = {}
-    """New files with most lines of notes that are gone."""
+    """Likely renames: new files that have most lines of a note whose file is gone."""
     displaced: Mapping[str, NodeKey] = {}
-    """New files with most lines of notes whose paths other texts have now."""
+    """New files that have most lines of a note whose path now has another text."""
     heirs: Mapping[NodeKey, NodeKey] = {}
-    """Nodes that have all of a known file whose own node is gone, with that node."""
+    """Maps a visible successor to the deleted node that it replaced."""
     erased: Container[str] = ()
     """New files that may be old copies of erased nodes."""
     has: Callable[[str], bool] = bool
-    """Whether the disk has anything at a path, also a file that does not sync."""
+    """Whether anything exists at a path, even a file that does not sync."""
