@@ -1,12 +1,12 @@
-"""Validates what comes in to a circle: records and statements, cheapest checks first.
+"""Validates the records and roster statements that arrive in a circle.
 
 Rules of this file:
 
-1. The order of checks is size, form, duplicates, membership, signature: the cheapest
+1. The order of checks is size, format, duplicates, membership, signature. The cheapest
    come first, so that invalid records cost little.
-2. Only form, membership and signature decide what belongs to a circle's sets, and for
-   an excerpt its post. A sender did nothing wrong if a record is known, replaced or
-   above the rate limit.
+2. Whether a record belongs to a circle's sets depends only on its format, its author's
+   membership and its signature, and for an excerpt on its post. A record that is a
+   duplicate, superseded or over the rate limit is not the sender's fault.
 """
 
 from collections import Counter
@@ -50,23 +50,22 @@ class RecordFault(StrEnum):
     CIRCLE = "circle"
     """It belongs to another circle."""
     AUTHOR = "author"
-    """Its author is not a member (for moderation: a founder), as far as is known."""
+    """Its author is not known to be a member (for moderation: a founder)."""
     SIGNATURE = "signature"
     STATEMENT = "statement"
     """The roster does not accept it, or has no room for it."""
     EARLY = "early"
-    """No statement that is known here added its author; or an excerpt's post is not
-    here yet."""
+    """No known statement adds its author yet, or an excerpt's post is missing."""
     HIDDEN = "hidden"
     """It is the excerpt of a hidden post."""
     DUPLICATE = "duplicate"
     SUPERSEDED = "superseded"
     BEYOND_BOUND = "beyond_bound"
-    """Its author has as many newer records as are kept."""
+    """Its author already has the maximum number of records, all of them newer."""
     QUARANTINED = "quarantined"
-    """Its vector does not belong to its text."""
+    """Its vector does not match its text."""
     RATE = "rate"
-    """Its author sent too many just now; there is room again later."""
+    """Its author has exceeded the rate limit; it can be accepted later."""
 
 
 class ValidRecord(msgspec.Struct, frozen=True):
@@ -82,7 +81,7 @@ class RejectedRecord(msgspec.Struct, frozen=True):
 
     fault: RecordFault
     name: ItemName | None = None
-    """None if the record is too broken to have one."""
+    """None if the record is too malformed to have a name."""
 
 
 def validate(
@@ -132,7 +131,7 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
 
 
 def post_fault(sets: RecordSets, post: LwwEntry) -> RecordFault | None:
-    """Return why the post that an excerpt names can have none now, or None."""
+    """Return why a post cannot have an excerpt now, or None if it can."""
     posts, identity = sets.maps[ItemKind.CONTRIBUTION], post.name.id
     held = posts.find(identity)
     if held is None and posts.rejection_of(post) is not None:
@@ -149,10 +148,10 @@ def post_fault(sets: RecordSets, post: LwwEntry) -> RecordFault | None:
 def new_statements(
     membership: CircleMembership, contents: Iterable[bytes]
 ) -> tuple[dict[bytes, Statement], Counter[RecordFault]]:
-    """Return the new statements about a circle by hash, and the faults of the others.
+    """Return the new statements by hash, and the faults of all others.
 
-    Evaluating the whole roster takes long, so only these are passed to it. Anybody can
-    sign a statement, so those of authors whom nobody added are refused here.
+    This is a cheap filter before the costly evaluation of the whole roster. Anybody can
+    sign a statement, so those by authors whom nobody has added are refused here.
     """
     good: dict[bytes, Statement] = {}
     faults: Counter[RecordFault] = Counter()
@@ -193,7 +192,7 @@ def _read_statement(
 
 
 def _persons(statements: Iterable[Statement]) -> set[DeviceId]:
-    """Return whom these statements made members, even if that is void."""
+    """Return everybody whom these statements add, even if an addition is void."""
     found: set[DeviceId] = set()
     for each in statements:
         match each.body:

@@ -1,15 +1,20 @@
-"""Computes the consensus of one circle in a thread, when somebody asks for it.
+"""Computes the consensus (the topics) of one circle on demand, in a worker thread.
+
+`CircleConsensus` runs on the event loop, where it queues changes and caches the result.
+`Engine` runs in the thread, and holds the state for incremental computation.
+Similarities are in basis points: 10,000 means identical.
 
 Rules of this file:
 
-1. Nothing is read or computed before somebody asks. A question that was asked before
-   anything changed has the same answer; after a while without questions, everything but
-   the last result is dropped.
-2. Callers who ask at the same time share one computation. It goes on if a caller is
-   cancelled, and stops when the context is closed.
-3. All work is done in one thread, in order, so that the event loop serves others. An
-   engine that was stopped or failed is dropped, and the next one reads all records.
-4. A result counts as that of the present set only if nothing changed meanwhile.
+1. Nothing is read or computed before the first request. The result is cached until the
+   inputs change. After a while without requests, everything but the last result is
+   freed.
+2. Concurrent callers share one computation. It continues if a caller is cancelled, and
+   stops when the context is closed.
+3. All work runs in one thread, in order, so that the event loop stays responsive. An
+   engine that was stopped or has failed is discarded, and the next one reads all
+   records.
+4. A result counts as current only if nothing changed while it was computed.
 """
 
 import asyncio
@@ -35,15 +40,15 @@ from fractality_client import platform
 from transport.lifetime import RunningPart
 
 NearNode: TypeAlias = tuple[Contribution, int]
-"""A contribution, and how near it is in basis points."""
+"""A contribution, and its similarity in basis points."""
 EngineChange: TypeAlias = Callable[[Resonance], None]
-"""Applies one change."""
+"""Applies one queued change to the engine's state."""
 logger = logging.getLogger(__name__)
 Answer = TypeVar("Answer")
 
 IDLE_SECONDS: Final = 600.0
 MAX_CHANGES: Final = 1_000
-"""How many changes are queued for the engine; beyond that it reads everything again."""
+"""The most changes to queue for the engine; beyond that, it reloads everything."""
 
 
 class StoppedError(FractalityError):
@@ -51,7 +56,7 @@ class StoppedError(FractalityError):
 
 
 class Engine:
-    """Computes the consensus of a circle and follows changes, until it is stopped."""
+    """The incremental computation for one circle, which runs in the worker thread."""
 
     def __init__(self, circle: bytes, preset: Preset) -> None:
         self._is_stopped = False
@@ -104,15 +109,15 @@ class ConsensusInputs(msgspec.Struct, frozen=True):
     """The inputs from which the consensus of a circle is computed."""
 
     contributions: Callable[[], Awaitable[Sequence[Contribution]]]
-    """Returns the contributions of present members; retractions do not matter."""
+    """Returns the contributions of current members; retractions are ignored."""
     invitations: Callable[[], Mapping[Author, InvitedMember]]
     """Returns who invited each present or former member."""
     present_epoch: Callable[[], int]
-    """Returns the present week, as records have it."""
+    """Returns the number of the current week, in the form used by records."""
 
 
 class _ComputedResult(msgspec.Struct, frozen=True):
-    """A result, and the inputs from which it was computed."""
+    """A cached result, and the version of the inputs from which it was computed."""
 
     version: int
     invitations: Mapping[Author, InvitedMember]
@@ -154,7 +159,7 @@ class CircleConsensus(RunningPart):
         self._idle: asyncio.TimerHandle | None = None
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Start nothing: the first question does."""
+        """Register the cleanup. Computation starts only with the first request."""
         parts.push_async_callback(self._stop)
 
     async def _stop(self) -> None:
@@ -173,7 +178,7 @@ class CircleConsensus(RunningPart):
         return self._engine is not None
 
     def put(self, contributions: Sequence[Contribution]) -> None:
-        """Add contributions that stand from now on."""
+        """Add contributions that have just been accepted."""
         if contributions:
             self._change(lambda resonance: resonance.put(contributions))
 
@@ -182,13 +187,13 @@ class CircleConsensus(RunningPart):
         self._change(lambda resonance: resonance.forget(author))
 
     def members_changed(self) -> None:
-        """Follow a change of members, or of who invited whom."""
+        """Invalidate the result if the members or the invitation tree changed."""
         computed = self._computed
         if computed is None or computed.invitations != self._inputs.invitations():
             self._version += 1
 
     def reload(self) -> None:
-        """Read everything again: records are gone that nothing replaced."""
+        """Force a full reload, because records were removed without a replacement."""
         self._must_reload = True
         self._version += 1
 
@@ -209,13 +214,13 @@ class CircleConsensus(RunningPart):
     async def nodes_near(
         self, vector: bytes, model: bytes, limit: int
     ) -> list[tuple[ConsensusNode, int]]:
-        """Return the nodes nearest to a vector by `model`, in basis points."""
+        """Return the topics most similar to a vector, each with its similarity."""
         return (await self._up_to_date()).near.nearest(vector, model, limit)
 
     async def nearest(
         self, vector: bytes, model: bytes, limit: int, excluding: Author | None = None
     ) -> list[NearNode]:
-        """Return the contributions nearest to a vector by `model`, in basis points."""
+        """Return the posts most similar to a vector, each with its similarity."""
         self._restart_idle_timer()
         while self._engine is None or self._is_behind():
             await self._catching_up()
@@ -263,8 +268,8 @@ class CircleConsensus(RunningPart):
         engine = self._engine
         with self._dropped_on_failure():
             if self._must_reload:
-                # A change from here on may be read and also applied afterwards. That
-                # does no harm.
+                # A change from now on may be both loaded and applied afterwards.
+                # Applying it twice is harmless.
                 self._must_reload = False
                 self._changes.clear()
                 records = await self._inputs.contributions()
@@ -302,7 +307,7 @@ class CircleConsensus(RunningPart):
             self._drop_engine()
 
     def _drop_engine(self) -> None:
-        """Drop the engine; its thread frees the memory, perhaps hundreds of MB."""
+        """Discard the engine; its thread frees the memory, maybe hundreds of MB."""
         engine, self._engine = self._engine, None
         self._changes.clear()
         if engine is not None:

@@ -1,12 +1,14 @@
-"""Keeps the comparison of the person's notes with each circle up to date.
+"""Compares the user's notes with the posts of each circle, and caches the result.
+
+Both are embedded in the background, with the circle's model. All of this is local.
 
 Rules of this file:
 
-1. Nothing is read or embedded before somebody asks.
-2. An answer does not wait for all vectors. It says how many are missing, and watchers
-   are told when there is more.
+1. Nothing is read or embedded before the first request.
+2. A response does not wait for all vectors. It says how many are missing, and
+   subscribers are notified when there are more.
 
-This loads numpy, so it is imported on first use.
+This module imports numpy, so it is itself imported only on first use.
 """
 
 import asyncio
@@ -46,24 +48,24 @@ class ComparisonState(msgspec.Struct, frozen=True):
     """A comparison, and how complete it is."""
 
     comparison: Comparison | None
-    """None without the model."""
+    """None if the model is not available."""
     pending: int = 0
     """How many texts are still to be embedded."""
     cause: str | None = None
 
 
 class _OfModel:
-    """The person's notes as vectors of one model."""
+    """The cached vectors of the user's notes, for one model."""
 
     def __init__(self, vectors: TextVectors) -> None:
         self.vectors: Final = vectors
         self.notes: Mapping[NodeKey, IndexedNote] | None = None
         self.compared: tuple[int, ComparedNotes] | None = None
-        """With the number of vectors that were missing."""
+        """The number of vectors that were missing, and the notes as prepared then."""
 
 
 class _OfCircle:
-    """The posts of one circle."""
+    """The cached posts of one circle, and their last comparison."""
 
     def __init__(self, index: PostIndex) -> None:
         self.index: Final = index
@@ -74,7 +76,7 @@ class _OfCircle:
 
 
 class Matching:
-    """Serves all circles of the person, between `run` and its cancellation."""
+    """Matches notes with posts, for all of the user's circles, while `run` runs."""
 
     def __init__(
         self, graph: Graph, models: CircleModels, tell: Callable[[CircleId], None]
@@ -82,7 +84,7 @@ class Matching:
         """`tell` is called with a circle whose matches may have changed."""
         self.notes: Final = OwnNoteIndex(graph)
         self.saving: Final = asyncio.Lock()
-        """Held while a note is saved, so that a double click makes one."""
+        """Held while a note is saved, so that a double click does not save two."""
         self._models = models
         self._tell = tell
         self._lock = asyncio.Lock()
@@ -94,7 +96,7 @@ class Matching:
         self._has_news = asyncio.Event()
 
     async def run(self) -> None:
-        """Embed, and tell watchers, until this is cancelled."""
+        """Embed texts and notify subscribers, until cancelled."""
         async with asyncio.TaskGroup() as tasks:
             for each in self._of_models.values():
                 tasks.create_task(each.vectors.run())
@@ -114,7 +116,7 @@ class Matching:
     async def compared(
         self, circle: Circle, key: NodeKey | None = None
     ) -> ComparisonState:
-        """Return the present comparison. The vectors for the note `key` come first."""
+        """Return the current comparison, embedding the note `key` with priority."""
         model = self._models.of(circle.preset)
         if (cause := await model.why_missing()) is not None:
             return ComparisonState(None, cause=cause)
@@ -142,7 +144,7 @@ class Matching:
         return await asyncio.to_thread(found.comparison.matches_of, key), found
 
     async def search(self, circle: Circle, text: str, limit: int) -> list[IndexedPost]:
-        """Return others' posts: first those with all words, then similar ones."""
+        """Search others' posts: first those with all the words, then similar ones."""
         posts, me = await self.posts(circle), circle.records.author
         others = [each for each in posts if each.author != me]
         found = await asyncio.to_thread(_with_words, others, text)
@@ -214,7 +216,7 @@ class Matching:
 
 
 def _with_words(posts: Sequence[IndexedPost], text: str) -> list[IndexedPost]:
-    """Return the posts that have all words; those with more in the title are first."""
+    """Return the posts that contain all the words, best title matches first."""
     words = unicodedata.normalize("NFC", text).casefold().split()
     found = []
     for post in posts if words else ():

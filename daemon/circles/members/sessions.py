@@ -1,6 +1,9 @@
-"""Runs the sync sessions of one circle, one on each link, and collects their state.
+"""Runs one sync session on each connection of a circle, and tracks their state.
 
-Rule: a fault ends only its own session. Then the device is dialled again.
+The protocol is in `transport.circle_sync`. This module announces newly stored records
+to all sessions, and collects their progress for the circle's status.
+
+Invariant: a fault ends only its own session. The device is then dialled again.
 """
 
 import logging
@@ -42,7 +45,7 @@ class _RunningSession(msgspec.Struct, eq=False):
 
     @property
     def health(self) -> SessionHealth:
-        """The state of the session, as `health` needs it."""
+        """A summary of the session, from which the circle's status is derived."""
         progress = self.progress
         return SessionHealth(
             is_greeted=self.is_greeted,
@@ -53,7 +56,7 @@ class _RunningSession(msgspec.Struct, eq=False):
 
 
 class CircleSessions:
-    """Runs a session on each link of a circle."""
+    """All sync sessions of one circle on this device."""
 
     def __init__(
         self,
@@ -66,10 +69,7 @@ class CircleSessions:
         clocks: Clocks,
         changed: Callable[[], None],
     ) -> None:
-        """Run no session yet.
-
-        `changed` is called when one ends, and when a device has all statements.
-        """
+        """`changed` is called when a session ends, or a peer has all statements."""
         self._circle = circle
         self._me = me
         self._rule = rule
@@ -90,7 +90,7 @@ class CircleSessions:
 
     @property
     def health(self) -> Sequence[SessionHealth]:
-        """The state of each session, as `health` needs it."""
+        """A summary of each session, from which the circle's status is derived."""
         return [each.health for each in self._running.values()]
 
     async def run_session(self, link: Link) -> None:
@@ -136,21 +136,21 @@ class CircleSessions:
     def announce_items(
         self, kind: ItemKind, names: Sequence[ItemName], *, is_own: bool
     ) -> None:
-        """Announce items that are durable now to every peer."""
+        """Announce to every peer the items that have just been stored durably."""
         for each in list(self._running.values()):
             each.exchange.changed(kind, names, is_own=is_own)
 
     def announce_state(self) -> None:
-        """Send the new state of this device to every peer: its pause or its result."""
+        """Tell every peer that this device's pause state or result has changed."""
         self.announce_items(ItemKind.VOTE, (), is_own=True)
 
     def recheck(self) -> None:
-        """Request refused items again: the cause may be gone."""
+        """Request refused items again, because they may be valid now."""
         for each in list(self._running.values()):
             each.exchange.recheck()
 
     def has_all(self, peer: DeviceId, kind: ItemKind) -> bool:
-        """Whether a linked device holds the same set of a kind."""
+        """Whether a connected peer has the same set of this kind as this device."""
         running = self._running.get(peer)
         progress = None if running is None else running.progress
         return progress is not None and progress.sets[kind].is_equal

@@ -1,16 +1,16 @@
-"""Keeps consensus nodes in the person's own graph, and updates them there.
+"""Saves a circle's topics (consensus nodes) in the user's graph, and updates them.
 
-A kept consensus node is an ordinary node of type `consensus`. Its metadata name its
-circle and contain its last known figures. It syncs between the person's devices like
-any node.
+A *kept* node is an ordinary node of type `consensus`. Its metadata name its circle and
+hold the topic's last known figures. It syncs between the user's devices like any node.
+The functions here only read the graph and build commands; the caller executes them.
 
 Rules of this file:
 
-1. The key in the graph is made when the node is added, and never changes, also if the
-   key of the consensus node does. So edges to it survive.
-2. A label that the person changed is never overwritten.
-3. An update writes only values that differ. So two devices that see the same write the
-   same.
+1. A kept node's key is chosen when it is added, and never changes, even if the topic's
+   key does. So edges to it stay valid.
+2. A label that the user has changed is never overwritten.
+3. An update writes only the values that differ. So two devices that see the same result
+   make the same change.
 """
 
 from collections.abc import Iterable, Mapping
@@ -30,11 +30,11 @@ from daemon.circles.publishing.placement import PlacedNode
 
 NODE_TYPE: Final = "consensus"
 EDGE_TYPE: Final = "resonates"
-"""The type of the edges from thoughts to kept consensus nodes."""
+"""The type of the edges from the user's notes to kept nodes."""
 FADED: Final = "faded"
-"""The status of a kept node whose consensus node no longer exists."""
+"""The status of a kept node whose topic no longer exists."""
 MOST_KEPT: Final = 10_000
-"""How many kept consensus nodes are updated, and how many edges of each are read."""
+"""The most kept nodes that are updated, and the most edges read for each."""
 _KEY_BYTES: Final = 16
 _CIRCLE: Final = "circle"
 _CONSENSUS: Final = "consensus"
@@ -44,7 +44,7 @@ _MOST_HEIRS: Final = 1_000
 
 
 class ConsensusSummary(msgspec.Struct, frozen=True):
-    """The figures of a consensus node that people see; watchers are told of changes."""
+    """The figures of a topic that users see. Subscribers are told when they change."""
 
     key: bytes
     label: str
@@ -58,12 +58,12 @@ class ConsensusSummary(msgspec.Struct, frozen=True):
 
 
 class KeptNode(msgspec.Struct, frozen=True):
-    """A node of the person's graph that keeps a consensus node."""
+    """A node in the user's graph that represents a topic of a circle."""
 
     node: Node
     circle: CircleId
     consensus: bytes
-    """The last known key of the consensus node."""
+    """The last known key of the topic."""
 
 
 def summary(node: ConsensusNode, tally: VoteCount) -> ConsensusSummary:
@@ -81,7 +81,7 @@ def summary(node: ConsensusNode, tally: VoteCount) -> ConsensusSummary:
 
 
 def kept_key(consensus: bytes) -> NodeKey:
-    """Return a consensus node's key in the graph, which is equal on all devices."""
+    """Return the graph key for a topic, which is the same on all devices."""
     return NodeKey(f"consensus-{consensus[:_KEY_BYTES].hex()}")
 
 
@@ -96,7 +96,7 @@ def add_command(circle: CircleId, consensus: ConsensusSummary) -> AddNode:
 
 
 def kept(node: Node) -> KeptNode | None:
-    """Return the consensus node that a node of the graph keeps, None if it is none."""
+    """Parse a node as a kept node; return None if it is not one."""
     if node.type != NODE_TYPE:
         return None
     circle = _hash_of(node.metadata.get(_CIRCLE))
@@ -109,9 +109,9 @@ def kept(node: Node) -> KeptNode | None:
 def successor(
     consensus: bytes, present: Mapping[bytes, object], aliases: Mapping[bytes, bytes]
 ) -> bytes | None:
-    """Return the key of the present node that continues a former one.
+    """Return the current key of a topic, following its aliases.
 
-    None if there is none: then the former one has faded.
+    Returns None if the topic has no successor, which means that it has faded.
     """
     key: bytes | None = consensus
     for _ in range(_MOST_HEIRS):
@@ -138,7 +138,7 @@ def update_command(
 
 
 def kept_nodes(reader: GraphReader, circle: CircleId) -> list[KeptNode]:
-    """Return the nodes of the graph that keep consensus nodes of a circle."""
+    """Return the kept nodes of a circle."""
     found = map(kept, reader.nodes(limit=MOST_KEPT, node_type=NODE_TYPE))
     return [each for each in found if each is not None and each.circle == circle]
 
@@ -155,7 +155,7 @@ def links(reader: GraphReader, circle: CircleId) -> list[PlacedNode]:
 
 
 def existing(reader: GraphReader, keys: Iterable[NodeKey]) -> list[NodeKey]:
-    """Return those of some nodes that are not in the trash."""
+    """Return those of these keys whose nodes exist and are not in the trash."""
     found = []
     for key in keys:
         try:
@@ -195,7 +195,7 @@ def _patch(node: Node, label: str | None, wanted: dict[str, Any]) -> PatchNode |
 
 
 def _hash_of(text: object) -> bytes | None:
-    """Return 32 bytes from their hexadecimal digits, None if it is something else."""
+    """Decode a 32-byte hash from hexadecimal; return None for anything else."""
     if not isinstance(text, str):
         return None
     try:

@@ -1,14 +1,17 @@
-"""Publishes nodes of the person's graph to circles.
+"""Publishes the label of a node to a circle, as a post (a contribution).
+
+`draft` builds the record for a preview, and `publish` signs and stores it. From there
+the circle's sync sessions send it to the members.
 
 Rules of this file:
 
 1. Only `publish` sends anything: the label of one node, to one circle at a time. A new
-   label is a new post, so the excerpt of the former one goes with that.
-2. A label is normalised to Unicode NFC, but never shortened or changed otherwise. If it
-   is too long, the person decides what to publish instead.
-3. Before that, the person has seen the record or chosen to publish without looking. The
-   record is made again when it is sent, because it contains the next sequence number.
-4. No error and no log contains the text of a person.
+   label is a new post, so the excerpt of the former post is removed.
+2. A label is normalised to Unicode NFC, but never shortened or otherwise changed. If it
+   is too long, the user decides what to publish instead.
+3. Before it is sent, the user has seen the record, or has chosen to skip the preview.
+   The record is rebuilt for sending, because it contains the next sequence number.
+4. No error and no log contains a user's text.
 """
 
 import unicodedata
@@ -40,7 +43,7 @@ CONSENT: Final = (
     " later. It is sent with its vector, which also reveals what was said. It goes out"
     " under your pseudonym in this circle, with the week in which it was published."
 )
-"""The text that a person is shown before a thought is published."""
+"""The notice that the user sees before publishing a note."""
 ENCRYPTED: Final = "It is encrypted for the circle."
 AT_RELAY: Final = (
     "This circle is open: its relay, {address}, reads and stores this text, and shows"
@@ -74,14 +77,14 @@ NO_MEANING: Final = Message(
 )
 
 EmbedText: TypeAlias = Callable[[Preset, str, float], Awaitable[Embedding]]
-"""Returns the vector of a text for circles with a preset, within so many seconds.
+"""Embeds a text with the model of a preset, within a timeout in seconds.
 
 Raises an `EmbeddingError`.
 """
 
 
 class Draft(msgspec.Struct, frozen=True):
-    """The record that publishing a node would send, and what is published of it now."""
+    """The record that publishing a node would send, and the node's current post."""
 
     contribution: Contribution
     former: PublishedText | None
@@ -96,7 +99,7 @@ class Draft(msgspec.Struct, frozen=True):
 
 
 class Publishing(msgspec.Struct, frozen=True):
-    """Publishes this person's thoughts to circles."""
+    """Publishes the user's nodes to circles."""
 
     embed: EmbedText
     ledger: Ledger
@@ -116,7 +119,8 @@ class Publishing(msgspec.Struct, frozen=True):
         contribution = contribute(
             records.circle,
             records.author,
-            # A node that was renamed replaces what is there, instead of being twice.
+            # Reuse the former post's reference, so that a renamed node replaces its
+            # post instead of adding a second one.
             records.identity.reference(node.key)
             if former is None
             else former.contribution.reference,

@@ -1,12 +1,18 @@
-"""Reads the records of one circle, changes them, and tells others what changed.
+"""Reads and changes the records of one circle, and notifies listeners of changes.
+
+The records form one set per kind: roster statements, contributions (posts), excerpts,
+votes and moderation. Except for statements, the sets merge by last-writer-wins. Local
+and remote records pass the same validation. The *ledger* is this device's private list
+of which node each of the user's posts came from.
 
 Specification: docs/protocol/circle-items.md. Rules of this file:
 
-1. A change is written to the store first, then to memory. Then the listeners are told,
-   and hand it on to other members.
-2. Changes happen one after the other, each to its end, even if a caller is cancelled.
-3. Other devices offer a refused record again when they compare their sets. So a record
-   is not lost if it arrives before the statement that makes it valid.
+1. A change is written to the store first, and then to memory. Only then are the
+   listeners notified, which send it to other members.
+2. Changes run one at a time, and each runs to completion even if its caller is
+   cancelled.
+3. Other devices offer a refused record again whenever they reconcile their sets. So a
+   record is not lost if it arrives before the statement that makes it valid.
 """
 
 import asyncio
@@ -83,12 +89,14 @@ from transport.rate_limit import TokenBuckets
 Taken = TypeVar("Taken")
 
 _AT_ONCE: Final = 500
-"""How many contributions are read at once; other requests are served in between."""
+"""The batch size for reading contributions; other requests run between batches."""
 _STATEMENTS_PER_SECOND: Final = 0.1
-"""Rate limit of each author, after as many statements as the roster accepts of one. It
-counts those that the roster refuses, too."""
+"""The rate limit for each author's statements, including those that are refused.
+
+The allowed burst is the number of statements that the roster accepts from one author.
+"""
 _PERMANENT: Final = frozenset({RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND})
-"""Faults of records that can never stand, so they need not be offered again."""
+"""Faults that make a record invalid for good, so that it is not requested again."""
 _NOT_PUBLISHED: Final = Message(
     "circle.not_published",
     "This note is not published to the circle. If another of your devices has renamed"
@@ -119,7 +127,7 @@ class CircleRecords:
         """Use `sets`, which were read from `store`."""
         self.identity: Final = identity
         self.sets: Final = sets
-        """The present records, in memory. Only this class changes them."""
+        """The current records, in memory. Only this class changes them."""
         self.refused: Final = Counter[RecordFault]()
         """How many records were refused since the circle was opened, by fault."""
         self.changes: Final = SerialTasks()
@@ -153,12 +161,12 @@ class CircleRecords:
 
     @property
     def roster(self) -> Roster:
-        """The statements about members, and who is a member by them."""
+        """The membership statements, and the members that follow from them."""
         return self.membership.roster
 
     @property
     def preset(self) -> Preset:
-        """The preset of consensus that the founder chose."""
+        """The thresholds and the model that the founder chose for the circle."""
         return PRESETS[circle_preset(self.roster)]
 
     @property
@@ -184,7 +192,7 @@ class CircleRecords:
         return next_sequence(held.largest_sequence(self.author))
 
     async def load(self, kind: ItemKind, identities: Sequence[bytes]) -> list[Item]:
-        """Return the items with these ids that are left; statements in causal order."""
+        """Return those of these items that still exist; statements in causal order."""
         if kind is ItemKind.STATEMENT:
             return _statement_items(self.roster, frozenset(identities))
         found = (self.sets.maps[kind].find(identity) for identity in identities)
@@ -202,9 +210,10 @@ class CircleRecords:
     async def read_contributions(
         self, take: Callable[[Contribution], Taken]
     ) -> list[Taken]:
-        """Return what `take` returns for each contribution, including retractions.
+        """Return the result of `take` for each contribution, including retractions.
 
-        All contributions of a circle can take 260 MB, so take only what is needed.
+        A circle's contributions can add up to 260 MB, so `take` should keep only what
+        is needed.
         """
         held = self.sets.maps[ItemKind.CONTRIBUTION]
         return await self._read_contributions(list(held), take)
@@ -212,15 +221,16 @@ class CircleRecords:
     async def contributions_by_id(
         self, identities: Iterable[bytes]
     ) -> list[Contribution]:
-        """Return the contributions with these ids that still stand."""
+        """Return those of these contributions that have not been replaced."""
         held = self.sets.maps[ItemKind.CONTRIBUTION]
         found = (held.find(identity) for identity in identities)
         return await self._contributions([each for each in found if each is not None])
 
     async def own_contributions(self, node: NodeKey) -> list[Contribution]:
-        """Return what this person has published from a node and not withdrawn.
+        """Return the user's posts from a node that have not been withdrawn.
 
-        It can be under the reference of a former key, or several if nodes were merged.
+        A post may have the reference of a former key, and there may be several if nodes
+        were merged.
         """
         circle = self.circle
         rows = await self._store.read(
@@ -263,11 +273,12 @@ class CircleRecords:
 
     @serial
     async def put_excerpts(self, drafts: Sequence[ExcerptDraft]) -> None:
-        """Sign and store this person's changed excerpts, all or none, and hand them on.
+        """Sign, store and announce the user's changed excerpts, all or none.
 
-        An empty one takes the former back. A parent or link that is no other live post
-        of this person is left out, as are links beyond `MAX_LINKS`. Raises
-        `InvalidError` for a text, and `ConflictError` if a post no longer stands.
+        An empty excerpt withdraws the former one. A parent or link is dropped unless it
+        is another live post of this user, and so are links beyond `MAX_LINKS`. Raises
+        `InvalidError` for an invalid text, and `ConflictError` if a post has been
+        replaced.
         """
         self.check_member()
         held = self.sets.maps[ItemKind.CONTRIBUTION]
@@ -280,11 +291,11 @@ class CircleRecords:
     async def contribute(
         self, contribution: Contribution, node: NodeKey, since_ms: int
     ) -> None:
-        """Sign and store this person's contribution, and hand it on to members.
+        """Sign and store the user's contribution, and announce it to the members.
 
-        The ledger notes the node, and since when it is published. Raises
-        `ConflictError` if there is a newer contribution from the node, or if this
-        person is not a member.
+        The ledger records its node, and since when it is published. Raises
+        `ConflictError` if there is a newer contribution from the node, or if the user
+        is not a member.
         """
         published = Published(contribution.reference, node, since_ms)
         await self._add_contributions([contribution], [published])
@@ -293,13 +304,13 @@ class CircleRecords:
     async def contribute_all(
         self, posts: Sequence[tuple[Contribution, NodeKey, int]]
     ) -> None:
-        """Do as `contribute` for each of these arguments, all or none."""
+        """Like `contribute`, for several posts in one transaction."""
         published = [Published(each.reference, node, ms) for each, node, ms in posts]
         await self._add_contributions([each for each, _, _ in posts], published)
 
     @serial
     async def retract(self, node: NodeKey) -> Contribution:
-        """Withdraw all that is published from a node, durably; return the first text.
+        """Durably withdraw all posts from a node; return the first of them.
 
         Raises `NotFoundError` if the node is not published.
         """
@@ -318,11 +329,10 @@ class CircleRecords:
 
     @serial
     async def vote(self, key: bytes, names: Iterable[bytes], choice: Choice) -> None:
-        """Store this person's vote on a consensus node, and hand it on.
+        """Sign, store and announce the user's vote on a topic (a consensus node).
 
-        It replaces the person's vote with the same key. `names` has the ids of some
-        contributions in the node. Raises `ConflictError` if this person is not a
-        member.
+        It replaces the user's vote with the same key. `names` are the ids of some
+        contributions in the topic. Raises `ConflictError` if the user is not a member.
         """
         largest = self.sets.maps[ItemKind.VOTE].largest_sequence(self.author)
         sequence = next_vote_sequence(largest, self._clocks.wall_ms())
@@ -332,10 +342,10 @@ class CircleRecords:
 
     @serial
     async def decide(self, *decisions: Decision) -> None:
-        """Sign and store decisions of this person, all or none, and hand them on.
+        """Sign, store and announce the user's moderation decisions, all or none.
 
-        Raises `InvalidRecordError`, or `ConflictError` if this person is no founder or
-        has made too many.
+        Raises `InvalidRecordError`, or `ConflictError` if the user is not a founder or
+        has made too many decisions.
         """
         kind, now_ms = ItemKind.MODERATION, self._clocks.wall_ms()
         contents = signed_decisions(self.identity, self.sets, decisions, now_ms)
@@ -348,11 +358,11 @@ class CircleRecords:
     async def add_statement(
         self, write: Callable[[Roster, Identity, CircleKeys], OwnStatement[CircleKeys]]
     ) -> Sequence[Item]:
-        """Add a statement of this person, durably; return the items for other members.
+        """Durably add a roster statement of the user; return the items to send.
 
-        `write` makes the statement. Raises what `write` raises; then nothing changed.
+        `write` creates the statement. If it raises, nothing is changed.
         """
-        # In a thread: evaluating a large roster takes a while.
+        # Use a thread, because evaluating a large roster is slow.
         after = await asyncio.to_thread(self.membership.with_own_statement, write)
         return await self._change_membership(after)
 
@@ -363,9 +373,9 @@ class CircleRecords:
         contents: Sequence[bytes],
         origin: DeviceId | None = None,
     ) -> KeepResult:
-        """Store the valid ones of some items that came from `origin`.
+        """Validate items received from the device `origin`; store the valid ones.
 
-        Raises a `StoreError` if nothing could be written; then nothing changed.
+        Raises a `StoreError` if the write fails; then nothing is changed.
         """
         if kind is ItemKind.STATEMENT:
             kept = await self._keep_statements(contents, origin)
@@ -376,7 +386,7 @@ class CircleRecords:
 
     @serial
     async def quarantine(self, identities: Collection[bytes]) -> None:
-        """Drop contributions for good: their vectors do not belong to their texts."""
+        """Permanently drop contributions whose vectors do not match their texts."""
         held = self.sets.maps[ItemKind.CONTRIBUTION]
         found = [held.find(identity) for identity in set(identities)]
         places = [placed for placed in found if placed is not None]
@@ -394,7 +404,7 @@ class CircleRecords:
         self._notify(RecordsChange(ItemKind.CONTRIBUTION, has_lost=True))
 
     async def close(self) -> None:
-        """Wait for the changes that were begun."""
+        """Wait for the changes in progress to finish."""
         await self.changes.close()
 
     async def _own_live(self, references: Iterable[Reference]) -> list[Contribution]:
@@ -435,7 +445,7 @@ class CircleRecords:
         contents: Iterable[bytes],
         published: Sequence[Published] = (),
     ) -> None:
-        """Store records of this person, after the same checks as for all others."""
+        """Store the user's own records, after the same checks as for remote ones."""
         valid: list[ValidRecord] = []
         for each in await asyncio.to_thread(self._validated, kind, contents):
             match each:
@@ -491,10 +501,11 @@ class CircleRecords:
         origin: DeviceId | None = None,
         published: Sequence[Published] = (),
     ) -> tuple[Sequence[Item], Counter[RecordFault]]:
-        """Store valid records by last-writer-wins.
+        """Store valid records, merging them by last-writer-wins.
 
-        Return the new ones, and the faults of the others. `published` is added to the
-        ledger. What this person withdrew, on any device, is removed from it.
+        Returns the new ones, and the faults of the others. `published` is added to the
+        ledger, and posts that the user has withdrawn, on any device, are removed from
+        it.
         """
         plan = self.sets.maps[kind].plan(each.placed for each in valid)
         by_id = {each.item.name.id: each for each in valid}
@@ -552,7 +563,7 @@ class CircleRecords:
     async def _change_membership(
         self, after: CircleMembership, origin: DeviceId | None = None
     ) -> Sequence[Item]:
-        """Use a membership with more statements; return the new ones for members."""
+        """Switch to a membership with more statements; return the newly accepted."""
         before, former = self.membership, self.members
         new = [
             (key, each.encoded)

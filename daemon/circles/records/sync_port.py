@@ -1,11 +1,14 @@
-"""Gives a session with one device access to the records of a circle.
+"""Adapts a circle's records to the sync session with one peer.
+
+The session deals only with names of items and opaque payloads. This adapter loads and
+encrypts what is sent, and decrypts and stores what is received.
 
 Specification: docs/protocol/circle-sync.md, "Names". Rules of this file:
 
-1. Statements prove themselves: only the link encrypts them. All else is sealed with the
-   circle's key as well.
-2. Former members get statements, to learn of their removal, and nothing else. Nothing
-   but statements is taken from them.
+1. Roster statements are self-authenticating, and are encrypted only by the connection.
+   All other items are also encrypted with the circle's key.
+2. With former members, only statements are exchanged, in either direction. That is how
+   they learn of their removal.
 """
 
 import asyncio
@@ -34,7 +37,7 @@ from transport.circle_sync.sorted_names import SortedNames
 
 MAX_ITEMS: Final = 1024
 _LOADED: Final = 256
-"""How many items are read for one payload; more rarely fit."""
+"""The most items that are read for one payload; more would rarely fit."""
 _ROOM_BYTES: Final = MAX_PAYLOAD_BYTES - OVERHEAD_BYTES - 8
 _HEADER_BYTES: Final = 5
 """Bytes that the encoding adds to each item of a payload."""
@@ -43,12 +46,12 @@ _DECODER: Final = msgspec.msgpack.Decoder(_Batch)
 
 
 class RecordsOfPeerDeps(msgspec.Struct, frozen=True):
-    """Functions of this device that a session needs."""
+    """The callbacks into the daemon that a session needs."""
 
     state: Callable[[], CircleSetState]
     """Returns the state of this device."""
     may_have: Callable[[DeviceId, ItemKind], bool]
-    """Returns whether a device may get and send items of a kind."""
+    """Returns whether items of a kind may be exchanged with a device."""
     results_differ: Callable[[DeviceId, bytes, bytes], None]
     report: Callable[[DeviceId, CircleNews], None]
     randomness: Callable[[int], bytes]
@@ -74,7 +77,7 @@ class RecordsOfPeer(msgspec.Struct, frozen=True):
         return self.records.sets.lacking(kind, names)
 
     async def load(self, kind: ItemKind, names: Sequence[ItemName]) -> Loaded:
-        """Return a payload with some of these items, sealed for the circle."""
+        """Return a payload with as many items as fit, and the remaining names."""
         if not self.deps.may_have(self.peer, kind):
             return Loaded(b"", ())
         ordered = self._ordered(kind, names)
@@ -85,28 +88,29 @@ class RecordsOfPeer(msgspec.Struct, frozen=True):
         try:
             payload = self._payload(kind, taken)
         except ConflictError:
-            # Nothing can be sealed before the present key arrives.
+            # Nothing can be encrypted until the circle's current key has arrived.
             return Loaded(b"", ())
         return Loaded(payload, [*beyond, *ordered[_LOADED:]])
 
     async def keep(self, kind: ItemKind, payload: bytes) -> Kept:
-        """Decrypt, check and store the items of a payload; then they are durable."""
+        """Decrypt and validate the items of a payload, and store them durably."""
         if not self.deps.may_have(self.peer, kind):
             return Kept((), 0, 1)
         try:
             plain = self._opened(kind, payload)
         except MissingEpochError:
-            # The peer offers it again; by then the key may be here.
+            # The key is missing. The peer will offer the items again, and it may have
+            # arrived by then.
             return Kept((), 0, 1)
         detail = "What a member's device gave is no batch of items."
         contents = read_msgpack(_DECODER, plain, detail)
         kept = await self.records.keep(kind, contents, self.peer)
-        # An item that is known is neither new nor refused.
+        # A duplicate counts as neither new nor refused.
         refused = kept.refused.total() - kept.refused[RecordFault.DUPLICATE]
         return Kept(kept.names, len(kept.new), refused)
 
     def results_differ(self, here: bytes, there: bytes) -> None:
-        """Report that the peer computed another consensus from equal sets."""
+        """Report that the peer computed a different result from the same records."""
         self.deps.results_differ(self.peer, here, there)
 
     def report(self, news: CircleNews) -> None:
@@ -114,7 +118,7 @@ class RecordsOfPeer(msgspec.Struct, frozen=True):
         self.deps.report(self.peer, news)
 
     def _ordered(self, kind: ItemKind, names: Sequence[ItemName]) -> Sequence[ItemName]:
-        """Return names of statements in causal order, others as they are."""
+        """Sort the names of statements causally; leave other kinds as they are."""
         if kind is not ItemKind.STATEMENT or len(names) < 2:
             return names
         statements = self.records.roster.statements
