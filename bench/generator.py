@@ -22,7 +22,6 @@ class Vocabulary:
     """A few frequent English words and many rare made-up ones (Zipf's law)."""
 
     def __init__(self, seed: int) -> None:
-        """Make the words."""
         rng = random.Random(f"words {seed}")
         syllables = [c + v for c in "bdfgklmnprstvz" for v in "aeiou"]
         self.words = list(Mnemonic("english").wordlist)

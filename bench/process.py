@@ -50,7 +50,7 @@ class DaemonProcess:
         program: Sequence[str] = PROGRAM,
         variables: Mapping[str, str] | None = None,
     ) -> None:
-        """Store the arguments. Without embeddings, no model uses the processor."""
+        """Without embeddings, no model uses the processor."""
         self.home = home
         self._embeddings = embeddings
         self.program = program

@@ -87,7 +87,6 @@ class Beside:
     """Figures of several models, to be printed beside each other."""
 
     def __init__(self) -> None:
-        """Start with an empty table."""
         self._rows: dict[str, dict[str, float]] = {}
 
     def add(self, what: str, model: str, value: float) -> None:

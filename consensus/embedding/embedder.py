@@ -74,7 +74,6 @@ class Embedder:
         idle_ms: int = IDLE_MS,
         command: Sequence[str] = WORKER,
     ) -> None:
-        """Start no process yet."""
         self._open_request = OpenModel(str(folder), threads)
         self._monotonic_ms = monotonic_ms
         self._command = command

@@ -89,7 +89,7 @@ class UnigramPieces:
     def __init__(
         self, vocabulary: UnigramVocabulary, normaliser: PrecompiledNormaliser
     ) -> None:
-        """Keep no piece as an object of its own: there are 250,000 of them."""
+        """Pieces are not kept as separate objects, because there are 250,000."""
         self._characters = normaliser.characters()
         texts = [piece.text for piece in vocabulary.vocab]
         self._numbers = dict(zip(texts, range(len(texts)), strict=True))

@@ -70,7 +70,7 @@ class Groups:
         rank: Callable[[int], tuple[int, bytes]],
         thresholds: Thresholds,
     ) -> None:
-        """Compute nothing yet. `rank` returns the sort key of a contribution's rank."""
+        """`rank` returns the sort key of a contribution's rank."""
         self._field = field
         self._rank = rank
         self._stars = stars

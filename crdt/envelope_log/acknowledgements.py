@@ -17,7 +17,6 @@ class Acknowledgements:
     """The version vectors of other devices, and when each was last in contact."""
 
     def __init__(self, connection: apsw.Connection, chains: ChainStore) -> None:
-        """Read the stored acknowledgements."""
         self._connection = connection
         self._chains = chains
         self.is_unsaved = False

@@ -41,7 +41,6 @@ class ChainStore:
     """The heads and forks of other devices' chains, and the envelopes of all."""
 
     def __init__(self, connection: apsw.Connection, own_device: DeviceId) -> None:
-        """Read the heads."""
         self._connection = connection
         self._own_device = own_device
         self._names: dict[int, DeviceId] = {}

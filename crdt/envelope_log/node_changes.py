@@ -26,7 +26,6 @@ class NodeChanges:
     """The table `node_change`, and the version vector since which it is complete."""
 
     def __init__(self, connection: apsw.Connection) -> None:
-        """Read the floor."""
         self._connection = connection
         row = connection.execute(
             "SELECT value FROM setting WHERE name = ?", (_FLOOR,)

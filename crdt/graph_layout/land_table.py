@@ -35,7 +35,6 @@ class LandTable:
     """The places of all nodes."""
 
     def __init__(self) -> None:
-        """Start with no node and no beacon."""
         self._places = np.zeros((1, 2), np.uint16)
         self._ways = np.zeros(1, np.uint8)
         self._regions = np.zeros(1, np.uint8)

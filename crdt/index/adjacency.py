@@ -51,7 +51,7 @@ class Adjacency:
     """All edges of a graph, as numbers."""
 
     def __init__(self) -> None:
-        """Start with no edge; position 0 of every column is unused."""
+        """Position 0 of every column is unused."""
         self.sources = array("I", [0])
         self.targets = array("I", [0])
         self.types = array("I", [0])

@@ -23,7 +23,6 @@ class Folding:
     """Runs the folds of one table, one after the other."""
 
     def __init__(self) -> None:
-        """No fold is under way."""
         self._steps: Iterator[None] | None = None
 
     def step(

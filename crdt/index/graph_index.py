@@ -32,7 +32,7 @@ class GraphIndex:
     """The nodes and edges of one graph, as numbers."""
 
     def __init__(self) -> None:
-        """Start empty; position 0 of every column is unused."""
+        """Position 0 of every column is unused."""
         self.keys = KeyTable()
         self.edges = Adjacency()
         self.vocabulary = Vocabulary()

@@ -30,7 +30,6 @@ class KeyTable:
     """The keys of all nodes that a graph knows, visible or not."""
 
     def __init__(self) -> None:
-        """Start with no key."""
         self._arena = bytearray()
         self._ends = array("Q", [0])
         self._recent: dict[str, int] = {}

@@ -21,7 +21,6 @@ class PassageIndex:
     """Signs of vectors by the number of a passage."""
 
     def __init__(self) -> None:
-        """Start empty."""
         self._signs = SignIndex()
         self._numbers = np.zeros(_FIRST_CAPACITY, np.int64)
         """The passage in each slot, 0 if there is none."""

@@ -26,7 +26,6 @@ class SignIndex:
     """Signs of vectors of one model, by node number."""
 
     def __init__(self) -> None:
-        """Start empty."""
         self._signs = np.zeros((0, _FIRST_CAPACITY), np.uint64)
         """A row for each 64 numbers of a vector; none before the first vector."""
         self._is_held = np.zeros(_FIRST_CAPACITY, np.bool_)

@@ -105,7 +105,6 @@ class GraphReader(StoreReader):
     """Whether `node` is the table itself, not a view."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
-        """Open a reader of an open database."""
         super().__init__(database)
         self._home = database.home
         self._index = index

@@ -33,7 +33,7 @@ class GraphSnapshot:
     """The visible graph as it was when the snapshot was entered."""
 
     def __init__(self, database: Database, index: GraphIndex, own: DeviceId) -> None:
-        """Store the arguments; `own` is this device."""
+        """`own` is this device."""
         self._database = database
         self._index = index
         self._own = own

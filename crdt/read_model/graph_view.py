@@ -33,7 +33,6 @@ class CommittedView(StoreReader):
     """Reads committed data through a connection of its own."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
-        """Open a reader of an open database."""
         super().__init__(database)
         self.index = index
 

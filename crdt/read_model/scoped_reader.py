@@ -44,7 +44,6 @@ class ScopedReader(GraphReader):
     _has_indexes = False
 
     def __init__(self, database: Database, index: GraphIndex, scope: NodeScope) -> None:
-        """Open a reader of an open database."""
         super().__init__(database, index)
         self.scope = scope
         limits = {

@@ -104,7 +104,6 @@ class FormerDevice:
     def __init__(
         self, connection: Connection, identity: Identity, keys: SpaceKeys
     ) -> None:
-        """Read which shards there are."""
         self.device: Final[DeviceId] = identity.device
         self._keys = keys
         self._deletions: dict[NodeKey, Deletes] = {}

@@ -59,7 +59,6 @@ class Histories:
         writer: GraphWriter,
         chains: ChainStore,
     ) -> None:
-        """Read which devices were renamed."""
         self._connection = connection
         self._own_device = identity.device
         self._writer = writer

@@ -53,7 +53,7 @@ class Maintenance:
         *,
         keeps_authors: bool = False,
     ) -> None:
-        """Take an open store and its writer; see `thin` for `keeps_authors`."""
+        """See `thin` for `keeps_authors`."""
         self._keeps_authors = keeps_authors
         self._database = database
         self._connection = database.writer

@@ -37,7 +37,6 @@ class Pruning:
         chains: ChainStore,
         acknowledgements: Acknowledgements,
     ) -> None:
-        """Store the arguments."""
         self._connection = writer.connection
         self._writer = writer
         self._chains = chains

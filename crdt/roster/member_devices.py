@@ -43,7 +43,6 @@ class MemberDevices:
     """The devices of all members in one state of a roster, also those that wait."""
 
     def __init__(self, roster: Roster, keys: SpaceKeys) -> None:
-        """Read all requests."""
         self.roster: Final = roster
         self._keys = keys
         self.members: Final = member_names(roster, keys)

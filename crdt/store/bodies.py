@@ -58,7 +58,6 @@ class OpenBody(BodyDocument):
         stored: _Stored,
         summary: BodySummary | None,
     ) -> None:
-        """Build the document."""
         packed, tail = stored
         updates = unpack_updates(connection, packed) if packed else []
         super().__init__(client_id, updates + _merged_tail(tail), summary)

@@ -108,7 +108,7 @@ class Database:
     """The store of a home, opened by the one process that owns it."""
 
     def __init__(self, home: Path, key: bytes) -> None:
-        """Take the home's folder and the 32-byte store key; open nothing yet."""
+        """Takes the home's directory and the 32-byte store key."""
         self.home = home
         """Its folder."""
         self._key = key

@@ -30,7 +30,6 @@ class EarlyEdges:
     """
 
     def __init__(self, connection: apsw.Connection) -> None:
-        """Read nothing yet."""
         self._connection = connection
         self._known: set[str] | None = None
 

@@ -82,7 +82,6 @@ class BodyEditors:
     """Answers `editors_of` for one body, and asks the store once for each client id."""
 
     def __init__(self, connection: apsw.Connection) -> None:
-        """Know nothing yet."""
         self._connection = connection
         self._known: dict[int, tuple[set[int], set[int]]] = {}
         """By device: the client ids that were looked up, and those that are its own."""

@@ -38,7 +38,6 @@ class ShardBlocks:
     """The blocks of one graph, for the thread that owns it."""
 
     def __init__(self, connection: apsw.Connection) -> None:
-        """Read none yet."""
         self._connection = connection
         self._read: dict[int, list[list[bytes]]] = {}
         """Blocks that were read lately."""

@@ -15,7 +15,6 @@ class DraftIds:
     """The derived client ids of all that was inserted into one draft."""
 
     def __init__(self) -> None:
-        """Begin with a draft in which nobody has written."""
         self._beginnings: list[tuple[int, int]] = []
         """(clock in the draft, derived client id), ascending."""
         self._end = 0

@@ -28,7 +28,7 @@ class Acceptor:
     """Accepts connections, and knows which of them have not shown the token yet."""
 
     def __init__(self, prove_seconds: float = PROVE_SECONDS) -> None:
-        """Begin without connections; each gets `prove_seconds` to show the token."""
+        """Each connection has `prove_seconds` to send a valid token."""
         self._prove_seconds = prove_seconds
         self._unproved: dict[asyncio.BaseTransport, asyncio.TimerHandle] = {}
         """The timer that closes each connection, the oldest connection first."""

@@ -111,7 +111,6 @@ class Attachments(RunningPart):
     def __init__(
         self, local_files: LocalFiles, peers: FilePeers, deps: AttachmentDeps
     ) -> None:
-        """Read nothing yet."""
         self.local_files: Final = local_files
         self.exchange: Final = FileExchange(
             local_files,

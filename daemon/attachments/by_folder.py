@@ -65,7 +65,7 @@ class FilesByFolder:
         epochs: Callable[[], tuple[EpochKey, Callable[[bytes], EpochKey | None]]],
         wall_ms: Callable[[], int],
     ) -> None:
-        """Do nothing yet. `epochs` returns the present key, and finds others by id."""
+        """`epochs` returns the current key, and finds others by id."""
         self._folder = folder
         self._keys = folder.keys
         self._files = files

@@ -30,7 +30,6 @@ class FilesByRelays(MeshListener):
     """Exchanges attachments by each relay that is to be used."""
 
     def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
-        """Visit no relay yet."""
         self._files = files
         self._deps = deps
         self._visitors: dict[DeviceId, tuple[Visits, asyncio.Task[None]]] = {}

@@ -15,7 +15,6 @@ class Copies:
     """What each other device holds."""
 
     def __init__(self) -> None:
-        """Know nothing yet."""
         self._held: dict[DeviceId, set[FileHash]] = {}
         self._keepers: set[DeviceId] = set()
         """Devices that remove no file as long as the graph has it."""

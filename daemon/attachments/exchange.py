@@ -113,10 +113,10 @@ class FileExchange(RunningPart, MeshListener):
         lost: Callable[[FileHash], None] = lambda file: None,
         changed: Callable[[], None] = lambda: None,
     ) -> None:
-        """Know of no device yet; `keeps_all` is told to others.
+        """`keeps_all` is announced to other devices.
 
-        `lost` is called when a file is damaged here and must be fetched, `changed` when
-        this device or a linked one may hold other files than before.
+        `lost` is called when a file is damaged here and must be fetched, and `changed`
+        when the files of this device or a connected one may have changed.
         """
         self.lost = lost
         self._changed = changed

@@ -148,7 +148,7 @@ class FileStore:
     """Holds files by their hash, encrypted under keys that follow from one key."""
 
     def __init__(self, home: Path, key: bytes, randomness: Randomness) -> None:
-        """Use the folder `files` in `home`; nothing is read yet."""
+        """Use the directory `files` in `home`."""
         self._folder = home / FILES_NAME
         self._aside = home / FORMER_NAME / FILES_NAME
         self._key = key

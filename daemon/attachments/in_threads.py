@@ -27,7 +27,7 @@ class AttachmentsInThreads:
     """The attachments for code that must not run on the event loop."""
 
     def __init__(self, attachments: Attachments) -> None:
-        """Make it on the event loop."""
+        """Must be called on the event loop."""
         self._attachments = attachments
         self._loop = asyncio.get_running_loop()
 

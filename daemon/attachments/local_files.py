@@ -20,14 +20,13 @@ class LocalFiles(RunningPart):
     """Knows which files are whole and durable here, and uses the disk in a thread."""
 
     def __init__(self, store: FileStore, wall_ms: Callable[[], int]) -> None:
-        """Read nothing yet."""
         self.store = store
         self.held: dict[FileHash, HeldFile] = {}
         self._wall_ms = wall_ms
         self._threads = ThreadPoolExecutor(1, "files")
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Read nothing yet; the files are closed after all work on them."""
+        """Arrange for the files to be closed after all work on them."""
         parts.callback(self._threads.shutdown)
         parts.push_async_callback(self.run, FileStore.close)
 

@@ -80,7 +80,6 @@ class References:
     """The nodes that describe each file. The event loop has it."""
 
     def __init__(self) -> None:
-        """Know of no node yet."""
         self._by_node: dict[NodeKey, DescribedFile] = {}
         self._by_file: defaultdict[FileHash, dict[NodeKey, None]] = defaultdict(dict)
 

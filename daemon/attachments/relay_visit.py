@@ -103,7 +103,6 @@ class RelayKnowledge:
     """What this device knows of the files at one relay, from visit to visit."""
 
     def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
-        """Know of no wishes yet."""
         self.files: Final = files
         self.deps: Final = deps
         self.wished: Final[dict[DeviceId, Collection[FileHash]]] = {}
@@ -193,7 +192,7 @@ class RelayVisit:
         client: BoxClient,
         wake: asyncio.Event,
     ) -> None:
-        """Do nothing yet. `wake` is set when something has changed."""
+        """`wake` is set when something has changed."""
         self._relay = relay
         self._known = known
         self._exchange = known.files.exchange

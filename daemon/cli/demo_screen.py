@@ -31,7 +31,6 @@ class PlainScreen:
     """Prints each event as a line, and tables at the end of each part."""
 
     def __init__(self) -> None:
-        """Start the clock."""
         self._started = time.monotonic()
         self._view: TownView | None = None
 
@@ -66,7 +65,6 @@ class LiveScreen:
     """Redraws one screen whenever something changes."""
 
     def __init__(self, live: "Live") -> None:
-        """Start the clock."""
         self._live = live
         self._started = time.monotonic()
         self._title = ""

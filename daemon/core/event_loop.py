@@ -42,7 +42,7 @@ class MeasuredLoop(asyncio.SelectorEventLoop):
     """An event loop that knows its longest stall."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        """Begin without a stall; `clock` returns seconds."""
+        """`clock` returns seconds."""
         self._stalls = _StallSelector(clock)
         super().__init__(self._stalls)
         self._clock_resolution = 1e-9  # else timers come up to 16 ms early on Windows

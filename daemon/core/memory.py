@@ -37,7 +37,6 @@ class MemoryWatch:
     """Releases memory after work that took much: it stops all threads for a while."""
 
     def __init__(self) -> None:
-        """Begin with the present memory."""
         self._least_bytes = platform.resident_bytes()
         self._examined = gc.get_freeze_count()
         """How many objects remained when all of them were last examined."""

@@ -17,7 +17,6 @@ class ShownNumbers:
     """The last list of each terminal."""
 
     def __init__(self) -> None:
-        """Know no list yet."""
         self._lists: OrderedDict[str, Sequence[str]] = OrderedDict()
 
     def show(self, terminal: str, keys: Sequence[str]) -> None:

@@ -40,7 +40,6 @@ class Story:
     def __init__(
         self, town: Town, screen: DemoScreen, *, pause_seconds: float = PAUSE_SECONDS
     ) -> None:
-        """Start nothing yet."""
         self._town = town
         self._screen = screen
         self._pause_seconds = pause_seconds

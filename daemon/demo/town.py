@@ -67,7 +67,7 @@ class Town:
     """All devices of the demonstration; they exist as long as the context."""
 
     def __init__(self, place: Path | None = None) -> None:
-        """Start nothing yet. `place` gets the temporary folder, if not the system's."""
+        """`place` gets the temporary folder, instead of the system's default."""
         self._place = place
         self._processes: list[subprocess.Popen[bytes]] = []
         self.devices: list[DemoDevice] = []

@@ -53,7 +53,7 @@ class CircleModel(RunningPart):
         *,
         is_on: bool,
     ) -> None:
-        """Start nothing yet. Without `is_on` there is no model."""
+        """Without `is_on` there is no model."""
         self._model = model
         self._own = own
         self._make_embedder = make_embedder
@@ -62,7 +62,6 @@ class CircleModel(RunningPart):
         self._process = AsyncExitStack()
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Start no process yet."""
         parts.push_async_callback(self._process.aclose)
 
     async def present_tag(self) -> bytes | None:
@@ -145,14 +144,13 @@ class CircleModels(RunningPart):
         *,
         is_on: bool,
     ) -> None:
-        """Start nothing yet. Without `is_on` there are no models."""
+        """Without `is_on` there are no models."""
         self._english, self._multilingual = (
             CircleModel(model, own, make_embedder, is_on=is_on)
             for model in (ENGLISH, MULTILINGUAL)
         )
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Start no process yet."""
         for model in self.all:
             await parts.enter_async_context(model)
 

@@ -99,7 +99,7 @@ class EmbeddingQueue(RunningPart):
     """Embeds queued texts by one model while its context is open."""
 
     def __init__(self, deps: QueueDeps, embedder: Embedder, folder: Path) -> None:
-        """Start nothing yet; `folder` is where `embedder` has its model.
+        """`folder` is where `embedder` has its model.
 
         The caller opens and closes the embedder.
         """

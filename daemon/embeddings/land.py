@@ -67,7 +67,7 @@ class Land(RunningPart):
         threads: ThreadPoolExecutor,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Work out nothing yet; `threads` has one thread, for the reader."""
+        """`threads` has one thread, for the reader."""
         self._owner = owner
         self._reader = reader
         self._threads = threads

@@ -82,7 +82,7 @@ class VectorSharing(MeshListener):
         *,
         has_others: Callable[[], bool],
     ) -> None:
-        """Share nothing until `announce` names a model."""
+        """Nothing is shared until `announce` names a model."""
         self.on_news: Callable[[], None] = lambda: None
         """Called when a device comes, leaves, or starts or stops computing."""
         self._device = device

@@ -61,7 +61,7 @@ class SpaceCoordinator(MeshListener):
     person: PersonSpaces
 
     def __init__(self, awake_ms: Callable[[], int]) -> None:
-        """Do nothing before `begin`."""
+        """Nothing happens until `begin` is called."""
         self._awake_ms = awake_ms
         self._lock = asyncio.Lock()
         self._has_news = asyncio.Event()

@@ -51,7 +51,6 @@ class MovedConflicts:
     """Finds the notes whose files this device moved, and gives them their conflicts."""
 
     def __init__(self) -> None:
-        """Read nothing yet."""
         self._carried: set[tuple[str, NodeKey, int | None]] = set()
         """Spaces and keys, each with the time of its move."""
         self._tried: dict[tuple[str, str], object] = {}

@@ -57,7 +57,6 @@ class VaultFolders:
     """Brings the records, the disk and the personal graph into agreement."""
 
     def __init__(self, person: PersonSpaces) -> None:
-        """Do nothing yet."""
         self._person = person
         self._personal = person.personal
         self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}

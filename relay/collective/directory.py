@@ -20,7 +20,6 @@ class CellDirectory:
     """One process's view of the trees of centres."""
 
     def __init__(self, max_centres: int = MAX_CENTRES) -> None:
-        """Know no branch yet."""
         self._max_centres = max_centres
         self._branches: OrderedDict[int, tuple[int, BranchCentres]] = OrderedDict()
         self._centres = 0

@@ -34,7 +34,7 @@ class DatabaseReader:
     """Connections that read; each opens when it is needed."""
 
     def __init__(self, dsn: str, repair: Callable[[], Awaitable[None]]) -> None:
-        """Open nothing yet. `repair` returns when a lost database is back."""
+        """`repair` returns when a lost database is back."""
         self._dsn = dsn
         self._repair = repair
         self._free: asyncio.LifoQueue[PostgresConnection | None] = asyncio.LifoQueue()

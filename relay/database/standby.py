@@ -51,7 +51,7 @@ class CopyAge:
     """Tells how old a copy is. All times are seconds of one clock."""
 
     def __init__(self) -> None:
-        """Know nothing yet: the copy is infinitely old."""
+        """Until it is measured, the copy counts as infinitely old."""
         self._notes: deque[tuple[float, LogPosition]] = deque()
         self._had_all_at = -float("inf")
 
@@ -85,7 +85,7 @@ class StandbyReader(RunningPart):
         primary: DatabaseReader,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """Connect to nothing yet; this reader enters and closes `primary`."""
+        """The new reader enters and closes `primary`."""
         self._primary = primary
         self._standby = DatabaseReader(options.dsn, _give_up)
         self._max_lag_seconds = options.max_lag_seconds

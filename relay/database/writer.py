@@ -89,9 +89,9 @@ class DatabaseWriter(RunningPart):
     def __init__(
         self, dsn: str, has_room: Callable[[], bool], patience_seconds: float
     ) -> None:
-        """Store the address of the database; connect on entering.
+        """The connection is made on entering the context.
 
-        `has_room` tells whether its disk has room for another transaction.
+        `has_room` tells whether the database's disk has room for another transaction.
         """
         self.preparations: Final[list[Preparation]] = [migrate]
         """They make missing tables whenever a connection is made."""

@@ -52,7 +52,6 @@ class MapLoader:
     """What one request loads of the maps."""
 
     def __init__(self, reader: AnyReader, reports: CircleReports | None = None) -> None:
-        """Load nothing yet."""
         self._reports = reports or CircleReports()
         self._reader = reader
         self._loaders: dict[object, DataLoader[bytes, Any]] = {}

@@ -16,7 +16,7 @@ class Spaces:
     """The spaces that devices have entered."""
 
     def __init__(self, relay: DeviceId, mailbox: Mailbox, clocks: RelayClocks) -> None:
-        """Open none yet; `relay` is the id of this relay."""
+        """`relay` is the id of this relay."""
         self._relay = relay
         self._mailbox = mailbox
         self._clocks = clocks

@@ -27,7 +27,6 @@ class RelayPort:
     """What the session with one device needs of its space."""
 
     def __init__(self, space: OpenSpace, peer: DeviceId) -> None:
-        """Serve the session with `peer`."""
         self._space = space
         self._peer = peer
         self._held: Mapping[DeviceId, int] = {}

@@ -33,7 +33,6 @@ class HeldCircle:
     """The records of a circle at one revision, without texts and vectors."""
 
     def __init__(self, stored: KeptCircle, revision: CircleRevision) -> None:
-        """Take what the database has."""
         self.circle: Final = stored.circle
         self.revision = revision
         statements = [*map(decode_statement, (stored.founding, *stored.statements))]

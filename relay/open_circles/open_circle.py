@@ -67,7 +67,6 @@ class OpenCircle:
     """One open circle. Its methods raise `NotFoundError` or `StoreError`."""
 
     def __init__(self, circle: CircleId, tables: OpenCircleTables) -> None:
-        """Read nothing yet."""
         self.circle: Final = circle
         self._tables = tables
         self._held: HeldCircle | None = None

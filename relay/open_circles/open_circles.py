@@ -51,7 +51,7 @@ class OpenCircles(RunningPart):
         *,
         archive: Path | None = None,
     ) -> None:
-        """Open nothing yet. The history of old months goes to the folder `archive`."""
+        """The history of old months goes to the folder `archive`."""
         self._archive = archive
         self.tables: Final = tables
         self._wall_ms = wall_ms

@@ -33,7 +33,6 @@ class CircleReports:
     """The reports that were asked for last."""
 
     def __init__(self) -> None:
-        """Make none yet."""
         self._known: dict[CircleId, tuple[object, CircleReport | None]] = {}
         self._making = asyncio.Lock()
 

@@ -51,7 +51,6 @@ class OpenCircleTables(RunningPart):
         reader: DatabaseReader,
         standby: AnyReader | None = None,
     ) -> None:
-        """Make nothing yet."""
         self._writer = writer
         writer.preparations.append(prepare)
         self.dsn: Final = writer.dsn

@@ -50,7 +50,6 @@ class QueueCursor:
     def __init__(
         self, connection: PostgresConnection, jobs: Mapping[WorkKind, QueuedJob]
     ) -> None:
-        """Know nothing yet."""
         self._connection = connection
         self._jobs = jobs
         self._waiting: dict[bytes, int] = {}

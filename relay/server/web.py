@@ -76,7 +76,7 @@ class RelayWeb:
         more: MoreWeb | None = None,
         dispatcher: Dispatcher | None = None,
     ) -> None:
-        """Serve nobody yet. `more` has the routes of open circles, if there are any.
+        """`more` has the routes of open circles, if there are any.
 
         `is_behind_proxy` takes the visitor's address from the last entry of the header
         `X-Forwarded-For`, which the reverse proxy adds. Without a `dispatcher` this is

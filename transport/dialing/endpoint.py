@@ -90,13 +90,11 @@ class Endpoint(RunningPart):
         streams: Mapping[str, Callable[[bytes], Stream | None]] | None = None,
         failed: Callable[[Exception], None] = lambda error: None,
     ) -> None:
-        """Set up; `port` is one as for `bind_port`, or what that returned.
+        """`port` is a port as for `bind_port`, or what that returned.
 
-        `handlers` are by request name.
-
-        `streams` take the body of a request; if they return a `Stream`, it gets the
-        connection.
-        `failed` receives the exceptions of handlers; the sender gets an empty 404.
+        `handlers` are by request name. `streams` take the body of a request; if they
+        return a `Stream`, it gets the connection. `failed` receives the exceptions of
+        handlers; the sender gets an empty 404.
         """
         self._asked = port
         self._handlers = handlers

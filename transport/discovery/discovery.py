@@ -158,7 +158,7 @@ class Discovery(RunningPart):
         local: Callable[[], Sequence[LocalNetwork]],
         clock_ms: Callable[[], int],
     ) -> None:
-        """Set up; `port` is that of the endpoint, `local` returns our networks.
+        """`port` is the endpoint's port, and `local` returns our networks.
 
         `secrets` is called when the hour changes and after `refresh_tokens`, `local`
         each time the network is opened.

@@ -143,7 +143,6 @@ class Fetching:
     """The files that this device wants, and what others hold and were asked for."""
 
     def __init__(self) -> None:
-        """Want nothing, and know of no device."""
         self._files: dict[FileHash, _File] = {}
         self._peers: dict[DeviceId, _Peer] = {}
         self._hurried: dict[FileHash, None] = {}

@@ -19,7 +19,6 @@ class PipeSeal:
     """One end of a pipe. Each record has a number, and so a key of its own."""
 
     def __init__(self, key: bytes) -> None:
-        """Begin with the first record."""
         self._key = key
         self._number = 0
 

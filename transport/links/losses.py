@@ -29,7 +29,6 @@ class Losses:
     """Knows when each packet was sent, and how long the way there and back takes."""
 
     def __init__(self) -> None:
-        """Know nothing yet."""
         self._sent: deque[tuple[float, int, DataChunk]] = deque()
         """The time of each sending, its number, and the packet."""
         self._arrived_sent = 0.0

@@ -113,7 +113,6 @@ class FastSctp(Sctp):
     """Whether the last packet was not full."""
 
     def __init__(self, *arguments: Any) -> None:
-        """Take what `Sctp` takes."""
         super().__init__(*arguments)
         self._losses = Losses()
         self._lost: deque[DataChunk] = deque()

@@ -126,12 +126,12 @@ class Switchboard:
         answering: Callable[[DeviceId], None] = lambda peer: None,
         wall_ms: Callable[[], int] = lambda: time.time_ns() // 1_000_000,
     ) -> None:
-        """Set up; `member` looks up devices in the roster.
+        """`member` looks up devices in the roster.
 
-        `stun` returns the server to ask if `servers` name none.
-        `refused` receives the error of each offer or answer that was ignored.
-        `answering` is called when this device begins to answer an offer of a peer.
-        `wall_ms` returns the time of day, in ms since 1970, for the offers.
+        `stun` returns the server to ask if `servers` name none. `refused` receives the
+        error of each offer or answer that was ignored. `answering` is called when this
+        device begins to answer an offer of a peer. `wall_ms` returns the time of day,
+        in ms since 1970, for the offers.
         """
         self.me: Final = me
         self._member = member

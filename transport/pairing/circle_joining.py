@@ -118,7 +118,6 @@ class CircleProvisioningCache:
     """Sends provisioning data in pieces, and keeps it unchanged while it is fetched."""
 
     def __init__(self) -> None:
-        """Keep no provisioning data yet."""
         self._held: OrderedDict[bytes, bytes] = OrderedDict()
 
     def piece(

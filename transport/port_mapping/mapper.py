@@ -46,7 +46,7 @@ class PortMapper:
     def __init__(
         self, router: HomeRouter, port: int, outer_port: int, nonce: bytes
     ) -> None:
-        """Ask nothing yet; `outer_port` is a wish."""
+        """`outer_port` is the preferred port; the router may choose another."""
         self.router: Final = router
         self._asked = PortRequest(router.client, port, outer_port, LEASE_SECONDS, nonce)
         self._way: _Way | None = None

@@ -61,7 +61,6 @@ class LandReader(StoreReader):
     """The land of one graph."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
-        """Open a reader of an open database."""
         super().__init__(database)
         self._index = index
         self._table = LandTable()

@@ -59,7 +59,6 @@ class VectorSearch(StoreReader):
     """Answers queries about the meaning of nodes of one graph."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
-        """Open a reader of an open database."""
         super().__init__(database)
         self.can_rank: Final = load_extension(self._connection)
         """Whether sqlite-vec is there: all questions about resonance need it."""

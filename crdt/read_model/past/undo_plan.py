@@ -94,7 +94,6 @@ class StoredGraph:
     """The graph as the store has it."""
 
     def __init__(self, connection: apsw.Connection, index: GraphIndex) -> None:
-        """Store the arguments."""
         self.connection = connection
         self.index = index
 

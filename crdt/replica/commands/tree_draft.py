@@ -81,7 +81,7 @@ class TreeDraft:
     """The part of the graph that some edits have read, with their changes."""
 
     def __init__(self, batch: WriteBatch, root: str, scope: NodeScope) -> None:
-        """Begin with no change. Raises `NotFoundError` if the root is not visible."""
+        """Raises `NotFoundError` if the root is not visible."""
         self._batch = batch
         self._scope = scope
         self._nodes: dict[str, Node | None] = {}

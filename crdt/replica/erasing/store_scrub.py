@@ -30,7 +30,6 @@ class StoreScrub:
     def __init__(
         self, database: Database, writer: GraphWriter, chains: ChainStore
     ) -> None:
-        """Take an open store and its writer."""
         self._database = database
         self._connection = database.writer
         self._writer = writer

@@ -79,7 +79,6 @@ class MassDeletions:
     """Decides which deletions wait, and knows the answers."""
 
     def __init__(self, connection: apsw.Connection, *, is_shared: bool) -> None:
-        """Read the questions and answers."""
         self._is_shared = is_shared
         self._connection = connection
         row = connection.execute(

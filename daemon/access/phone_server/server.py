@@ -78,7 +78,7 @@ class PhoneServer(MeshListener):
         port: int,
         app: AppSetting,
     ) -> None:
-        """Open nothing yet; `port` has the number of the ICE-lite listener."""
+        """`port` has the number of the ICE-lite listener."""
         self.app: Final = app
         self.invitation = PhoneInvitation(b"", 0)
         self._access, self._phones = access, access.phones

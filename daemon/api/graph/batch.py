@@ -69,7 +69,6 @@ class Answer:
     """
 
     def __init__(self, request: web.Request) -> None:
-        """Send nothing yet."""
         self._request = request
         self._response = web.StreamResponse(headers={"Content-Type": NDJSON})
         self._early_room = _EARLY_BYTES

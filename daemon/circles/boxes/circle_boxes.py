@@ -67,7 +67,7 @@ class CircleBoxes:
         use: Callable[[], BoxUse],
         stepped: Callable[[], None],
     ) -> None:
-        """Visit no relay yet; `stepped` is called when a box is in step, or no longer.
+        """`stepped` is called when a box gets in or out of sync.
 
         `use` returns what this person may exchange now.
         """

@@ -72,7 +72,7 @@ class TicketBoxes:
         relays: Callable[[], Sequence[CircleRelay]],
         desk: TicketDesk,
     ) -> None:
-        """Look nowhere yet; `relays` returns the relays of the circle."""
+        """`relays` returns the relays of the circle."""
         self._circle = circle
         self._reach = reach
         self._relays = relays

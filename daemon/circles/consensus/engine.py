@@ -138,7 +138,7 @@ class CircleConsensus(RunningPart):
         on_result: Callable[[Result], Awaitable[None]],
         idle_seconds: float = IDLE_SECONDS,
     ) -> None:
-        """Read nothing yet. `threads` has one thread.
+        """`threads` must have exactly one thread.
 
         `on_result` is called with each new result. Callers wait for it, too; its errors
         are logged.

@@ -54,7 +54,6 @@ class ConsensusHistory:
     def __init__(
         self, circle: CircleId, store: CircleStore, wall_ms: Callable[[], int]
     ) -> None:
-        """Read nothing yet."""
         self._circle = circle
         self._store = store
         self._wall_ms = wall_ms

@@ -90,7 +90,6 @@ class VectorChecker:
     def __init__(
         self, records: CircleRecords, store: CircleStore, model: EmbeddingModel
     ) -> None:
-        """Start nothing yet."""
         self._circle = records.circle
         self._records = records
         self._store = store
@@ -250,7 +249,6 @@ class VectorCheckers(RunningPart):
     def __init__(
         self, store: CircleStore, model_of: Callable[[Preset], EmbeddingModel]
     ) -> None:
-        """Check nothing yet."""
         self._store = store
         self._model_of = model_of
         self._checkers: dict[CircleId, VectorChecker] = {}

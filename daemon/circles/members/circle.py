@@ -66,7 +66,6 @@ class Circle:
     def __init__(
         self, stored: StoredCircle, records: CircleRecords, deps: CircleDeps
     ) -> None:
-        """Start nothing yet."""
         self.id: Final[CircleId] = stored.id
         self.records: Final = records
         self._stored = stored

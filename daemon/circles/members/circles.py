@@ -80,10 +80,7 @@ class Circles(RunningPart, MeshListener):
         on_open: Callable[[Circle], None] = lambda circle: None,
         on_change: Callable[[Circle], None] = lambda circle: None,
     ) -> None:
-        """Open nothing yet.
-
-        `on_open` is called once for each circle, and then `on_change` at each change.
-        """
+        """`on_open` is called once for each circle, `on_change` at each change."""
         self._identity = identity
         self._store = store
         self._deps = deps

@@ -46,7 +46,7 @@ class Connecting(RunningPart):
         servers: IceServers,
         introducing: Introducing,
     ) -> None:
-        """Dial nobody yet; `run_session` runs a session on each new link."""
+        """`run_session` runs a session on each new link."""
         self._me = who.device.device
         self._author = who.author_key
         self._run_session = run_session

@@ -89,7 +89,6 @@ class Inviting:
     def __init__(
         self, records: CircleRecords, store: CircleStore, deps: InvitingDeps
     ) -> None:
-        """Make no ticket yet."""
         self._records = records
         self._store = store
         self._deps = deps

@@ -87,7 +87,7 @@ class OpenSharing(RunningPart):
     def __init__(
         self, records: CircleRecords, reader: ReadingRelay, deps: SharingDeps
     ) -> None:
-        """Bring nothing yet, and nothing while syncing is paused."""
+        """Nothing is sent while syncing is paused."""
         self.reader: Final = reader
         self._records = records
         self._deps = deps

@@ -98,7 +98,7 @@ class Participation(RunningPart):
         deps: ParticipationDeps,
         result_hash: Callable[[], bytes | None],
     ) -> None:
-        """Dial nobody yet; `result_hash` returns that of the present consensus."""
+        """`result_hash` returns the hash of the current consensus."""
         self._who = who
         self._records = records
         self._deps = deps

@@ -94,7 +94,7 @@ class WaitingJoins:
     """The requests of this person that wait at relays."""
 
     def __init__(self, deps: WaitingJoinDeps, tasks: asyncio.TaskGroup) -> None:
-        """Wait for nothing yet; `tasks` runs what waits."""
+        """`tasks` runs the joins that wait."""
         self._deps = deps
         self._tasks = tasks
         self._waiting: dict[CircleId, _Waiting] = {}

@@ -86,11 +86,7 @@ class Bridge:
         ledger: Ledger,
         tell: Callable[[CircleId, Iterable[ConsensusSummary | bytes]], None],
     ) -> None:
-        """Compute nothing yet.
-
-        `tell` is called with the changes: the new figures of a node, or the key of one
-        that is gone.
-        """
+        """`tell` is called with changes: a node's new figures, or its key if gone."""
         self.placement = Placement()
         self.details = Details()
         self.reporting = Reporting()

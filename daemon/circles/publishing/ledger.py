@@ -58,7 +58,6 @@ class Ledger:
     def __init__(
         self, graph: Graph, store: CircleStore, wall_ms: Callable[[], int]
     ) -> None:
-        """Try no reference yet."""
         self._graph = graph
         self._store = store
         self._wall_ms = wall_ms

@@ -46,7 +46,6 @@ class LiveResults:
     """Computes the consensus of circles that changed, while it runs."""
 
     def __init__(self, owner: Owner, is_watched: Callable[[], bool]) -> None:
-        """Watch nothing yet."""
         self._owner = owner
         self._is_watched = is_watched
         self._changed: dict[CircleId, Circle] = {}

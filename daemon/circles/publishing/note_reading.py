@@ -30,7 +30,6 @@ class NoteReading:
     """Reads each note once, in the thread and the snapshot of `names`."""
 
     def __init__(self, names: "GraphNames") -> None:
-        """Read nothing yet."""
         self._names = names
         self._graph = names.graph
         self._notes: dict[NodeKey, PostableNote | None] = {}

@@ -29,7 +29,6 @@ class Reporting:
     """The opinions of the circle that was asked for last."""
 
     def __init__(self) -> None:
-        """Read nothing yet."""
         self._texts: tuple[object, list[ToldText | None]] = None, []
         self._opinions: tuple[object, Opinions] | None = None
         self._facets: dict[object, tuple[Facet, ...]] = {}

@@ -58,7 +58,6 @@ class Thoughts:
     def __init__(
         self, meaning: Meaning, owner: Owner, randomness: Callable[[int], bytes]
     ) -> None:
-        """Start no job yet."""
         self._meaning = meaning
         self._owner = owner
         self._randomness = randomness

@@ -48,7 +48,7 @@ class EventLog:
     """A bounded log of events, used only on the event loop."""
 
     def __init__(self, last: int, last_unstored: int | None = None) -> None:
-        """Begin without events; the next one has number `last` + 1.
+        """The next event has the number `last` + 1.
 
         `last_unstored` is `Totals.unstored_event`; None if any event may be such a one.
         """

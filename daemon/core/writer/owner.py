@@ -86,7 +86,7 @@ class Owner:
         monotonic_ms: Callable[[], int],
         tell: Callable[[Committed], None],
     ) -> None:
-        """Start nothing yet; `tell` is called on the event loop after each commit."""
+        """`tell` is called on the event loop after each commit."""
         self._open = open_replica
         self._wall_ms = wall_ms
         self._monotonic_ms = monotonic_ms

@@ -45,7 +45,6 @@ class EdgeFinder:
     """Finds the nodes that links and tags mean."""
 
     def __init__(self, names: LinkResolver) -> None:
-        """Have added no node yet."""
         self._names = names
         self._made: dict[str, NodeKey] = {}
         """Keys of added placeholders and tags, by their names in lower case."""

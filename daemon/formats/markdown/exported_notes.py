@@ -62,7 +62,7 @@ class ExportedNotes:
     """The notes of an export, with what its hidden file says of them."""
 
     def __init__(self, known: KnownNotes) -> None:
-        """Begin without a hidden file: then all notes are somebody's own."""
+        """Until a hidden file is found, no note counts as exported."""
         self._known = known
         self._file = GraphFile()
         self._found: dict[NodeKey, _Edited | None] = {}

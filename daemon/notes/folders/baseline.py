@@ -26,7 +26,6 @@ class KeysByValue(Generic[_Value]):
     """Maps a value to node keys. Most values have one key, so tuples save memory."""
 
     def __init__(self) -> None:
-        """Hold none."""
         self._keys: dict[_Value, tuple[NodeKey, ...]] = {}
 
     def __getitem__(self, value: _Value) -> tuple[NodeKey, ...]:
@@ -47,7 +46,6 @@ class Baseline:
     """The baseline in memory, indexed so that no change needs a pass over all of it."""
 
     def __init__(self) -> None:
-        """Have no entry."""
         self.clear()
 
     def clear(self) -> None:

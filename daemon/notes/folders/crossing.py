@@ -182,7 +182,6 @@ class MissingEmbeds:
     """What the notes of a shared folder embed from the vault around it."""
 
     def __init__(self, vault: Path, folder: Path) -> None:
-        """Read nothing yet."""
         self._vault, self._folder = vault, folder
         self._embeds: dict[tuple[str, FileMark], list[MarkdownLink]] = {}
         self._missing: set[tuple[str, MarkdownLink]] = set()

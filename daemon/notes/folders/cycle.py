@@ -89,7 +89,6 @@ class FolderCycle:
     """Syncs one folder with its nodes in the graph. All methods block."""
 
     def __init__(self, disk: NotesDisk, graph: FolderGraph, deps: CycleDeps) -> None:
-        """Compare nothing yet."""
         self._disk, self._graph, self._deps = disk, graph, deps
         self._baseline = baseline = Baseline()
         self._nodes = FolderNodes()

@@ -48,7 +48,7 @@ class KeptFolder:
         jobs: _Jobs,
         editor: EditorChoice = NO_EDITOR_FILES,
     ) -> None:
-        """Begin at once."""
+        """Start syncing at once."""
         self.progress: Final = progress
         self.cycle: Final = cycle
         self.runner: Final = CycleRunner(cycle)

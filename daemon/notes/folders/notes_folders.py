@@ -80,7 +80,7 @@ class NotesFolders(RunningPart):
         files: AttachmentsInThreads,
         get_linker: "GetLinker",
     ) -> None:
-        """Use no folder yet. `home` may be the folder of a shared space."""
+        """`home` may be the directory of a shared space."""
         self._home = home_of(home)
         self._space = None if home == self._home else home.name
         self._owner = owner

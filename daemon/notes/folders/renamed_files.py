@@ -24,7 +24,6 @@ class RenamedFiles:
     """Reads what is needed to tell a renamed note from a new one."""
 
     def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
-        """Read nothing yet."""
         self._disk = disk
         self._graph = graph
         self._baseline = baseline

@@ -51,7 +51,6 @@ class CycleRunner:
     """A cycle that works from `begin` until `end`."""
 
     def __init__(self, cycle: FolderCycle) -> None:
-        """Do nothing yet."""
         self._cycle = cycle
         self._work: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
         self._ended, self._stopped = threading.Event(), threading.Event()

@@ -56,7 +56,6 @@ class FolderScanner(SettlingFiles):
         transfers: Transfers,
         awake_ms: Callable[[], int],
     ) -> None:
-        """Know of none."""
         super().__init__(disk, baseline.mark_at, awake_ms)
         self._baseline = baseline
         self._handlers = handlers

@@ -33,7 +33,7 @@ class SettlingFiles:
         agreed_mark: Callable[[str], FileMark | None],
         awake_ms: Callable[[], int],
     ) -> None:
-        """Know of none; `agreed_mark` returns the mark that a known file had last."""
+        """`agreed_mark` returns the mark that a known file had at its last sync."""
         self._disk = disk
         self._agreed_mark = agreed_mark
         self._awake_ms = awake_ms

@@ -75,7 +75,6 @@ class SourceNotes:
     """The notes of one source, which change one by one."""
 
     def __init__(self, linker: Linker, source: str) -> None:
-        """Read nothing yet."""
         self.source = source
         self._replica = linker.replica
         self._events = -1

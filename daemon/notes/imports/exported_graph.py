@@ -27,7 +27,7 @@ class SnapshotToExport:
     """An `ExportedGraph`. Only one thread at a time may use it."""
 
     def __init__(self, snapshot: GraphSnapshot, open_file: OpenFile) -> None:
-        """Read nothing yet; the snapshot is open."""
+        """The snapshot must be open."""
         self._snapshot = snapshot
         self._open_file = open_file
 

@@ -68,7 +68,6 @@ class ExportedNodes:
     """The nodes of one export, which come in groups."""
 
     def __init__(self) -> None:
-        """Read nothing yet."""
         self.notes: set[NodeKey] = set()
         """New nodes with an origin. The export has their edges."""
         self.files: set[str] = set()

@@ -85,7 +85,7 @@ class Sample:
     """
 
     def __init__(self, replica: Replica, name: str, items: Sequence[ReadItem]) -> None:
-        """Compare nothing yet; `name` is that of the folder or file."""
+        """`name` is the name of the folder or file."""
         self._replica, self._name, self._all = replica, name, items
         notes = [each for each in items if _is_note(each)]
         self._has_notes = bool(notes)

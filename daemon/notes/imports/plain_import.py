@@ -57,7 +57,6 @@ class PlainImport:
     def __init__(
         self, get_linker: GetLinker, wall_ms: Callable[[], int], request: bytes | None
     ) -> None:
-        """Read nothing yet."""
         self._wall_ms, self._request = wall_ms, request
         self._get_linker = get_linker
         self.export = ExportedNodes()

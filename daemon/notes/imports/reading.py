@@ -132,7 +132,7 @@ class SourceReading:
         wall_ms: Callable[[], int],
         request: bytes | None = None,
     ) -> None:
-        """Read nothing yet; `request` names the import, which is undone as a whole."""
+        """`request` names the import, which is undone as a whole."""
         self._options, self._wall_ms, self._request = options, wall_ms, request
         self._get_linker = get_linker
         self.source = options.source

@@ -21,7 +21,7 @@ class EditedText:
     """
 
     def __init__(self, key: NodeKey, text: str) -> None:
-        """Begin with the text as the editor found it; parse nothing yet."""
+        """Start from the text as the editor found it."""
         self._key = key
         self._rested = self._last = text
 

@@ -27,7 +27,7 @@ class LinkReader:
     """Resolves links on committed data."""
 
     def __init__(self, view: CommittedView, threads: ThreadPoolExecutor) -> None:
-        """Read nothing yet; `threads` has one thread."""
+        """`threads` must have exactly one thread."""
         self._view = view
         self._threads = threads
         self._names: GraphNames | None = None

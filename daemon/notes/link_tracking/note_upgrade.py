@@ -45,7 +45,6 @@ class NoteUpgrade(RunningPart, MeshListener):
     """Follows the versions of the other devices while its context is open."""
 
     def __init__(self, owner: Owner, clocks: Clocks, get_linker: "GetLinker") -> None:
-        """Know of no device yet."""
         self._owner = owner
         self._clocks = clocks
         self._get_linker = get_linker

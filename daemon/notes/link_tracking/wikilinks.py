@@ -81,7 +81,6 @@ class Wikilinks(RunningPart):
     """Keeps links and edges in step while its context is open."""
 
     def __init__(self, owner: Owner, clocks: Clocks) -> None:
-        """Read nothing yet."""
         self._owner = owner
         self._clocks = clocks
         self.upgrade: Final = NoteUpgrade(owner, clocks, self.linker)

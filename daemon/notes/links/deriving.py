@@ -65,7 +65,6 @@ class Deriver:
     def __init__(
         self, replica: Replica, names: GraphNames, expected: ExpectedFiles
     ) -> None:
-        """Read nothing yet."""
         self._replica = replica
         self._names = names
         self._expected = expected

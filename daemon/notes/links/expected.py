@@ -17,7 +17,6 @@ class ExpectedFiles:
     """The files that are about to be read, and the nodes that wait for them."""
 
     def __init__(self, names: GraphNames) -> None:
-        """Expect none."""
         self._names = names
         self._files = defaultdict[str, dict[str, str]](dict)
         """By source: the `last_name` of each item that is no note."""

@@ -53,7 +53,7 @@ class Linker:
     """Derives the edges of the texts in one graph, which must have only one."""
 
     def __init__(self, replica: Replica) -> None:
-        """Read nothing yet, but begin to follow all changes."""
+        """Start following all changes."""
         self.replica = replica
         self.names = GraphNames(replica)
         self.expected = ExpectedFiles(self.names)

@@ -68,7 +68,6 @@ class GraphNames:
     """
 
     def __init__(self, graph: GraphView) -> None:
-        """Read nothing yet."""
         self.graph = graph
         # Many links ask the same, so these two are cached until the next commit.
         self._thoughts_named = lru_cache(_CACHED_LABELS)(partial(thoughts_named, graph))

@@ -35,7 +35,6 @@ class NewFilePlaces:
     """The choices and settings as they are now. Another device may write anything."""
 
     def __init__(self, graph: GraphView) -> None:
-        """Read them."""
         land = any_node(graph, LAND_KEY)
         self._fields = {} if land is None else land.metadata
 

@@ -52,10 +52,9 @@ class Connections(RunningPart):
         *,
         now_ms: Callable[[], int],
     ) -> None:
-        """Dial nobody yet.
+        """`accept` waits for the next link that another device has dialled.
 
-        `accept` waits for the next link that another device has dialled. `now_ms` reads
-        a clock that goes on while the machine sleeps.
+        `now_ms` reads a clock that keeps running while the machine sleeps.
         """
         self._policy = policy
         self._call = call

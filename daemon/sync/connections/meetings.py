@@ -47,7 +47,6 @@ class Meetings(RunningPart):
     """Attends the wanted meetings while its context is open."""
 
     def __init__(self, attendee: Attendee) -> None:
-        """Attend none yet."""
         self._attendee = attendee
         self._places: dict[Hashable, _Place] = {}
         self._stun: dict[Hashable, StunServer] = {}

@@ -66,7 +66,7 @@ class Confirmations:
         clocks: Clocks,
         tell: TellDeviceEvent,
     ) -> None:
-        """Know of none yet; `keys` returns those that this device has now."""
+        """`keys` returns the keys that this device has now."""
         self._view = view
         self._sessions = sessions
         self._keys = keys

@@ -38,10 +38,10 @@ class SignalForwarder:
         run_in_background: Callable[[Awaitable[None]], object],
         linked: Callable[[], frozenset[DeviceId]],
     ) -> None:
-        """Wait for no answer yet.
+        """`send` sends a frame to a connected device.
 
-        `send` sends a frame to a linked device, `answer` answers an offer to this one,
-        `linked` returns the devices with a session.
+        `answer` answers an offer to this device, and `linked` returns the devices with
+        a session.
         """
         self._view = view
         self._clocks = clocks

@@ -30,7 +30,7 @@ class Notices:
     """Collects changes of devices, and writes them as events."""
 
     def __init__(self, is_watched: Callable[[], bool] = lambda: True) -> None:
-        """Begin without events; `is_watched` says whether anybody follows them."""
+        """`is_watched` says whether anybody subscribes to the events."""
         self._is_watched = is_watched
         self._waiting: dict[_Waiting, None] = {}
         self._count = 0

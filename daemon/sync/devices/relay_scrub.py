@@ -39,7 +39,7 @@ class RelayScrub:
     def __init__(
         self, view: SpaceView, owner: Owner, offer: Callable[[DeviceId], bool]
     ) -> None:
-        """Read nothing yet. `offer` returns whether it offered a relay a checkpoint."""
+        """`offer` offers a relay a checkpoint, and returns whether it did."""
         self._view = view
         self._owner = owner
         self._offer = offer

@@ -35,7 +35,6 @@ class LiveBodies:
         secret: bytes,
         send_presences: Callable[[NodeKey, bytes], None] = lambda key, states: None,
     ) -> None:
-        """Open no room yet."""
         self.send_presences = send_presences
         self._store = store
         self._monotonic_ms = monotonic_ms

@@ -145,7 +145,7 @@ class Pairing:
         at_relays: WaitingAtRelays | None = None,
         port: PairingPort | None = None,
     ) -> None:
-        """Open no invitation yet; `addresses` returns those of this device."""
+        """`addresses` returns the addresses of this device."""
         self._admission = admission
         self._addresses = addresses
         self.offering = offering

@@ -207,7 +207,6 @@ class FolderThread:
     """Runs the jobs of one folder, each in a thread that ends with it."""
 
     def __init__(self, awake_ms: Callable[[], int]) -> None:
-        """Run nothing yet."""
         self._awake_ms = awake_ms
         self._since_ms: int | None = None
 

@@ -80,7 +80,7 @@ class SealedFolder:
     def __init__(
         self, files: Files, in_thread: InThread, keys: FolderKeys, dice: Randomness
     ) -> None:
-        """Know of no file yet. `dice` makes names and salts."""
+        """`dice` makes names and salts."""
         self._files = files
         self._in_thread = in_thread
         self.keys = keys

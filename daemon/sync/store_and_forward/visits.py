@@ -30,10 +30,10 @@ class Visits:
         gather_seconds: float = 0,
         pauses: tuple[float, float] | None = None,
     ) -> None:
-        """Visit nothing yet; `what` names the visits in the log.
+        """`what` names the visits in the log.
 
-        Each waits `gather_seconds` for further reasons. `pauses` are the first and the
-        longest one, in seconds.
+        Each visit waits `gather_seconds` for further reasons. `pauses` are the first
+        and the longest pause, in seconds.
         """
         self._what = what
         self._gather_seconds = gather_seconds

@@ -195,7 +195,7 @@ class FolderExchange:
         wall_ms: Callable[[], int],
         awake_ms: Callable[[], int],
     ) -> None:
-        """Do nothing yet. `signer` signs the manifests of this `device`."""
+        """`signer` signs the manifests of this `device`."""
         self._folder = folder
         self._port = port
         self._space = space

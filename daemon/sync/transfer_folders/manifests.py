@@ -26,7 +26,7 @@ class FolderManifests:
     """The manifests of one space that are in a folder."""
 
     def __init__(self, folder: SealedFolder, space: SpaceId, device: DeviceId) -> None:
-        """Know of none yet; `device` is this one."""
+        """`device` is this device."""
         self._folder = folder
         self._space = space
         self._device = device

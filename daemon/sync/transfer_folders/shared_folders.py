@@ -105,10 +105,7 @@ class SharedFolders(RunningPart):
         *,
         inner_step: Callable[[SealedFolder], FolderStep],
     ) -> None:
-        """Use no folder yet.
-
-        `inner_step` returns what is done again and again in the inner folder of each.
-        """
+        """`inner_step` returns what is run repeatedly in each inner folder."""
         self._home = home
         self._identity = identity
         self._owner = owner

@@ -51,7 +51,6 @@ class PlanApplier:
         nodes: FolderNodes,
         handlers: Handlers,
     ) -> None:
-        """Change nothing yet."""
         self._graph = graph
         self._baseline = baseline
         self._nodes = nodes

@@ -43,7 +43,6 @@ class EmptyFolders:
     def __init__(
         self, disk: NotesDisk, graph: ListedFolders, baseline: Baseline
     ) -> None:
-        """Compare nothing yet."""
         self._disk = disk
         self._folders = disk.folders
         disk.folders.is_synced = lambda path: path in baseline.paths

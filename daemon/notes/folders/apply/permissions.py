@@ -18,7 +18,7 @@ class Permissions:
     """The modes of the files of one folder. All methods block."""
 
     def __init__(self, disk: NotesDisk, nodes: NodeModes) -> None:
-        """Compare nothing before `begin`."""
+        """Nothing is compared until `begin` is called."""
         self._disk = disk
         self._nodes = nodes
         self.failed: dict[str, str] = {}

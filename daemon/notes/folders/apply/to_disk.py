@@ -55,7 +55,6 @@ class DiskChanges:
         baseline: Baseline,
         handlers: Handlers,
     ) -> None:
-        """Write nothing yet."""
         self._disk = disk
         self._graph = graph
         self._baseline = baseline

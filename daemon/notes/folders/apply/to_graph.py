@@ -44,7 +44,6 @@ class GraphChanges:
         nodes: FolderNodes,
         handlers: Handlers,
     ) -> None:
-        """Change nothing yet."""
         self._graph = graph
         self._baseline = baseline
         self._nodes = nodes.visible

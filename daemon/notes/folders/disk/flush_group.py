@@ -14,7 +14,6 @@ class FlushGroup:
     """Files that are written but not durable yet. Its context closes them."""
 
     def __init__(self) -> None:
-        """Hold none."""
         self._files: dict[str, int] = {}
 
     def __enter__(self) -> Self:

@@ -28,7 +28,6 @@ class SettingsFiles:
     """The settings of one vault."""
 
     def __init__(self, root: Path) -> None:
-        """Read nothing yet."""
         self._root = root
         self._last: VaultSettings | None = None
 

@@ -24,7 +24,6 @@ class Subfolders:
     """All methods block. What fails is left as it is."""
 
     def __init__(self, root: Path, mounts: InnerMounts) -> None:
-        """Touch nothing yet."""
         self._root = root
         self._mounts = mounts
         self.is_synced: Callable[[str], bool] = lambda _: False

@@ -83,7 +83,6 @@ class AttachmentIntake:
         settings: NotesFolder,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Take nothing yet."""
         self._in_owner = in_owner
         self._source = source
         self._nodes = nodes

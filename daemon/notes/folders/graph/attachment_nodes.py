@@ -43,7 +43,6 @@ class AttachmentNodes:
     def __init__(
         self, source: FolderSource, settings: NotesFolder, modes: NodeModes
     ) -> None:
-        """Read nothing yet."""
         self._source = source
         self._settings = settings
         self._modes = modes

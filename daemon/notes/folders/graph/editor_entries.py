@@ -38,7 +38,6 @@ class EditorEntries:
     """The `FileDescriptions` of the editor's files of one source."""
 
     def __init__(self, settings: NotesFolder, modes: NodeModes) -> None:
-        """Read nothing yet."""
         self._settings = settings
         self._source = settings.source
         self._modes = modes

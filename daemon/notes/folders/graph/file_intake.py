@@ -105,7 +105,6 @@ class FileIntake:
         settings: NotesFolder,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Take nothing yet."""
         self._in_owner = in_owner
         self._source = source
         self._settings = settings

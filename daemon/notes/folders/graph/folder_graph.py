@@ -69,7 +69,7 @@ class FolderGraph:
         settings: NotesFolder,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Read nothing yet; `folder` is the number of the folder in the store."""
+        """`folder` is the number of the folder in the store."""
         self._in_owner = in_owner
         self._settings = settings
         self._wall_ms = wall_ms

@@ -48,7 +48,7 @@ class FolderSource:
         settings: NotesFolder,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Read nothing yet; `folder` is the number of the folder in the store."""
+        """`folder` is the number of the folder in the store."""
         self.linker: Final = get_linker
         self.folder: Final = folder
         self.name: Final = settings.source

@@ -38,7 +38,6 @@ class NodeModes:
     def __init__(
         self, in_owner: InOwner, settings: NotesFolder, wall_ms: Callable[[], int]
     ) -> None:
-        """Read nothing yet."""
         self._in_owner = in_owner
         self._mark = settings.mark
         self._wall_ms = wall_ms

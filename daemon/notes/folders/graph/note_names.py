@@ -51,7 +51,6 @@ class NewNames:
         shown: ShownNotes,
         wall_ms: Callable[[], int],
     ) -> None:
-        """Change nothing yet."""
         self._replica = replica
         self._notes = notes
         self._shown = shown

@@ -27,7 +27,6 @@ class Remarks:
     """The remarks on the notes of one folder."""
 
     def __init__(self, in_owner: InOwner, source: FolderSource) -> None:
-        """Know of none."""
         self._in_owner = in_owner
         self._source = source
         self._faults: dict[NodeKey, str] = {}

@@ -48,7 +48,7 @@ class ShownNotes:
     """The nodes of one source, as their notes show them."""
 
     def __init__(self, source: str, *, has_new_thoughts: bool) -> None:
-        """Read nothing yet; with `has_new_thoughts`, those without a source, too."""
+        """With `has_new_thoughts`, nodes without a source are included."""
         self._source = source
         self._has_new_thoughts = has_new_thoughts
         self._items: dict[NodeKey, str] = {}

@@ -29,7 +29,6 @@ class StaleSaves:
     def __init__(
         self, in_owner: InOwner, source: FolderSource, wall_ms: Callable[[], int]
     ) -> None:
-        """Read nothing yet."""
         self._in_owner = in_owner
         self._source = source
         self._wall_ms = wall_ms

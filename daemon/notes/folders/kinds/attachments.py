@@ -52,7 +52,6 @@ class AttachmentHandler:
         store: FileBytes,
         transfers: Transfers,
     ) -> None:
-        """Read nothing yet."""
         self._disk = disk
         self._intake = intake
         self._baseline = baseline

@@ -30,7 +30,6 @@ class NoteHandler:
     """The `FileHandler` of notes."""
 
     def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
-        """Read nothing yet."""
         self._disk = disk
         self._graph = graph
         self._baseline = baseline

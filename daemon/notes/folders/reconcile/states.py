@@ -65,7 +65,6 @@ class FolderNodes:
     """A cache of the folder's nodes, as they were last loaded."""
 
     def __init__(self) -> None:
-        """Know of none."""
         self.visible: dict[NodeKey, NodeNow] = {}
         self.absent: dict[NodeKey, Absence] = {}
         self._by_name = KeysByValue[str]()
