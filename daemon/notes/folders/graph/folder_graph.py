@@ -1,4 +1,9 @@
-"""Reads and changes the nodes of a folder in the graph, in the owner's thread."""
+"""The sync cycle's interface to the graph: a folder's nodes and its stored baseline.
+
+The methods are called in the cycle's thread. They pass their work to the writer thread
+(`in_owner`), and wait for the result. The folder's *source* is the name under which all
+devices know it, and "agreed" refers to a file's baseline entry.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
@@ -59,7 +64,7 @@ from daemon.notes.moving.places import share_settings
 
 
 class FolderGraph:
-    """The nodes of one source, for one folder. All methods block."""
+    """The graph side of one notes folder. All methods block."""
 
     def __init__(
         self,
@@ -96,13 +101,13 @@ class FolderGraph:
         return self._in_owner(lambda replica: replica.write_store(load))
 
     def record(self, baseline: Baseline) -> None:
-        """Store what a baseline has only in memory."""
+        """Store the baseline's unsaved entries."""
         unsaved, baseline.unsaved = baseline.unsaved, {}
         gone = [key for key, each in unsaved.items() if each is None]
         self.save([*filter(None, unsaved.values())], gone=gone)
 
     def join(self, disk: NotesDisk) -> None:
-        """Agree on those files of a new folder that are old or exported nodes."""
+        """On a folder's first sync, pair old copies and exports with their nodes."""
         if not self._settings.is_joining:
             return
         in_owner, source = self._in_owner, self._source
@@ -125,7 +130,7 @@ class FolderGraph:
         return self._settings.marker_stamp
 
     def store_marker_stamp(self, stamp: MarkerStamp) -> None:
-        """Replace that stamp."""
+        """Store a new stamp of the shared folder's marker."""
         self._update(marker_stamp=stamp)
 
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
@@ -141,7 +146,7 @@ class FolderGraph:
         self._settings = replace(self._settings, **changes)
 
     def erased(self, new: Mapping[str, FileMark]) -> set[str]:
-        """Return those of some new files that may be old copies of erased nodes."""
+        """Return those of these new files that may be old copies of erased nodes."""
 
         def find(paths: Sequence[str], replica: Replica) -> list[str]:
             is_old = partial(old_copies.may_be_erased, replica, self._settings)
@@ -151,25 +156,26 @@ class FolderGraph:
         return {path for e in groups for path in self._in_owner(partial(find, e))}
 
     def share_settings(self, settings: VaultSettings) -> None:
-        """Tell all devices where the vault wants its new files."""
+        """Sync the vault's settings for where new files go to all devices."""
         source, now_ms = self._source.name, self._wall_ms()
         self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
 
     def all_keys(self) -> list[NodeKey]:
         """Return the nodes that may have a file in the folder."""
-        # Links follow a deletion or a rename only if the former names are loaded.
+        # Load the names now: links can follow a later deletion or rename only if the
+        # former names are known.
         self._in_owner(lambda e: self._source.linker(e).names.source(self._source.name))
         editor = self._in_owner(self._editor.all_keys) if self._has_editor else []
         return self._in_owner(self._source.shown.all_keys) + editor
 
     def changed_editor_keys(self) -> list[NodeKey]:
-        """Return the editor's files that have changed, if this device syncs any."""
+        """Return the keys of changed editor settings, if this device syncs any."""
         return self._in_owner(self._editor.changed_keys) if self._has_editor else []
 
     def nodes(
         self, keys: Collection[NodeKey], entries: Mapping[NodeKey, BaselineEntry]
     ) -> dict[NodeKey, NodeNow | Absence]:
-        """Return how some nodes are, if they are visible here or have an entry."""
+        """Return the state of each of these nodes that is visible or has an entry."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
             now_ms = self._wall_ms()
@@ -192,11 +198,11 @@ class FolderGraph:
             return found | {each.node: self._absence(replica, each) for each in absent}
 
         while (found := self._in_owner(find)) is None:
-            pass  # links follow the names first, in turns with others
+            pass  # update links first, interleaved with other work
         return found
 
     def heirs(self, gone: Collection[NodeKey]) -> dict[NodeKey, NodeKey]:
-        """Return which nodes have all that some nodes had that are gone, with those."""
+        """Map each visible successor of these deleted nodes to the one it replaced."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeKey]:
             heirs: dict[NodeKey, NodeKey] = {}
@@ -214,7 +220,7 @@ class FolderGraph:
         return self._in_owner(find) if gone else {}
 
     def linking(self, keys: Collection[NodeKey]) -> set[NodeKey]:
-        """Return the nodes at which links to some nodes begin."""
+        """Return the nodes that link to any of these."""
 
         def find(replica: Replica) -> set[NodeKey]:
             return {source for key in keys for _, source in replica.index.sources(key)}
@@ -224,10 +230,10 @@ class FolderGraph:
     def written(
         self, keys: Sequence[NodeKey], agreed: Mapping[NodeKey, BaselineEntry]
     ) -> list[RenderedFile]:
-        """Return the notes of some nodes, without those that are gone.
+        """Render nodes as note files, omitting the nodes that are gone.
 
-        If the label of a node was changed, it gets into the text, or to the name of the
-        file, where the note had it before. `agreed` is what files had.
+        A changed label is first written to where the note had its label: the text or
+        the file name. `agreed` are the baseline entries.
         """
 
         def write(replica: Replica) -> list[RenderedFile]:
@@ -255,7 +261,7 @@ class FolderGraph:
         return self._in_owner(write)
 
     def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
-        """Return those entries whose nodes are as their files, with their states."""
+        """Return the entries whose nodes match their files, with `state` filled in."""
 
         def with_state(replica: Replica, entry: BaselineEntry) -> BaselineEntry | None:
             if (now := self._now(replica, entry.node)) is None:
@@ -270,7 +276,7 @@ class FolderGraph:
         return [*filter(None, found)]
 
     def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]:
-        """Return the bytes that were agreed on last."""
+        """Return the content that these notes had at their last sync."""
 
         def find(replica: Replica) -> dict[NodeKey, bytes]:
             return replica.read_store(
@@ -288,7 +294,7 @@ class FolderGraph:
         contents: Sequence[tuple[NodeKey, bytes]] = (),
         gone: Sequence[NodeKey] = (),
     ) -> None:
-        """Store agreements durably, and forget those on notes that are gone."""
+        """Store baseline entries and contents durably; delete the entries in `gone`."""
         if notes or gone:
             self._in_owner(
                 lambda replica: self._source.write(replica, notes, contents, gone=gone)
@@ -297,10 +303,10 @@ class FolderGraph:
     def remove(
         self, notes: Sequence[BaselineEntry], moved: Mapping[NodeKey, str | None]
     ) -> set[NodeKey]:
-        """Move the nodes of notes to the trash, and forget what was agreed on them.
+        """Move the nodes of deleted files to the trash, and delete their entries.
 
-        `moved` has the `moved_to` of each. Returns those that somebody has changed just
-        now; they stay.
+        `moved` has the `RemoveNode.moved_to` of each. Returns the nodes that have
+        changed meanwhile, which are not deleted.
         """
 
         def remove(replica: Replica) -> set[NodeKey]:
@@ -341,7 +347,7 @@ class FolderGraph:
         return self._in_owner(restore) if keys else []
 
     def rename(self, notes: Sequence[BaselineEntry]) -> None:
-        """Give nodes the items that are agreed on now."""
+        """Give nodes the items of these entries, and update the links to them."""
         items = {each.node: each.item for each in notes}
 
         def rename(replica: Replica) -> None:
@@ -352,7 +358,7 @@ class FolderGraph:
         self._in_owner(rename)
 
     def give_items(self, actions: Sequence[GiveItem]) -> None:
-        """Give nodes other items, or their first ones."""
+        """Give nodes new items, or their first ones."""
         if actions:
             self._in_owner(
                 lambda replica: self._source.write(
@@ -363,9 +369,9 @@ class FolderGraph:
     def rename_node(
         self, agreed: BaselineEntry, key: NodeKey, item: str | None
     ) -> BaselineEntry:
-        """Let a node with another key have a note from now on, and this item.
+        """Pair a file with the node `key` from now on, and give that node `item`.
 
-        Without an item, the graph stays as it is.
+        Without an item, only the baseline changes.
         """
         state = b"" if is_note(agreed.path) else agreed.state
         renamed = replace(agreed, node=key, item=item or agreed.item, state=state)
@@ -386,12 +392,12 @@ class FolderGraph:
         return renamed
 
     def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
-        """Let links follow notes that got other names elsewhere: (note, new item)."""
+        """Update links to notes that were renamed elsewhere: (entry, new item)."""
         if notes and not self._is_read_only():
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
     def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
-        """Say which files are about to be read, and which are not any more."""
+        """Announce the files that are about to be read, and withdraw others."""
         items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
         self._in_owner(
             lambda replica: self._source.linker(replica).expected.change(*items)

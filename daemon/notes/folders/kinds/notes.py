@@ -1,4 +1,4 @@
-"""Notes: they are read whole, and the graph merges their texts."""
+"""Syncs Markdown notes, which are read whole and merged as text in the graph."""
 
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from typing import Final
@@ -19,9 +19,9 @@ from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.states import FileNow, NodeNow
 
 _SINGLE: Final = 100
-"""More new notes are read as an import reads them, which takes less time."""
+"""More new notes than this go through the importer, which is faster."""
 _MANY: Final = 500
-"""So many of those are agreed on together: each commit takes time."""
+"""The batch size for the baseline entries of imported notes, to save commits."""
 _SMALL_BYTES: Final = 16 * 1024
 _HELD_BYTES: Final = 8 * 1024 * 1024
 
@@ -34,7 +34,7 @@ class NoteHandler:
         self._graph = graph
         self._baseline = baseline
         self._held: dict[str, tuple[FileMark, bytes]] = {}
-        """What `read` has read, so that `take` need not read it again."""
+        """Contents cached by `read`, so that `take` need not read them again."""
         self._room = _HELD_BYTES
 
     def read(self, path: str, mark: FileMark) -> FileNow:
@@ -47,7 +47,8 @@ class NoteHandler:
 
     def take(self, files: Sequence[IncomingFile]) -> Iterator[tuple[str, TakeResult]]:
         """Merge notes into their nodes."""
-        # Neighbours share pages of the store, which a commit then writes once.
+        # Notes with adjacent items share database pages, so a commit writes each page
+        # only once.
         files = sorted(files, key=lambda each: each.item)
         self._look_ahead(files)
         failed: dict[str, TakeResult] = {}
@@ -67,7 +68,7 @@ class NoteHandler:
         yield from failed.items()
 
     def render(self, nodes: Sequence[NodeNow]) -> Sequence[RenderedFile]:
-        """Return the notes of some nodes, without those that are gone."""
+        """Render nodes as notes, omitting the nodes that are gone."""
         return self._graph.written([each.key for each in nodes], self._baseline.entries)
 
     def prepare(self, path: str, file: RenderedFile, group: FlushGroup) -> str:
@@ -75,7 +76,7 @@ class NoteHandler:
         return self._disk.prepare(path, [file.content or b""], file.now.mode, group)
 
     def expected(self, entry: BaselineEntry) -> bytes:
-        """Return the digest: a note is small enough to be read once more."""
+        """Return the digest, as a note is small enough to be hashed again."""
         return entry.digest
 
     def _read(self, path: str) -> tuple[FileMark, bytes]:
@@ -92,7 +93,7 @@ class NoteHandler:
         for each in files:
             try:
                 mark, content = self._read(each.path)
-                check_whole(content)  # else the rest would be removed from the file
+                check_whole(content)  # a partial read would later truncate the file
             except (InvalidError, NoteChangedError) as error:
                 failed[each.path] = error
                 continue
@@ -102,7 +103,7 @@ class NoteHandler:
                 yield ReadNote(each.path, mark, content, each.entry, each.item, mode)
 
     def _look_ahead(self, files: Sequence[IncomingFile]) -> None:
-        """Find lines that were moved between files which are not taken together."""
+        """Detect lines that were moved between files of different transactions."""
         stale_saves, groups = self._graph.intake.stale_saves, [*in_groups(files)]
         known = [each.entry.node for each in files if each.entry]
         if len(groups) > 1 and any(map(stale_saves.are_possible, in_groups(known))):
@@ -112,14 +113,14 @@ class NoteHandler:
     def _take_many(
         self, files: Sequence[IncomingFile], failed: dict[str, TakeResult]
     ) -> Generator[tuple[str, TakeResult], None, set[str]]:
-        """Import new notes; return the paths that must be taken one by one."""
+        """Import new notes; return the paths that must be merged individually."""
         intake, paired = self._graph.intake, self._baseline.entries
         notes = self._notes(files, failed)
         faults, skipped = intake.take_many(notes, self._disk.name, paired)
         files = [each for each in files if each.path not in skipped]
         for group in in_groups([e for e in files if e.path not in failed], _MANY):
             for entry in intake.agree([*self._notes(group, failed)], paired):
-                faults.pop(entry.item, None)  # it was taken, so that was a remark
+                faults.pop(entry.item, None)  # imported, so it was only a warning
                 yield entry.path, TakenFile(entry)
         failed |= {
             each.path: faults[each.item] for each in files if each.item in faults

@@ -1,4 +1,4 @@
-"""The actions of a plan."""
+"""The actions that a plan can contain, which the package `apply` executes."""
 
 from typing import TypeAlias
 
@@ -9,7 +9,7 @@ from crdt.store.sources.notes_folders import BaselineEntry
 
 
 class TakeFile(msgspec.Struct, frozen=True):
-    """Read a file into the graph; without a node it becomes a new one."""
+    """Merge a file into its node, or create a node if it has none."""
 
     path: str
     node: NodeKey | None
@@ -23,7 +23,7 @@ class WriteFile(msgspec.Struct, frozen=True):
     node: NodeKey
     path: str
     is_gone: bool = False
-    """Whether there was a file, and it was deleted."""
+    """Whether the file was deleted, and is written again."""
 
 
 class MoveFile(msgspec.Struct, frozen=True):
@@ -48,7 +48,7 @@ class RemoveNode(msgspec.Struct, frozen=True):
 
 
 class FileMoved(msgspec.Struct, frozen=True):
-    """Note that a file has another name, and its node the new `item` if it follows."""
+    """Record a file's new path; with an `item`, rename its node, too."""
 
     node: NodeKey
     path: str
@@ -56,31 +56,31 @@ class FileMoved(msgspec.Struct, frozen=True):
 
 
 class NodeRenamed(msgspec.Struct, frozen=True):
-    """Note that a file belongs to a node with another key now, and its `item`."""
+    """Record that a file now belongs to the node `to`, which gets `item`."""
 
     node: NodeKey
     to: NodeKey
     item: str | None
-    """None if it has got another one already, which the file follows."""
+    """None if that node already has another item, to which the file will move."""
 
 
 class GiveItem(msgspec.Struct, frozen=True):
-    """Give a node an item of its own, as it has none, or another one has the same."""
+    """Give a node its own item, because it has none or shares it with another."""
 
     node: NodeKey
     item: str
     first: NodeKey | None = None
-    """The node that keeps the item. If their files are equal, they become one."""
+    """The node that keeps the item. If their files are equal, the nodes are merged."""
 
 
 class UpdateEntry(msgspec.Struct, frozen=True):
-    """Change only the baseline, as for a file that was touched."""
+    """Update only the baseline, for example when only a file's time has changed."""
 
     entry: BaselineEntry
 
 
 class Forget(msgspec.Struct, frozen=True):
-    """Remove an entry. A file or node that still exists is new to the other side."""
+    """Remove a baseline entry. A remaining file or node then counts as new."""
 
     node: NodeKey
 
@@ -91,7 +91,7 @@ class LeaveOut(msgspec.Struct, frozen=True):
     path: str
     reason: str
     node: NodeKey | None = None
-    """The node, if it is the file for that which cannot be made."""
+    """The node, if the problem is that its file cannot be created."""
 
 
 FileAction: TypeAlias = (
