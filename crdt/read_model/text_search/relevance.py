@@ -3,7 +3,7 @@
 Words are scored by BM25 (Robertson, Zaragoza, "The probabilistic relevance framework",
 2009); all variants of a word share its IDF. Meaning is added by a convex combination
 (Bruch, Gai, Ingber, "An analysis of fusion functions for hybrid retrieval", 2023).
-docs/reference/search.md names the vaults on which the weights were tuned.
+docs/quality/search.md names the vaults on which the weights were tuned.
 """
 
 import math
