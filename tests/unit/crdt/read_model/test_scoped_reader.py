@@ -37,6 +37,7 @@ NOT_SCOPED: Final = {
     "conflicts",
     "erasure_plan",
     "has_queued_bodies",
+    "load_some_words",
     "is_english",
     "land_fields",
     "own_topics",
