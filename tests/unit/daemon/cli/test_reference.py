@@ -68,6 +68,4 @@ def test_the_help_says_where_to_begin(arguments, status):
     assert result.exit_code == status
     for command in ("run", "folder add", "pair", "join"):
         assert f"fractality {command} " in result.output
-    for page in ("README.md", "docs/reference/commands.md"):
-        assert page in result.output
-        assert (REPOSITORY / page).is_file()
+    assert "'fractality manual'" in " ".join(result.output.split())
