@@ -278,7 +278,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
         page.get_by_label("Path of a transfer folder").fill(str(folder))
         page.get_by_role("button", name="Use", exact=True).click()
         entry = page.get_by_role("listitem", name=str(folder))
-        expect(entry).to_be_visible()
+        expect(entry).to_contain_text("Has all changes from this device")
         entry.get_by_role("button", name="Stop using").click()
         expect(entry).to_have_count(0)
 

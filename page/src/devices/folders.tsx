@@ -1,5 +1,6 @@
 // Folders that something else carries between the person's machines.
 
+import { useEffect } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { FolderDocument } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
@@ -8,8 +9,16 @@ import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { AddField, Entry, Part } from "./parts.tsx";
 
+const REFRESH_MS = 2000;
+
 export function Folders({ folders, onChange }: { folders: readonly FolderDocument[]; onChange: () => void }) {
   const { folders: words } = texts.devices;
+  // No event tells when a folder has caught up.
+  const isBehind = folders.some(({ complete, paused }) => !complete && !paused);
+  useEffect(() => {
+    const timer = isBehind ? setInterval(onChange, REFRESH_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isBehind]);
   const add = async (path: string) => {
     await ask("POST /v1/folders", { body: { path } });
     onChange();
