@@ -34,7 +34,7 @@ _PAGE: Final = """\
 <script defer src="{top}search.js"></script>
 <header>
 <a href="{top}index.html">Fractality manual</a>
-<input type="search" placeholder="Search the manual" aria-label="Search the manual">
+<input type="search" placeholder="Search" aria-label="Search the manual">
 </header>
 <main>
 <section id="search-results" aria-label="Search results" hidden></section>
