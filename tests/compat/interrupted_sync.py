@@ -15,7 +15,7 @@ from crdt.envelope_log.reader import EnvelopeReader
 from crdt.graph.commands import PutBody, PutNode
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
-from daemon.core.home.setup import load_secrets, open_key
+from daemon.home.setup import load_secrets, open_key
 
 
 def opened(ending, home):
