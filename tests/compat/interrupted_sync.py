@@ -5,7 +5,7 @@
 The homes are paired and stopped. It prints why the laptop refuses the tablet's edit.
 """
 
-import os
+import os  # noqa: I001  # ruff does not know the packages of 0.6.0
 import sys
 import time
 from contextlib import ExitStack
