@@ -118,7 +118,7 @@ def test_the_text_comes_first(browser: Browser, notes: Api, size, options) -> No
         page.keyboard.press("Escape")
         expect(button).to_be_focused()
         button.click()
-        page.locator(".sheet-foot").click(position={"x": 2, "y": 9})
+        page.locator(".sheet-foot").click(position={"x": 9, "y": 9})
         expect(page.get_by_role("menu")).to_be_hidden()
 
 
