@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from tests.support.daemons.browser import keep_picture, signed_in
+from tests.page.writing import body_of, open_note, put_note
+from tests.support.daemons.browser import keep_picture, signed_in, wait_until_idle
 from tests.support.daemons.daemons import Api, node_path
 
 SOURCE = Path(__file__).parents[2] / "page" / "src"
@@ -84,3 +85,36 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
 
         field = page.get_by_role("textbox", name="Search notes")
         expect(field).to_have_value("Bank meeting\n")
+
+
+def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
+    """The editor keeps the focus until the palette is loaded."""
+    put_note(api, "pond", "Still water.")
+    with signed_in(browser, api) as page:
+        open_note(page, api, "pond").click()
+        held = []
+        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
+        with page.expect_request("**/palette-*.js"):
+            page.keyboard.press("Control+p")
+        for key in (*"trax", "Backspace", "Delete", *"sh", "Shift+Tab", "Enter"):
+            page.keyboard.press(key)
+        held[0].continue_()
+
+        expect(page).to_have_title("Trash · Fractality")
+        wait_until_idle(page)
+        assert body_of(api, "pond") == "Still water."
+
+
+def test_a_click_ends_typing_ahead(browser, api):
+    """Otherwise a palette that does not load would keep all keys."""
+    put_note(api, "barn", "Dry.")
+    with signed_in(browser, api) as page:
+        text = open_note(page, api, "barn")
+        page.route("**/palette-*.js", lambda _: None)
+        with page.expect_request("**/palette-*.js"):
+            page.keyboard.press("Control+p")
+        text.click()
+        page.keyboard.press("Control+End")
+        page.keyboard.type(" Hay.")
+
+        expect(text).to_have_text("Dry. Hay.")

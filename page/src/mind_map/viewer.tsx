@@ -6,7 +6,6 @@ import type { Problem } from "../api/client.ts";
 import type { Point } from "../land/view.ts";
 import { mapTitle } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
-import { isTypingAhead } from "../shell/keys.ts";
 import { Menu, MenuButton } from "../shell/menu.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button, ErrorLine, Headline } from "../shell/pieces.tsx";
@@ -74,7 +73,7 @@ export function Viewer(props: ViewerProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     const chord = chordOf(event);
     const action = actionOf([...ofTopic, ...ofMap, ...(props.keyActions ?? [])], chord);
-    if (isComposing(event) || isTypingAhead()) {
+    if (isComposing(event)) {
       return;
     } else if (action !== undefined) {
       void attempt(() => action.isDisabled || action.run());

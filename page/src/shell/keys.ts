@@ -21,15 +21,22 @@ export function takeTypedAhead(): string {
   return typed;
 }
 
-/** Whether letters belong to a field that is about to appear. */
-export function isTypingAhead(): boolean {
-  return ahead !== null;
-}
-
 /** Begins to listen for the keys; returns how to end this. */
 export function followKeys(): () => void {
-  addEventListener("keydown", onKey);
-  return () => removeEventListener("keydown", onKey);
+  const listening = new AbortController();
+  const { signal } = listening;
+  addEventListener("keydown", onKey, { signal });
+  addEventListener("keydown", onKeyAhead, { signal, capture: true });
+  addEventListener("pointerdown", takeTypedAhead, { signal }); // the field may never load
+  return () => listening.abort();
+}
+
+/** Until the field is there, an editor can still have the focus. It must get no key. */
+function onKeyAhead(event: KeyboardEvent): void {
+  if (ahead !== null) {
+    event.stopPropagation();
+    onKey(event);
+  }
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -57,6 +64,9 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
   }
   if (ahead !== null && (key.length === 1 || key === "Enter")) {
     return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");
+  }
+  if (ahead !== null && (key === "Backspace" || key === "Delete")) {
+    return () => key === "Backspace" && (ahead = (ahead ?? "").slice(0, -1));
   }
   if (key === "Escape") {
     ahead = null;

@@ -4,7 +4,6 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { spaceId } from "../api/space.ts";
-import { isTypingAhead } from "../shell/keys.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { canSplit, wantsBeside } from "../shell/panes.ts";
@@ -200,7 +199,7 @@ function commandOf(
     return null;
   }
   // Space alone opens a folder.
-  if (key === " " && !isTypingAhead() && (item.key !== null || shiftKey || event.ctrlKey)) {
+  if (key === " " && (item.key !== null || shiftKey || event.ctrlKey)) {
     return () => toggle(item);
   }
   if (shiftKey && (key === "ArrowDown" || key === "ArrowUp")) {
