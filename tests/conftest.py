@@ -64,11 +64,21 @@ def pytest_configure(config: pytest.Config) -> None:
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, lambda *_: None)
     if sys.platform == "win32":  # there the daemon's loop is not the usual one
-        asyncio.get_event_loop_policy().new_event_loop = MeasuredLoop
+        asyncio.get_event_loop_policy().new_event_loop = _windows_loop
     # Hypothesis draws constants of the modules that happen to be imported by then, also
     # if it is derandomized. It has no setting against that.
     if settings().derandomize:
         pytest.MonkeyPatch().setattr(providers, "_get_local_constants", Constants)
+
+
+def _windows_loop() -> MeasuredLoop:
+    loop = MeasuredLoop()
+    # Wine 8 sometimes answers a send with EWOULDBLOCK although the buffer is empty.
+    # asyncio then drops a thread's wake-up, and the test hangs. With a timeout, the
+    # socket waits and sends again.
+    if "WINEPREFIX" in os.environ:
+        loop._csock.settimeout(1)  # noqa: SLF001
+    return loop
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

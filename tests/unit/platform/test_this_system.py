@@ -122,4 +122,6 @@ def test_a_file_can_get_the_creation_time_of_another(tmp_path) -> None:
     new.touch()
     platform.copy_creation_time(str(old), str(new))
 
+    if "WINEPREFIX" in os.environ:
+        pytest.skip("Wine stores no creation time")
     assert new.stat().st_ctime_ns == old.stat().st_ctime_ns
