@@ -13,7 +13,7 @@ from daemon.system.first_run.shown_words import ASKED_WORDS, ShownWords
 SHOWN = st.builds(
     ShownWords.of,
     st.binary(min_size=32, max_size=32).map(new_phrase),
-    st.builds(Random),
+    st.builds(Random, st.integers()),
 )
 
 
@@ -34,10 +34,12 @@ def test_a_wrong_word_is_named_by_its_number(shown: ShownWords, place: int) -> N
     answers = [shown.words.split()[number - 1] for number in shown.asked]
     answers[place] = "wrong"
 
-    with pytest.raises(InvalidError, match=f"word {shown.asked[place]} ") as refusal:
+    with pytest.raises(InvalidError) as refusal:
         shown.check(answers)
 
-    assert not set(answers) & set(str(refusal.value).split())
+    assert str(refusal.value) == (
+        f"answers: word {shown.asked[place]} is wrong; check what you wrote down"
+    )
 
 
 @given(SHOWN)
