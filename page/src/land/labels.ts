@@ -1,7 +1,7 @@
 // Which names stand on the land at one moment, and where.
 
 import type { ShownNode } from "../api/schema.ts";
-import { readable } from "../shell/reading.ts";
+import { readable, shortened } from "../shell/reading.ts";
 import { type Placed, type Wish, placeNames } from "./names.ts";
 import type { Picture } from "./scene.ts";
 import { type Box, type Point, onScreen } from "./view.ts";
@@ -65,16 +65,4 @@ export function namesOn(
     return [{ ...wish, text, whole, of: node.key, light: light.light }];
   });
   return placeNames<Name>([...named, ...thoughts], frame, named.length + (isFar ? MOST_FAR : MOST_NAMES));
-}
-
-/** Returns a label that fits on the land; whole characters and, if possible, words. */
-export function shortened(label: string, longest: number): string {
-  const line = label.replace(/\s+/g, " ").trim();
-  const characters = [...new Intl.Segmenter().segment(line.slice(0, 8 * longest))].map((each) => each.segment);
-  if (characters.length <= longest) {
-    return characters.join("");
-  }
-  const cut = characters.slice(0, longest).join("");
-  const end = cut.lastIndexOf(" ");
-  return `${end > cut.length / 2 ? cut.slice(0, end) : cut}…`;
 }

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shortened } from "./labels.ts";
 import { placeNames } from "./names.ts";
 
 const FRAME = { left: -200, top: -100, right: 200, bottom: 100 };
@@ -24,10 +23,4 @@ test("what comes first has the place, and there are never too many", () => {
     placeNames(wishes, FRAME, 2).map(({ name }) => name),
     [wishes[0], wishes[2]],
   );
-});
-
-test("a long label ends after a word, and never within a character", () => {
-  assert.equal(shortened("Close the roof\nbefore the first snow", 44), "Close the roof before the first snow");
-  assert.equal(shortened("word ".repeat(30), 44), `${"word ".repeat(8).trim()}…`);
-  assert.equal(shortened("👩‍🌾".repeat(50), 44), `${"👩‍🌾".repeat(44)}…`);
 });

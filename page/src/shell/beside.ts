@@ -2,10 +2,9 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { NodeDocument } from "../api/schema.ts";
-import { shortened } from "../land/labels.ts";
 import { space } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
-import { nameOf } from "./reading.ts";
+import { nameOf, shortened } from "./reading.ts";
 import { remembered } from "./remembered.ts";
 import { place } from "./route.ts";
 import { sidePane } from "./side_pane.ts";

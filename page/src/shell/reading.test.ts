@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nameOf, readable } from "./reading.ts";
+import { nameOf, readable, shortened } from "./reading.ts";
 
 test("a text is read without keys and signs", () => {
   assert.equal(readable("Ask [[anna-x7k2p|Anna]] or [[Ben]].\n![[roof.png|300]]"), "Ask Anna or Ben.\nroof.png");
@@ -11,4 +11,10 @@ test("a text is read without keys and signs", () => {
 test("each thought is called something", () => {
   assert.equal(nameOf({ label: "Bees in the [[Garden]]" }), "Bees in the Garden");
   assert.equal(nameOf({ label: "" }), "Untitled");
+});
+
+test("a long label ends after a word, and never within a character", () => {
+  assert.equal(shortened("Close the roof\nbefore the first snow", 44), "Close the roof before the first snow");
+  assert.equal(shortened("word ".repeat(30), 44), `${"word ".repeat(8).trim()}…`);
+  assert.equal(shortened("👩‍🌾".repeat(50), 44), `${"👩‍🌾".repeat(44)}…`);
 });

@@ -19,3 +19,15 @@ export function readable(text: string): string {
 export function nameOf({ label }: { label: string }): string {
   return readable(label) || texts.common.unnamed;
 }
+
+/** Cuts a label to a number of characters, if possible after a word. */
+export function shortened(label: string, longest: number): string {
+  const line = label.replace(/\s+/g, " ").trim();
+  const characters = [...new Intl.Segmenter().segment(line.slice(0, 8 * longest))].map((each) => each.segment);
+  if (characters.length <= longest) {
+    return characters.join("");
+  }
+  const cut = characters.slice(0, longest).join("");
+  const end = cut.lastIndexOf(" ");
+  return `${end > cut.length / 2 ? cut.slice(0, end) : cut}…`;
+}

@@ -2,10 +2,9 @@
 
 import { ask } from "../api/client.ts";
 import type { UndoDocument } from "../api/schema.ts";
-import { shortened } from "../land/labels.ts";
 import { texts } from "../texts/texts.ts";
 import { pressUndo, tell } from "./notice.tsx";
-import { nameOf } from "./reading.ts";
+import { nameOf, shortened } from "./reading.ts";
 
 const MOST_LETTERS = 40; // of a name in a question
 

@@ -15,10 +15,9 @@ import { Prec } from "@codemirror/state";
 import { type KeyBinding, keymap } from "@codemirror/view";
 import { ask } from "../api/client.ts";
 import type { LinkCompletion, NodeDocument } from "../api/schema.ts";
-import { shortened } from "../land/labels.ts";
 import { isSameTitle } from "../say/marks.ts";
 import { attempt } from "../shell/notice.tsx";
-import { readable } from "../shell/reading.ts";
+import { readable, shortened } from "../shell/reading.ts";
 import { texts } from "../texts/texts.ts";
 import { headingCompletions } from "./complete_headings.ts";
 
