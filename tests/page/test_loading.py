@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
+from tests.page.mind_maps import paste
 from tests.page.writing import body_of, open_note, put_note
 from tests.support.daemons.browser import keep_picture, signed_in, wait_until_idle
 from tests.support.daemons.daemons import Api, node_path
@@ -103,6 +104,27 @@ def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
         expect(page).to_have_title("Trash · Fractality")
         wait_until_idle(page)
         assert body_of(api, "pond") == "Still water."
+
+
+def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
+    """The browser makes them itself, also if no handler gets the key."""
+    put_note(api, "well", "Deep water.")
+    clipboard = ["clipboard-read", "clipboard-write"]
+    with signed_in(browser, api, permissions=clipboard) as page:
+        open_note(page, api, "well").click()
+        page.keyboard.press("Control+a")
+        held = []
+        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
+        with page.expect_request("**/palette-*.js"):
+            page.keyboard.press("Control+p")
+        page.keyboard.press("Control+x")
+        page.keyboard.press("Control+Backspace")
+        paste(page, "open\r\ntrash")
+        held[0].continue_()
+
+        expect(page.get_by_role("dialog").locator("input")).to_have_value("open trash")
+        wait_until_idle(page)
+        assert body_of(api, "well") == "Deep water."
 
 
 def test_a_click_ends_typing_ahead(browser, api):

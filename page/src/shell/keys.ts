@@ -27,6 +27,9 @@ export function followKeys(): () => void {
   const { signal } = listening;
   addEventListener("keydown", onKey, { signal });
   addEventListener("keydown", onKeyAhead, { signal, capture: true });
+  for (const type of ["paste", "cut", "beforeinput"]) {
+    addEventListener(type, onEditAhead, { signal, capture: true });
+  }
   addEventListener("pointerdown", takeTypedAhead, { signal }); // the field may never load
   return () => listening.abort();
 }
@@ -36,6 +39,15 @@ function onKeyAhead(event: KeyboardEvent): void {
   if (ahead !== null) {
     event.stopPropagation();
     onKey(event);
+  }
+}
+
+/** Nor may the browser edit there, as it does for Ctrl+Backspace. Pasted text is kept for the field. */
+function onEditAhead(event: Event): void {
+  if (ahead !== null) {
+    event.stopPropagation();
+    event.preventDefault();
+    ahead += (event as ClipboardEvent).clipboardData?.getData("text").replace(/\s+/g, " ") ?? "";
   }
 }
 
