@@ -31,6 +31,19 @@ See [[Harbour#Tides|tides]], [[Nowhere]] and [[#Below]].
 
 ## Below
 """
+# No timer can run between these edits. Returns the count of changed `href` attributes.
+TYPE_AT_ONCE = """async (text, count) => {
+  const { view } = text.cmTile.root;
+  let changes = 0;
+  const observer = new MutationObserver((records) => (changes += records.length));
+  observer.observe(text, { subtree: true, attributeFilter: ["href"] });
+  for (let typed = 0; typed < count; typed++) {
+    view.dispatch({ changes: { from: view.state.doc.length, insert: "x" } });
+    for (let turn = 0; turn < 5; turn++) await Promise.resolve();
+  }
+  observer.disconnect();
+  return changes;
+}"""
 
 
 def title(within, name):
@@ -81,6 +94,20 @@ def test_links_open_tabs_and_write_nothing(browser, api):
         text.press("Control+End")
         page.keyboard.type("End")
         expect_body(api, "trip", f"{LINKS}End")
+
+
+def test_typing_does_not_set_each_address_again(browser, api):
+    """The editor removes the addresses when it draws. They return after a pause."""
+    put_note(api, "index", "".join(f"- [[Page {n}]]\n" for n in range(10)) + "\nEnd")
+    with signed_in(browser, api) as page:
+        text = open_note(page, api, "index")
+        text.press("Control+End")
+        page.mouse.move(0, 0)
+        expect(text.locator("a[href]")).to_have_count(10)
+        wait_until_idle(page)
+
+        assert text.evaluate(TYPE_AT_ONCE, 20) <= 10
+        expect(text.locator("a[href]")).to_have_count(10)
 
 
 def test_back_returns_to_the_place_and_the_caret(browser, api):

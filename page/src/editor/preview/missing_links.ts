@@ -14,6 +14,8 @@ import { addressOfLink } from "./link_addresses.ts";
 import { note } from "./state.ts";
 import { partsOf } from "./targets.ts";
 
+const PAUSE_MS = 300;
+const ANCHORS = "a[data-target]";
 const LINKS = ".link[role=link]:not([data-web])";
 const LOOK = "color: var(--faint); text-decoration: underline dashed var(--faint) 1px;";
 
@@ -34,11 +36,18 @@ class MissingLinks {
     this.#checking = this.#checking.then(() => this.#check());
   });
   readonly #observer = new MutationObserver((records) => {
-    this.#address();
+    clearTimeout(this.#timer);
     if (records.some(({ attributeName }) => attributeName !== "href")) {
+      this.#address();
       this.#pace.want();
+    } else {
+      // Debounce: the next keystroke would remove the addresses again.
+      this.#addressInUse();
+      this.#timer = setTimeout(() => this.#address(), PAUSE_MS);
     }
   });
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #addressInUse = () => this.#address(`${ANCHORS}:is(:hover, :focus)`);
   readonly #stopEvents: () => void;
   /** No event tells of the notes in other spaces. */
   readonly #onFocus = () => sharedFolders.value.length > 0 && this.#checkAgain();
@@ -56,12 +65,15 @@ class MissingLinks {
       () => this.#checkAgain(),
     );
     addEventListener("focus", this.#onFocus);
+    view.contentDOM.addEventListener("pointerover", this.#addressInUse);
     queueMicrotask(() => this.#address());
   }
 
   destroy(): void {
-    const { root } = this.view;
+    const { root, contentDOM } = this.view;
     this.#observer.disconnect();
+    clearTimeout(this.#timer);
+    contentDOM.removeEventListener("pointerover", this.#addressInUse);
     this.#stopEvents();
     removeEventListener("focus", this.#onFocus);
     this.#pace.end();
@@ -69,11 +81,9 @@ class MissingLinks {
   }
 
   /** CodeMirror removes attributes that are not its own when it draws, so they are set again. */
-  #address(): void {
+  #address(selector = ANCHORS): void {
     const { dom, state, compositionStarted } = this.view;
-    for (const link of compositionStarted
-      ? []
-      : dom.querySelectorAll<HTMLElement>("a[data-target]")) {
+    for (const link of compositionStarted ? [] : dom.querySelectorAll<HTMLElement>(selector)) {
       const address = link.role === "link" ? this.addressOf(link, state.facet(note).key) : null;
       if (link.getAttribute("href") !== address && link.closest(".cm-editor") === dom) {
         address === null ? link.removeAttribute("href") : link.setAttribute("href", address);
