@@ -118,7 +118,7 @@ def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
         with page.expect_request("**/palette-*.js"):
             page.keyboard.press("Control+p")
         page.keyboard.press("Control+x")
-        page.keyboard.press("Control+Backspace")
+        page.keyboard.insert_text("é")  # as an emoji picker does, without a key
         paste(page, "open\r\ntrash")
         held[0].continue_()
 
