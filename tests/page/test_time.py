@@ -1,6 +1,7 @@
 """A person looks back: at the land as it was, and at what rises and falls."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 
 import pytest
 from playwright.sync_api import Browser, expect
@@ -16,6 +17,17 @@ from tests.support.daemons.browser import (
 from tests.support.daemons.daemons import Api
 from tests.support.daemons.weeks import weeks
 from tests.support.replicas.replicas import scratch_folder
+
+TEXT_EDGES = """(axis) => {
+    const { x, width } = axis.getBoundingClientRect();
+    const range = new Range();
+    return [width, [...axis.children].map((name) => {
+        range.selectNodeContents(name);
+        const { left, right } = range.getBoundingClientRect();
+        return [left - x, right - x];
+    })];
+}"""
+"""The width of an axis, and the left and right edge of each text on it."""
 
 
 @pytest.fixture(scope="module")
@@ -73,6 +85,30 @@ def test_ridges_and_patterns_are_said_in_words(
         rising = page.get_by_role("region", name="Rising")
         expect(rising.get_by_text("expected").first).to_be_visible()
         keep_picture(page, f"time-{colours}-{size[0]}")
+
+
+@pytest.mark.parametrize("screen", ["graph", "time"])
+def test_month_names_fit_on_any_day(browser: Browser, lived: Api, screen: str) -> None:
+    """A name starts at its month's first day, or as far right as it fits."""
+    with signed_in(browser, lived, (360, 740), timezone_id="UTC") as page:
+        open_address(page, f"{page.url}#/{screen}")
+        for today, days in {
+            "2025-10-01": {"August": 22, "September": 53, "October": 83},
+            "2025-12-04": {"October": 19, "November": 50, "December": 80},
+            "2025-11-23": {"September": 0, "October": 30, "November": 61},
+        }.items():
+            page.clock.set_fixed_time(f"{today}T12:00:00Z")
+            page.reload()
+            axis = page.locator(".time-months")
+            expect(axis.locator("span")).to_have_text(list(days))
+            keep_picture(page, f"time-months-{screen}-{today}")
+
+            width, names = axis.evaluate(TEXT_EDGES)
+
+            for day, (left, right) in zip(days.values(), names, strict=True):
+                wanted = min(width * day / 84, width - (right - left))
+                assert left == pytest.approx(wanted, abs=1), today
+            assert all(one[1] < other[0] for one, other in pairwise(names)), today
 
 
 def test_time_begins_empty(browser: Browser, api: Api) -> None:
