@@ -87,21 +87,28 @@ def test_ridges_and_patterns_are_said_in_words(
         keep_picture(page, f"time-{colours}-{size[0]}")
 
 
-@pytest.mark.parametrize("screen", ["graph", "time"])
-def test_month_names_fit_on_any_day(browser: Browser, lived: Api, screen: str) -> None:
-    """A name starts at its month's first day, or as far right as it fits."""
-    with signed_in(browser, lived, (360, 740), timezone_id="UTC") as page:
+@pytest.mark.parametrize(
+    ("screen", "window"), [("graph", 320), ("time", 320), ("time", 1001)]
+)
+def test_month_names_fit_on_any_day(
+    browser: Browser, lived: Api, screen: str, window: int
+) -> None:
+    """A name starts at its month's first day, or as far right as it fits.
+
+    The axis is shortest at 1,001 pixels, the narrowest window with two columns.
+    """
+    with signed_in(browser, lived, (window, 740), timezone_id="UTC") as page:
         open_address(page, f"{page.url}#/{screen}")
         for today, days in {
-            "2025-10-01": {"August": 22, "September": 53, "October": 83},
-            "2025-12-04": {"October": 19, "November": 50, "December": 80},
-            "2025-11-23": {"September": 0, "October": 30, "November": 61},
+            "2025-10-01": {"Aug": 22, "Sep": 53, "Oct": 83},
+            "2025-12-04": {"Oct": 19, "Nov": 50, "Dec": 80},
+            "2025-11-23": {"Sep": 0, "Oct": 30, "Nov": 61},
         }.items():
             page.clock.set_fixed_time(f"{today}T12:00:00Z")
             page.reload()
             axis = page.locator(".time-months")
             expect(axis.locator("span")).to_have_text(list(days))
-            keep_picture(page, f"time-months-{screen}-{today}")
+            keep_picture(page, f"time-months-{screen}-{window}-{today}")
 
             width, names = axis.evaluate(TEXT_EDGES)
 

@@ -673,7 +673,7 @@ export const de: Texts = {
     now: "Jetzt",
     backToNow: "Zurück zu heute",
     seeLand: "Diesen Tag im Graphen anzeigen",
-    month: (time) => new Date(time).toLocaleDateString("de", { month: "long" }),
+    month: (time) => new Date(time).toLocaleDateString("de", { month: "short" }),
     cameBack: (region, hasMore) => `Diese Woche warst du am aktivsten in ${region}${hasMore ? "," : "."}`,
     alsoTo: (region) => `und in ${region}.`,
     weeksOfAll: { title: "Deine Aktivität", more: "in den letzten zwölf Wochen." },

@@ -672,7 +672,7 @@ export const en = {
     now: "Now",
     backToNow: "Back to now",
     seeLand: "Show this day in the graph",
-    month: (time: string) => new Date(time).toLocaleDateString("en", { month: "long" }),
+    month: (time: string) => new Date(time).toLocaleDateString("en", { month: "short" }),
     cameBack: (region: string, hasMore: boolean) => `This week you were most active in ${region}${hasMore ? "," : "."}`,
     alsoTo: (region: string) => `and in ${region}.`,
     weeksOfAll: { title: "Your activity", more: "over the last twelve weeks." },
