@@ -34,6 +34,16 @@ _AFTER_ADDRESS: Final = ".,:;!?*_~]\"'"
 _INDENT: Final = re.compile(r"[ \t\xa0]++(?=\S)")
 _LINE_END: Final = re.compile(r"\r\n|[\r\n]")
 _TAB_WIDTH: Final = 4
+WORD_JOINER: Final = "\u2060"
+_COMMAND_START: Final = re.compile(
+    r"""(?:
+        <(?=\S)                            # Templater; HTML, which can be code
+      | :(?=:) | `(?!`) | ~~~(?!~)         # Dataview's fields and queries
+      | \((?=\() | \{(?=\{)                # Logseq's references and macros
+      | \\(?=[^\w\s]) | &(?=\#?\w+;) | %(?=%)  # ways to spell one of the above
+    )(?!\u2060)""",
+    re.VERBOSE,
+)
 
 
 def escaped(
@@ -61,6 +71,28 @@ def escaped(
     if starts_line and (before := _BEFORE_BLOCK_SIGN.match(line)):
         return f"{before[0]}\\{line[before.end() :]}"
     return line
+
+
+def without_commands(text: str) -> str:
+    """Break each command of an editor's plugin with an invisible word joiner.
+
+    A backslash would not do: Templater and Dataview also run the rendered text.
+    """
+    return _COMMAND_START.sub(rf"\g<0>{WORD_JOINER}", text)
+
+
+def escaped_foreign(
+    text: str,
+    *,
+    starts_line: bool = True,
+    ends_word: bool = True,
+    is_in_link: bool = False,
+) -> str:
+    """Return another person's text as one line that links, embeds and runs nothing."""
+    line = without_commands(" ".join(text.split()))
+    return escaped(
+        line, starts_line=starts_line, ends_word=ends_word, is_in_link=is_in_link
+    )
 
 
 def escaped_lines(text: str, *, has_hashtags: bool = False) -> str:

@@ -10,7 +10,6 @@ from aiohttp import web
 from consensus.collective.cells import SEARCHED
 from consensus.collective.voices import MAP_PRESETS
 from consensus.embedding.published_models import PUBLISHED
-from consensus.records.published_text import shown_text
 from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.limits import check_label
 from crdt.replica.replica import Replica
@@ -20,7 +19,9 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import NodeDocument, Request
 from daemon.circles.publishing import asking_map
 from daemon.circles.publishing.asking_map import MapRelay
+from daemon.circles.publishing.kept_nodes import kept_label
 from daemon.circles.publishing.publishing import EMBED_TIMEOUT_SECONDS
+from daemon.formats.escaping import without_commands
 from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
@@ -155,7 +156,7 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
     service, now_ms = call.service, call.service.wall_ms()
     thought = service.reader.node(call.path["key"]).key
     check_label(body.label)
-    label = shown_text(body.label)
+    label = kept_label(body.label)
     names = ("relay", "score", "circles", "people")
     figures = {name: getattr(body, name) for name in names} | {
         "as_of": format_time(now_ms)
@@ -198,12 +199,13 @@ def _votes_to_keep(found: FoundOnMap, label: str) -> dict[str, object]:
     if not found.holders:
         return {}
     holders = [
-        msgspec.structs.replace(n, name=shown_text(n.name), label=shown_text(n.label))
+        msgspec.structs.replace(n, name=kept_label(n.name), label=kept_label(n.label))
         for n in found.holders
     ]
+    label = without_commands(label)  # 0.8.0 kept it as it was
     on_label: list[FoundOnMap | HolderOfNode] = (
         [found]
-        if label == shown_text(found.label)
+        if label == kept_label(found.label)
         else [each for each in holders if each.label == label]
     )
     return {

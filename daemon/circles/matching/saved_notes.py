@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. Other people's text is escaped, so it links, embeds and tags nothing.
+1. Other people's text is escaped, so it links, embeds, tags and runs nothing.
 2. An update only inserts. A comment in the note lists the posts that it has had, so one
    that the person deleted does not come back.
 """
@@ -15,7 +15,7 @@ from typing import Final
 import msgspec
 
 from crdt.ids import CircleId
-from daemon.formats.escaping import escaped
+from daemon.formats.escaping import escaped_foreign
 
 _START: Final = "<!-- Fractality offers the posts that are not listed here."
 _COMMENT: Final = re.compile(
@@ -23,8 +23,6 @@ _COMMENT: Final = re.compile(
     re.MULTILINE,
 )
 _HEADING: Final = re.compile(r"^#{1,6} (.*)$", re.MULTILINE)
-_OF_PLUGINS: Final = re.compile(r"(?<=:):|(?<=\()\(|(?<=\{)\{")
-"""Fields of Dataview, and references and macros of Logseq."""
 _DEEPEST: Final = 6
 _POST_DIGITS: Final = 8
 
@@ -146,9 +144,7 @@ def _content(topic: SavedTopic) -> list[str]:
 
 
 def _quoted(post: QuotedPost) -> str:
-    lines = (
-        _escaped(each.strip()) for each in post.excerpt.splitlines() if each.strip()
-    )
+    lines = filter(None, map(escaped_foreign, post.excerpt.splitlines()))
     quote = "\n>\n".join(f"> {each}" for each in lines)
     alias = _inline(post.alias, ends_word=False)
     return f"**{alias}**: {_inline(post.title)}\n{quote}".rstrip()
@@ -160,9 +156,4 @@ def _comment(saved: SavedPosts) -> str:
 
 
 def _inline(text: str, *, ends_word: bool = True) -> str:
-    line = escaped(" ".join(text.split()), starts_line=False, ends_word=ends_word)
-    return _OF_PLUGINS.sub(r"\\\g<0>", line)
-
-
-def _escaped(line: str) -> str:
-    return _OF_PLUGINS.sub(r"\\\g<0>", escaped(line))
+    return escaped_foreign(text, starts_line=False, ends_word=ends_word)

@@ -11,6 +11,7 @@ Rules of this file:
 2. A label that the user has changed is never overwritten.
 3. An update writes only the values that differ. So two devices that see the same result
    make the same change.
+4. A label is another person's text, and can reach a file. So it runs no plugin.
 """
 
 from collections.abc import Iterable, Mapping
@@ -27,6 +28,7 @@ from crdt.graph.records import Node
 from crdt.ids import CircleId, NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.circles.publishing.placement import PlacedNode
+from daemon.formats.escaping import WORD_JOINER, without_commands
 
 NODE_TYPE: Final = "consensus"
 EDGE_TYPE: Final = "resonates"
@@ -85,13 +87,18 @@ def kept_key(consensus: bytes) -> NodeKey:
     return NodeKey(f"consensus-{consensus[:_KEY_BYTES].hex()}")
 
 
+def kept_label(published: str) -> str:
+    return without_commands(shown_text(published))
+
+
 def add_command(circle: CircleId, consensus: ConsensusSummary) -> AddNode:
     """Return the command that adds a consensus node to the graph."""
+    label = kept_label(consensus.label)
     return AddNode(
         key=kept_key(consensus.key),
-        label=shown_text(consensus.label),
+        label=label,
         type=NODE_TYPE,
-        metadata={_CIRCLE: circle.hex(), **_metadata(consensus)},
+        metadata={_CIRCLE: circle.hex(), **_metadata(consensus, label)},
     )
 
 
@@ -132,9 +139,11 @@ def update_command(
     if key is None:
         return _patch(node, None, {_STATUS: FADED})
     consensus = present[key]
-    is_label_ours = node.label == node.metadata.get(_LABEL)
-    label = shown_text(consensus.label) if is_label_ours else None
-    return _patch(node, label, _metadata(consensus))
+    label, former = kept_label(consensus.label), node.metadata.get(_LABEL)
+    if former == label.replace(WORD_JOINER, ""):
+        label = former  # a device with 0.8.0 would change it back, without end
+    is_label_ours = node.label == former
+    return _patch(node, label if is_label_ours else None, _metadata(consensus, label))
 
 
 def kept_nodes(reader: GraphReader, circle: CircleId) -> list[KeptNode]:
@@ -165,10 +174,10 @@ def existing(reader: GraphReader, keys: Iterable[NodeKey]) -> list[NodeKey]:
     return found
 
 
-def _metadata(consensus: ConsensusSummary) -> dict[str, Any]:
+def _metadata(consensus: ConsensusSummary, label: str) -> dict[str, Any]:
     return {
         _CONSENSUS: consensus.key.hex(),
-        _LABEL: shown_text(consensus.label),
+        _LABEL: label,
         _STATUS: consensus.status,
         "resonance_score": consensus.score / 10_000,
         "contributor_count": consensus.contributor_count,

@@ -1,6 +1,7 @@
 """Writes the note that lists what needs attention at the top of a vault.
 
 Rule: a file of that name is replaced or removed only if it begins with `HEADER`.
+Names, causes and the sides of conflicts may come from other people, so all are escaped.
 """
 
 import posixpath
@@ -12,7 +13,7 @@ from urllib.parse import quote
 import msgspec
 
 from crdt.store.sources.notes_folders import content_digest
-from daemon.formats.escaping import escaped, link_text
+from daemon.formats.escaping import escaped_foreign
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes.folders.note_paths import STATUS_NOTE
 from daemon.notes.folders.notes_disk import disk_at
@@ -54,18 +55,18 @@ def status_text(
     if conflicts:
         lines += "## Conflicts", "", _RESOLVING, ""
         for each in conflicts:
-            name = link_text(each.name)
+            name = escaped_foreign(each.name, starts_line=False, is_in_link=True)
             target = each.path and quote(posixpath.join(".", each.path))
             lines.append(
-                f"- [{name}]({target})" if target else f"- {_plain(each.name)}"
+                f"- [{name}]({target})" if target else f"- {escaped_foreign(each.name)}"
             )
             lines += (f"    - {_side(side)}" for side in each.sides or ())
         lines.append("")
     if problems:
         lines += "## Needs attention", ""
         for problem in problems:
-            lines.append(f"- {_plain(problem.title)}: {_plain(problem.cause)}")
-            lines += [f"    - {_plain(problem.fix)}"] if problem.fix else []
+            lines.append("- " + escaped_foreign(f"{problem.title}: {problem.cause}"))
+            lines += [f"    - {escaped_foreign(problem.fix)}"] if problem.fix else []
         lines.append("")
     return "\n".join([*lines, f"[Open Fractality]({url}/)", ""])
 
@@ -92,9 +93,4 @@ def write_status(vault: Path, text: str | None) -> None:
 
 def _side(text: str) -> str:
     short = text[:_SIDE_CHARACTERS] + "…" * (len(text) > _SIDE_CHARACTERS)
-    return _plain(short) or "*nothing*"
-
-
-def _plain(text: str) -> str:
-    """Names and sides may come from other people: they link and embed nothing."""
-    return escaped(" ".join(text.split()))
+    return escaped_foreign(short) or "*nothing*"

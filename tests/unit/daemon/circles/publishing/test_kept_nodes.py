@@ -144,3 +144,14 @@ def test_aliases_in_a_circle_end() -> None:
     """Keys that name each other as heirs lead nowhere, and soon."""
     assert successor(KEY, {}, {KEY: LATER, LATER: KEY}) is None
     assert successor(KEY, {LATER: None}, {KEY: LATER, LATER: KEY}) == LATER
+
+
+def test_a_label_is_not_rewritten_only_to_disarm_it():
+    """A device with 0.8.0 writes labels as they are, and would write it back."""
+    summary = replace(SUMMARY, label="std::vector")
+    old = node(
+        label=summary.label, metadata={**node().metadata, "label": summary.label}
+    )
+
+    assert updated(old, {KEY: summary}) is None
+    assert patched(node(), updated(node(), {KEY: summary})).label == "std:\u2060:vector"
