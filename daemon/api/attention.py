@@ -10,14 +10,13 @@ from aiohttp import web
 
 from crdt.errors import StoreError
 from crdt.store.phones import Phone
-from crdt.store.programs import Program
 from daemon.api.attention_shapes import AttentionDocument, attention_document
 from daemon.api.attention_sources import (
     conflict_attention,
     stored_attention,
     sync_attention,
 )
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import ScopedCall, json_response, route
 from daemon.api.service import Service
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.membership_report import membership_attention
@@ -48,19 +47,20 @@ class AttentionList(msgspec.Struct, frozen=True):
     programs="read",
     phones=True,
 )
-async def list_attention(call: Call) -> web.Response:
+async def list_attention(call: ScopedCall) -> web.Response:
     """Return the entries of all spaces, or of the one that the request names."""
     return json_response(AttentionList(await attention_documents(call)))
 
 
-async def attention_documents(call: Call) -> list[AttentionDocument]:
+async def attention_documents(call: ScopedCall) -> list[AttentionDocument]:
     """Return the list as the caller may see it."""
     service, holder = call.service, call.holder
     own = service.space if service.is_shared else None
-    if isinstance(holder, Program):  # no names of devices, folders or other nodes
+    if not isinstance(service, Service):  # a program learns no names
         found = [*sync_attention(service)]
         if own is not None:
-            found += membership_attention(service.coordinator.person, own, service)
+            person = service.coordinator.person
+            found += membership_attention(person, own, person.opened(own))
         levels = sorted({e.level for e in found} - {"notice"}, key=_LEVELS.index)
         hidden = [Attention(level, "space", "", _HIDDEN) for level in levels[:1]]
         return [attention_document(each, own, None) for each in hidden]

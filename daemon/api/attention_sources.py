@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Iterator
 from typing import Final
 
 from crdt.graph.origin import item_in
-from daemon.api.service import Service
+from daemon.api.service import ScopedService
 from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
 from daemon.sync.devices.status import Removed, SyncPaused, explain
@@ -22,7 +22,7 @@ _SYNCING: Final = Message("attention.syncing", "changes are on their way")
 _MOST_CONFLICTS: Final = 100
 
 
-def sync_attention(service: Service) -> Iterator[Attention]:
+def sync_attention(service: ScopedService) -> Iterator[Attention]:
     """Yield what keeps changes from arriving. This reads only memory."""
     if service.devices.is_paused:
         yield Attention("problem", "space", "", *explain(SyncPaused(is_here=True)))
@@ -37,7 +37,7 @@ def sync_attention(service: Service) -> Iterator[Attention]:
         yield from _notes_folder(folder)
 
 
-async def stored_attention(service: Service) -> AsyncIterator[Attention]:
+async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
     """Yield the erasures, and what would keep a backup from helping."""
     if count := await service.read(lambda reader: reader.pending_erasures()):
         cause = Message(
@@ -82,7 +82,7 @@ async def stored_attention(service: Service) -> AsyncIterator[Attention]:
             yield Attention("notice", "backup", "", cause, fix)
 
 
-async def conflict_attention(service: Service) -> list[Attention]:
+async def conflict_attention(service: ScopedService) -> list[Attention]:
     """Return the first notes with conflicts."""
     found = await service.read(lambda reader: reader.conflicts(limit=_MOST_CONFLICTS))
     names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in found}
@@ -93,7 +93,7 @@ async def conflict_attention(service: Service) -> list[Attention]:
     ]
 
 
-def _devices(service: Service) -> Iterator[Attention]:
+def _devices(service: ScopedService) -> Iterator[Attention]:
     view = service.mesh.view
     for each in service.devices.others():
         kind: AttentionKind = "relay" if view.is_relay(each.device) else "device"
@@ -107,7 +107,7 @@ def _devices(service: Service) -> Iterator[Attention]:
             yield Attention("waiting", kind, each.name, cause, each.fix)
 
 
-def _shared_folders(service: Service) -> Iterator[Attention]:
+def _shared_folders(service: ScopedService) -> Iterator[Attention]:
     for each in service.peering.folders.reports():
         if each.cause == ABSENT and service.devices.state() == "synced":
             # A stick is unplugged most of the time, and no device waits for it.

@@ -2,7 +2,6 @@
 
 import os
 import re
-from functools import partial
 from http import HTTPStatus
 from typing import Final
 
@@ -20,7 +19,7 @@ from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import decode_number, encode_cursor
 from daemon.api.paging import page_of
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.service import Service
 from daemon.attachments.described import (
     UNKNOWN_TYPE,
@@ -31,6 +30,7 @@ from daemon.attachments.described import (
     hash_of,
     safe_type,
 )
+from daemon.attachments.granted_files import GrantedFiles
 from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_key
@@ -140,7 +140,7 @@ def _document(service: Service, file: FileHash) -> FileDocument | None:
     programs="write",
     is_idempotent=True,
 )
-async def put_file(call: Call) -> web.Response:
+async def put_file(call: ScopedCall) -> web.Response:
     """Store a file; return what a node of type `file` says about it."""
     request = call.request
     added = await _add(call)
@@ -148,7 +148,7 @@ async def put_file(call: Call) -> web.Response:
     return json_response(described, HTTPStatus.CREATED)
 
 
-async def _add(call: Call) -> WantedFile:
+async def _add(call: ScopedCall) -> WantedFile:
     """Store the file in a request; refuse it at once if it announces too much."""
     call.service.owner.check_writable()
     if (call.request.content_length or 0) > MAX_FILE_BYTES:
@@ -169,7 +169,7 @@ async def _add(call: Call) -> WantedFile:
     {200: shapes.AttachedList},
     programs="read",
 )
-async def list_attached(call: Call, query: AttachedQuery) -> web.Response:
+async def list_attached(call: ScopedCall, query: AttachedQuery) -> web.Response:
     """Return the files that are attached to a thought."""
     key, after = call.path["key"], decode_number(query.cursor)
     found = await call.service.read(
@@ -191,7 +191,7 @@ async def list_attached(call: Call, query: AttachedQuery) -> web.Response:
     stream="application/octet-stream",
     programs="write",
 )
-async def post_attached(call: Call, query: AttachQuery) -> web.Response:
+async def post_attached(call: ScopedCall, query: AttachQuery) -> web.Response:
     """Store a file and attach it to a thought; 200 says that it had it already."""
     thought, name = call.service.reader.node(call.path["key"]), query.name
     if not name.strip():
@@ -206,14 +206,17 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     metadata = file_metadata(added, kind)
     node = AddNode(key, name, FILE_TYPE, metadata, thought.network)
     edge = PutEdge(thought.key, key, ATTACHED)
-    attach = partial(call.service.files.attach, node, edge, os.urandom(REQUEST_BYTES))
-    if origin_of(thought) is None or isinstance(call.holder, Program):
-        is_new = await attach()
+    files, step = call.service.files, os.urandom(REQUEST_BYTES)
+    if origin_of(thought) is None or isinstance(files, GrantedFiles):
+        is_new = await files.attach(node, edge, step)
     else:
         from daemon.notes.folders.graph.attached_files import placing_new_file
 
-        is_new = await attach(
-            lambda each: placing_new_file(each, key, name, thought.key)
+        is_new = await files.attach(
+            node,
+            edge,
+            step,
+            lambda each: placing_new_file(each, key, name, thought.key),
         )
     call.shown.add(key)
     described = describe(added, kind)
@@ -223,7 +226,7 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     return json_response(document, HTTPStatus.CREATED if is_new else HTTPStatus.OK)
 
 
-def key_of_file(call: Call, name: str, file: FileHash) -> str:
+def key_of_file(call: ScopedCall, name: str, file: FileHash) -> str:
     """Return the key for a file: the same if a person attaches it again so named."""
     key = new_key(name, file[:END_BYTES])
     if not isinstance(call.holder, Program):  # it may not see each node
@@ -254,7 +257,7 @@ def _attached(node: Node) -> shapes.AttachedFile | None:
     programs="read",
     phones=True,
 )
-async def get_file(call: Call) -> web.StreamResponse:
+async def get_file(call: ScopedCall) -> web.StreamResponse:
     """Return the bytes of a file, or a range of them."""
     files, hash_ = call.service.files, hash_of(call.path["hash"])
     described = await files.find(hash_)

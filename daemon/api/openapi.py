@@ -13,7 +13,7 @@ from aiohttp import web
 from daemon.api import openapi_texts as texts
 from daemon.api.field_docs import field_docs, structs_in
 from daemon.api.problems import CONTENT_TYPE, Problem
-from daemon.api.routing import Call, Route, route
+from daemon.api.routing import Route, ScopedCall, route
 from daemon.core.writer.event_log import EventsLost
 from fractality_client.events import Event
 
@@ -42,7 +42,7 @@ class EventData(Event, frozen=True, kw_only=True):
     {200: "application/json"},
     programs="read",
 )
-async def get_openapi(call: Call) -> web.Response:
+async def get_openapi(call: ScopedCall) -> web.Response:
     """Return the OpenAPI document."""
     document = await asyncio.to_thread(call.service.openapi)
     return web.Response(body=document, content_type="application/json")

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from crdt.ids import AuthorKey
-from daemon.api.routing import Call
+from daemon.api.routing import ScopedCall
 from daemon.circles.members.circle import Circle
 from fractality_client.shapes import CirclePost, PostMatch
 
@@ -23,7 +23,7 @@ class NoteMatches(msgspec.Struct, frozen=True):
     saved_from: str | None
 
 
-async def note_matches(call: Call, circle: str | None) -> NoteMatches:
+async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
     """Return the matches of the note that the path names."""
     key = call.service.reader.node(call.path["key"]).key
     items, pending, causes = list[PostMatch](), 0, list[str | None]()
@@ -59,7 +59,7 @@ def match_document(circle: Circle, match: "NoteMatch") -> PostMatch:
     return PostMatch(post_document(circle, match.post), round(match.score, 4))
 
 
-def chosen_circles(call: Call, named: str | None) -> list[Circle]:
+def chosen_circles(call: ScopedCall, named: str | None) -> list[Circle]:
     """Return the named circle, or else all that the person is in."""
     circles = call.service.circles
     if named is not None:

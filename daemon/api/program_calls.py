@@ -7,15 +7,14 @@ routes. Routes for programs say so themselves (`Route.programs`).
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from typing import Any
 
 from aiohttp import web
-from msgspec.structs import replace
+from msgspec.structs import asdict
 
 from crdt.store.programs import Program
 from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWriter
 from daemon.access.programs import NotGrantedError, ProgramRight
-from daemon.api.service import Service
+from daemon.api.service import ScopedService, Service
 from daemon.attachments.granted_files import GrantedFiles
 from daemon.notes.link_tracking.scoped_links import ScopedLinks
 from fractality_client.messages import Message
@@ -26,7 +25,7 @@ async def serve_program(
     service: Service,
     request: web.Request,
     needed: ProgramRight | None,
-    answer: Callable[[Service, set[str]], Awaitable[web.StreamResponse]],
+    answer: Callable[[ScopedService, set[str]], Awaitable[web.StreamResponse]],
     *,
     is_endless: bool,
 ) -> web.StreamResponse:
@@ -95,32 +94,22 @@ def check_right(program: Program, needed: ProgramRight | None) -> None:
 
 
 @asynccontextmanager
-async def seen_by(service: Service, program: Program) -> AsyncIterator[Service]:
+async def seen_by(service: Service, program: Program) -> AsyncIterator[ScopedService]:
     """Yield the service as a program sees it: with the nodes of its scope only."""
     loop, threads = asyncio.get_running_loop(), service.access.threads
     reader = await loop.run_in_executor(
         threads, service.access.open_reader, program.scope
     )
-    # These have only what routes for programs use. If a route uses more, it fails.
-    files: Any = GrantedFiles(
-        service.files, reader, service.access.sent_files[program.id]
-    )
-    links: Any = ScopedLinks(service.wikilinks, service.owner, program.scope)
-    owner: Any = ProgramWriter(service.owner, reader, files, links.write)
-    meaning: Any = ProgramMeaning(service.meaning, reader)
-    events: Any = ProgramEvents(service.events, reader, program.id)
+    files = GrantedFiles(service.files, reader, service.access.sent_files[program.id])
+    links = ScopedLinks(service.wikilinks, service.owner, program.scope)
+    seen = ScopedService(**asdict(service))
+    seen.reader = seen.slow_reader = reader
+    seen.threads, seen.files, seen.wikilinks = threads, files, links
+    seen.owner = ProgramWriter(service.owner, reader, files, links.write)
+    seen.meaning = ProgramMeaning(service.meaning, reader)
+    seen.events = ProgramEvents(service.events, reader, program.id)
     try:
-        yield replace(
-            service,
-            reader=reader,
-            slow_reader=reader,
-            threads=threads,
-            owner=owner,
-            meaning=meaning,
-            events=events,
-            files=files,
-            wikilinks=links,
-        )
+        yield seen
     finally:
         # In the same thread, after what a cancelled request still reads there.
         threads.submit(reader.__exit__)

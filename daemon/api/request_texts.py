@@ -7,11 +7,11 @@ from aiohttp import hdrs, web
 
 from crdt.ids import MAX_BODY_BYTES
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, read_limited
+from daemon.api.routing import ScopedCall, read_limited
 from fractality_client.messages import Message
 
 
-async def read_text(call: Call) -> str:
+async def read_text(call: ScopedCall) -> str:
     """Return the text in a request. Generated clients may send it as a JSON string.
 
     Anything else is the text itself, even if it is declared as JSON: some clients

@@ -10,7 +10,7 @@ import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping
 from http import HTTPStatus
-from typing import Any, Final, Literal, TypeAlias
+from typing import Any, Concatenate, Final, Literal, TypeAlias, overload
 from urllib.parse import unquote_to_bytes
 
 import msgspec
@@ -27,7 +27,7 @@ from daemon.api import origins, program_calls
 from daemon.api.credentials import check_access, check_space
 from daemon.api.page import refusal_page
 from daemon.api.problems import NAMED_SPACE, ProblemError, problem_response
-from daemon.api.service import Service
+from daemon.api.service import ScopedService, Service
 from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.core.faults import decoding_fault, places
 from daemon.core.home.space_commands import with_space
@@ -40,10 +40,10 @@ MAX_BODY_BYTES: Final = 256 * 1024
 _BROKEN_ESCAPE: Final = re.compile("%(?![0-9A-Fa-f]{2})")
 
 
-class Call(msgspec.Struct, frozen=True):
-    """One request that has passed all checks."""
+class ScopedCall(msgspec.Struct, frozen=True):
+    """One request that has passed all checks, and may be a program's."""
 
-    service: Service
+    service: ScopedService
     request: web.Request
     path: Mapping[str, str]
     holder: Holder | None
@@ -52,9 +52,18 @@ class Call(msgspec.Struct, frozen=True):
     """The keys of the nodes in the response, for the activity log of programs."""
 
 
+class Call(ScopedCall, frozen=True):
+    """One request that has passed all checks, and is not a program's."""
+
+    service: Service
+
+
 _Handle: TypeAlias = Callable[[web.Request], Awaitable[web.StreamResponse]]
 Handler: TypeAlias = Callable[..., Awaitable[web.StreamResponse]]
 """Takes a `Call`, and `query` or `body` or both if it needs them."""
+ScopedHandler: TypeAlias = Callable[
+    Concatenate[ScopedCall, ...], Awaitable[web.StreamResponse]
+]
 
 
 class Route(msgspec.Struct, frozen=True):
@@ -96,6 +105,36 @@ class Route(msgspec.Struct, frozen=True):
     """Whether a browser must confirm the recovery phrase first. Scripts need not."""
 
 
+@overload
+def route(
+    request: str,
+    summary: str,
+    answers: Mapping[int, Any],
+    *,
+    stream: str | None = None,
+    takes_ticket: bool = False,
+    programs: ProgramRight,
+    phones: bool = False,
+    is_idempotent: bool = False,
+    max_body_bytes: int = MAX_BODY_BYTES,
+) -> Callable[[ScopedHandler], Route]: ...
+
+
+@overload
+def route(
+    request: str,
+    summary: str,
+    answers: Mapping[int, Any],
+    *,
+    stream: str | None = None,
+    needs_token: bool = True,
+    takes_ticket: bool = False,
+    phones: bool = False,
+    is_idempotent: bool = False,
+    max_body_bytes: int = MAX_BODY_BYTES,
+) -> Callable[[Handler], Route]: ...
+
+
 def route(
     request: str,
     summary: str,
@@ -113,6 +152,8 @@ def route(
 
     The annotations of its parameters `query` and `body` define what a request may
     contain. If the handler reads the body itself, `stream` is its media type.
+
+    A route for `programs` takes a `ScopedCall`, so the type checker knows its limits.
     """
     method, path = request.split()
 
@@ -179,7 +220,10 @@ def aiohttp_handler(
     takes_query = "query" in route.handler.__annotations__
 
     async def answer(
-        seen: Service, shown: set[str], request: web.Request, holder: Holder | None
+        seen: ScopedService,
+        shown: set[str],
+        request: web.Request,
+        holder: Holder | None,
     ) -> web.StreamResponse:
         query = without_query
         if query is None or "?" in request.raw_path:
@@ -187,7 +231,10 @@ def aiohttp_handler(
         given = {"query": query} if takes_query else {}
         if decode is not None:
             given["body"] = await _decoded_body(request, decode, route.max_body_bytes)
-        call = Call(seen, request, request.match_info, holder, shown)
+        rest = request, request.match_info, holder, shown
+        call = (
+            Call(seen, *rest) if isinstance(seen, Service) else ScopedCall(seen, *rest)
+        )
         return await route.handler(call, **given)
 
     async def handle(request: web.Request) -> web.StreamResponse:

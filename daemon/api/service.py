@@ -19,9 +19,11 @@ from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
 from daemon.access.phone_server.server import PhoneServer
+from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWriter
 from daemon.access.token_requests import TokenRequests
 from daemon.api.streaming import Turns
 from daemon.attachments.attachments import Attachments
+from daemon.attachments.granted_files import GrantedFiles
 from daemon.circles.consensus.vector_checks import CheckStatus
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.bridge import Bridge
@@ -38,6 +40,7 @@ from daemon.embeddings.meaning import Meaning
 from daemon.embeddings.model_downloads import ModelDownloads
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.link_tracking.link_reader import LinkReader
+from daemon.notes.link_tracking.scoped_links import ScopedLinks
 from daemon.notes.link_tracking.wikilinks import Wikilinks
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
@@ -99,8 +102,11 @@ class Peering(msgspec.Struct, frozen=True):
     handover: Handover
 
 
-class Service(ServedHome, kw_only=True):
-    """The parts of a running daemon that the handlers use, for one space."""
+class ScopedService(ServedHome, kw_only=True):
+    """The parts of a running daemon for one space, as any caller may get them.
+
+    For a program, five of them are stand-ins that keep to its scope.
+    """
 
     is_shared: bool
     """Whether it is a shared space. Then `home` is its folder in the home."""
@@ -114,10 +120,10 @@ class Service(ServedHome, kw_only=True):
     """The same for all spaces."""
     identity: Identity
     key_source: KeySource
-    owner: Owner
+    owner: Owner | ProgramWriter
     live_bodies: LiveBodies
-    files: Attachments
-    meaning: Meaning
+    files: Attachments | GrantedFiles
+    meaning: Meaning | ProgramMeaning
     use_present_model: Callable[[], Awaitable[str | None]]
     """Lets search use the model that the settings name now; returns that name."""
     wanted_model: Callable[[], str | None]
@@ -133,11 +139,11 @@ class Service(ServedHome, kw_only=True):
     """Returns what compares notes with circles; the first call starts it."""
     checks: Callable[[CircleId], CheckStatus]
     """Returns how many contributions of a circle are checked."""
-    events: EventLog
+    events: EventLog | ProgramEvents
     peering: Peering
     phones: PhoneServer
     notes_folders: NotesFolders
-    wikilinks: Wikilinks
+    wikilinks: Wikilinks | ScopedLinks
     link_reader: LinkReader
     openapi: Callable[[], bytes]
     """Returns the OpenAPI document; the first call generates it."""
@@ -174,20 +180,6 @@ class Service(ServedHome, kw_only=True):
         """Return the person's recovery phrase, None once it is confirmed."""
         return (self.personal or self).reader.unconfirmed_phrase()
 
-    def other_spaces(self) -> "list[Service]":
-        """Return the daemon's other spaces that are open."""
-        found = (self.personal or self, *self.spaces.opened)
-        return [each for each in found if each is not self]
-
-    def covered_spaces(self) -> "list[Service]":
-        """Return a shared space alone, or the personal one with all that are open."""
-        return [self] if self.is_shared else [self, *self.spaces.opened]
-
-    def end_streams(self) -> None:
-        """End what would keep the server from stopping."""
-        for each in (self, *self.spaces.opened):
-            each.live_bodies.stop()
-
     @property
     def mesh(self) -> Mesh:
         """The links and sessions with the person's other devices."""
@@ -206,3 +198,27 @@ class Service(ServedHome, kw_only=True):
     def store_bytes(self) -> int:
         """Return the size of the store's files."""
         return sum(path.stat().st_size for path in self.home.glob(f"{DATABASE_NAME}*"))
+
+
+class Service(ScopedService, kw_only=True):
+    """The parts of a running daemon for one space, without a program's scope."""
+
+    owner: Owner
+    files: Attachments
+    meaning: Meaning
+    events: EventLog
+    wikilinks: Wikilinks
+
+    def other_spaces(self) -> "list[Service]":
+        """Return the daemon's other spaces that are open."""
+        found = (self.personal or self, *self.spaces.opened)
+        return [each for each in found if each is not self]
+
+    def covered_spaces(self) -> "list[Service]":
+        """Return a shared space alone, or the personal one with all that are open."""
+        return [self] if self.is_shared else [self, *self.spaces.opened]
+
+    def end_streams(self) -> None:
+        """End what would keep the server from stopping."""
+        for each in (self, *self.spaces.opened):
+            each.live_bodies.stop()

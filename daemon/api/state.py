@@ -29,7 +29,7 @@ from daemon.api.graph.changes import program_of
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import NAMED_SPACE, ProblemError
 from daemon.api.remnants import trash_notice
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.streaming import watch_connection
 from daemon.core import metrics
 from daemon.core.event_loop import longest_stall_seconds
@@ -306,7 +306,7 @@ async def get_metrics(call: Call) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_events(call: Call) -> web.StreamResponse:
+async def get_events(call: ScopedCall) -> web.StreamResponse:
     """Stream events as they happen, until the client disconnects.
 
     The stream begins with an `id`. Send the last one as `Last-Event-ID` to resume it.
@@ -340,7 +340,9 @@ async def get_events(call: Call) -> web.StreamResponse:
     return response
 
 
-async def _with_stored_events(call: Call, numbered: Numbered) -> Sequence[Numbered]:
+async def _with_stored_events(
+    call: ScopedCall, numbered: Numbered
+) -> Sequence[Numbered]:
     """Return an event, or what the store has of those that a restart has dropped."""
     lost, last = numbered.event, numbered.number
     if numbered.gap is None or not isinstance(lost, EventsLost):
@@ -367,7 +369,7 @@ async def _keep_alive(response: web.StreamResponse) -> None:
         await response.write(b": still here\n\n")
 
 
-def _event(call: Call, number: int, event: Any) -> bytes:
+def _event(call: ScopedCall, number: int, event: Any) -> bytes:
     if isinstance(event, EventsLost):
         data = msgspec.json.encode(event)
         return b"event: lost\ndata: " + data + b"\n\n"

@@ -1,6 +1,7 @@
 """Limits a program to the attachments of the thoughts that it may use."""
 
 from collections.abc import AsyncIterator
+from typing import Final
 
 import msgspec
 
@@ -30,12 +31,13 @@ class GrantedFiles:
         `sent` has the hashes of the files that it has stored, and gets further ones.
         """
         self._sent = sent
-        self._files = files
+        self.unscoped: Final = files
+        """For work of which the program sees nothing."""
         self._reader = reader
 
     async def add(self, chunks: AsyncIterator[bytes]) -> WantedFile:
         """Store a file, see `Attachments`."""
-        added = await self._files.add(chunks)
+        added = await self.unscoped.add(chunks)
         self._sent.add(added.hash)
         return added
 
@@ -49,7 +51,7 @@ class GrantedFiles:
             return True
         file = hash_of(described.hash)
         if file not in self._sent and not self._is_granted(file):
-            await self._files.follow_up()  # a granted node may be just new
+            await self.unscoped.follow_up()  # a granted node may be just new
         return file in self._sent or self._is_granted(file)
 
     def _described_by(self, command: Executable) -> DescribedFile | None:
@@ -83,25 +85,25 @@ class GrantedFiles:
                 "program.key_taken", "This key is used already. Choose another one."
             )
             raise ConflictError(message)
-        return await self._files.attach(file, to, request)
+        return await self.unscoped.attach(file, to, request)
 
     def read(self, file: WantedFile, start: int, end: int) -> AsyncIterator[bytes]:
         """Yield bytes of a file that `find` has found."""
-        return self._files.read(file, start, end)
+        return self.unscoped.read(file, start, end)
 
     async def find(self, file: FileHash) -> DescribedFile | None:
         """Return what the graph says about a file, None if it is not granted.
 
         A file is granted if its node is, or a thought to which it is attached.
         """
-        described = await self._files.find(file)
+        described = await self.unscoped.find(file)
         if not self._is_granted(file):
-            await self._files.follow_up()  # a granted node may be just new
+            await self.unscoped.follow_up()  # a granted node may be just new
         return described if self._is_granted(file) else None
 
     def _is_granted(self, file: FileHash) -> bool:
         reader = self._reader
         return any(
             reader.has(node) or reader.is_attached(node, ATTACHED)
-            for node in self._files.references.nodes(file)
+            for node in self.unscoped.references.nodes(file)
         )

@@ -225,6 +225,21 @@ def test_a_move_keeps_links_outside_but_does_not_count_them(vault):
     vault.has("SECRET/Outer.md", "[[New]]\n")
 
 
+@pytest.mark.parametrize("scope", [{}, {"folders": ["Cards"]}], ids=["all", "folder"])
+def test_a_canvas_follows_the_move_of_a_program(vault, scope):
+    """Also one outside its scope, which is not counted."""
+    old, new, board = (f"{each} {next(NUMBERS)}" for each in ("Old", "New", "Board"))
+    moved = vault.write(f"Cards/{old}.md", "Old.\n")
+    cards = '{"nodes": [{"id": "a", "type": "file", "file": "Cards/%s.md"}]}'
+    vault.write(f"SECRET/{board}.canvas", cards % old)
+    program = vault.program(write=True, **scope)
+
+    move = program.request("POST", "/v1/tree/move", {"keys": [moved], "name": new})
+
+    assert (move.status, move.document["texts"]) == (200, 0 if scope else 1)
+    vault.has(f"SECRET/{board}.canvas", cards % new)
+
+
 def test_a_move_writes_no_hidden_path_into_a_link(vault):
     """To keep its meaning, `[[Plan]]` would become `[[SECRET/Plan]]`."""
     asking = vault.write("Probe/Asking.md", "[[Plan]]\n")

@@ -16,7 +16,7 @@ from crdt.errors import InvalidError, StoreError
 from crdt.graph.scope import NodeScope
 from crdt.store.programs import Program, ProgramUse, read_uses
 from daemon.api.graph.vaults import tree_path
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from daemon.core.home.home import forget_program_token, keep_program_token
 from daemon.core.home.space_folders import home_of
@@ -150,7 +150,7 @@ class AccessDocument(msgspec.Struct, frozen=True):
     {200: AccessDocument},
     programs="read",
 )
-async def get_access(call: Call) -> web.Response:
+async def get_access(call: ScopedCall) -> web.Response:
     """Return what the sender of this request may do."""
     holder = call.holder
     if not isinstance(holder, Program):

@@ -21,7 +21,7 @@ from daemon.api.post_documents import (
     note_matches,
     post_document,
 )
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 
 if TYPE_CHECKING:
     from daemon.circles.matching.comparison import NoteMatch
@@ -34,7 +34,9 @@ if TYPE_CHECKING:
     programs="matches",
     phones=True,
 )
-async def list_note_matches(call: Call, query: shapes.NoteMatchesQuery) -> web.Response:
+async def list_note_matches(
+    call: ScopedCall, query: shapes.NoteMatchesQuery
+) -> web.Response:
     """Return what other members wrote about the subject of a note."""
     found = msgspec.structs.asdict(await note_matches(call, query.circle))
     return json_response(shapes.NoteMatchList(**found))

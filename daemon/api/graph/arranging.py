@@ -21,7 +21,9 @@ from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
 from daemon.api.graph.vaults import foreign_files, keeping_links
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.granted_files import GrantedFiles
 from daemon.attachments.in_threads import AttachmentsInThreads
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
@@ -142,13 +144,13 @@ class PlaceChoice(shapes.Request, frozen=True):
     programs="write",
     phones=True,
 )
-async def post_move(call: Call, body: MoveContent) -> web.Response:
+async def post_move(call: ScopedCall, body: MoveContent) -> web.Response:
     """Change paths, and the links that would mean something else; one undo for all."""
     if not isinstance(call.holder, Program) or call.holder.scope.covers(body.to or ""):
         _check_personal(_shared_folders(call), body.to)
     call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
-    files, foreign = AttachmentsInThreads(call.service.files), await foreign_files(call)
+    files, foreign = _canvas_files(call.service.files), await foreign_files(call)
 
     def change(request: "LinkRequest") -> MoveDocument:
         from daemon.notes.moving.moving import WantedMove, move
@@ -164,6 +166,13 @@ async def post_move(call: Call, body: MoveContent) -> web.Response:
     run = call.service.wikilinks.run
     done, personal = await keeping_links(call, lambda: run(change, step))
     return json_response(msgspec.structs.replace(done, texts=done.texts + personal))
+
+
+def _canvas_files(files: Attachments | GrantedFiles) -> AttachmentsInThreads:
+    """Canvases outside a program's scope follow its move too, as notes there do."""
+    return AttachmentsInThreads(
+        files.unscoped if isinstance(files, GrantedFiles) else files
+    )
 
 
 @route(
@@ -196,7 +205,7 @@ async def post_tree_deletion(call: Call, body: TreeDeletion) -> web.Response:
     programs="read",
     phones=True,
 )
-async def list_tree_folders(call: Call) -> web.Response:
+async def list_tree_folders(call: ScopedCall) -> web.Response:
     """Return the folders of all sources, at any depth."""
     folders = await call.service.read(lambda reader: reader.folders())
     return json_response(TreeFolderList(folders))
@@ -243,7 +252,7 @@ async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
     phones=True,
     max_body_bytes=2 * MAX_BODY_BYTES,
 )
-async def post_tree_note(call: Call, body: NewNote) -> web.Response:
+async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     """Make a note with its file, links and tags, unless its name is taken."""
     call.service.owner.check_writable()
     check_metadata(body.metadata)
@@ -324,7 +333,7 @@ async def put_place(call: Call, body: PlaceChoice) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-def _shared_folders(call: Call) -> list[str]:
+def _shared_folders(call: ScopedCall) -> list[str]:
     """Return the folders of the personal vaults that belong to shared spaces."""
     records = () if call.service.is_shared else call.service.coordinator.person.folders
     return [f"{each.vault}/{each.path}" for each in records]

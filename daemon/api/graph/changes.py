@@ -10,7 +10,7 @@ from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.graph.nodes import documents
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import ScopedCall, json_response, route
 from fractality_client.changes import ChangedNode, ChangeList
 from fractality_client.messages import message_of
 
@@ -32,7 +32,7 @@ class FeedQuery(shapes.Request, frozen=True):
     {200: ChangeList},
     programs="read",
 )
-async def list_changed_nodes(call: Call, query: FeedQuery) -> web.Response:
+async def list_changed_nodes(call: ScopedCall, query: FeedQuery) -> web.Response:
     """Return each node once, in the order of their last changes on this device.
 
     Status 410 with the code `changes.position_too_old` means: ask again without
@@ -57,6 +57,6 @@ async def list_changed_nodes(call: Call, query: FeedQuery) -> web.Response:
     return json_response(ChangeList(items, page.position, page.has_more))
 
 
-def program_of(call: Call) -> str:
+def program_of(call: ScopedCall) -> str:
     """Return the id of the program that asks; empty if the person does."""
     return call.holder.id if isinstance(call.holder, Program) else ""

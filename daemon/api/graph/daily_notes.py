@@ -19,7 +19,7 @@ from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
 from daemon.api.program_calls import check_right
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ class TemplateList(msgspec.Struct, frozen=True):
     programs="read",
     phones=True,
 )
-async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
+async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Response:
     """Return the note of a day. One that exists is not changed.
 
     To create it, a program needs the right to write.
@@ -129,7 +129,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_template(call: Call) -> web.Response:
+async def get_template(call: ScopedCall) -> web.Response:
     """Return the thought that the person has chosen, or the vault's own template."""
     # It is slow to load.
     from daemon.notes.daily_notes import (

@@ -8,7 +8,7 @@ from crdt.graph.commands import DeleteEdge, PutEdge
 from crdt.ids import EdgeId
 from daemon.api import shapes
 from daemon.api.graph.nodes import decode_number, encode_cursor, write
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import ScopedCall, json_response, route
 
 
 @route(
@@ -19,7 +19,7 @@ from daemon.api.routing import Call, json_response, route
     is_idempotent=True,
     phones=True,
 )
-async def put_edge(call: Call, body: shapes.EdgeContent) -> web.Response:
+async def put_edge(call: ScopedCall, body: shapes.EdgeContent) -> web.Response:
     """Create or replace an edge between two nodes."""
     outcome = await write(
         call,
@@ -45,7 +45,7 @@ async def put_edge(call: Call, body: shapes.EdgeContent) -> web.Response:
     is_idempotent=True,
     phones=True,
 )
-async def delete_edge(call: Call) -> web.Response:
+async def delete_edge(call: ScopedCall) -> web.Response:
     """Remove an edge."""
     await write(call, DeleteEdge(call.path["id"]))
     return web.Response(status=HTTPStatus.NO_CONTENT)
@@ -54,7 +54,7 @@ async def delete_edge(call: Call) -> web.Response:
 @route(
     "GET /v1/edges", "List edges", {200: shapes.EdgeList}, programs="read", phones=True
 )
-async def list_edges(call: Call, query: shapes.EdgesQuery) -> web.Response:
+async def list_edges(call: ScopedCall, query: shapes.EdgesQuery) -> web.Response:
     """Return a page of edges, in the order in which this device received them."""
     after = decode_number(query.cursor)
     edges = await call.service.read(

@@ -12,7 +12,7 @@ from crdt.store.programs import Program
 from daemon.api.graph.nodes import write
 from daemon.api.program_calls import check_right
 from daemon.api.request_texts import etag_header, matched_tags
-from daemon.api.routing import Call, route
+from daemon.api.routing import ScopedCall, route
 from daemon.api.shapes import Request
 from fractality_client.text_edits import ReplaceText, TextEdit
 
@@ -35,7 +35,7 @@ class TextEdits(Request, frozen=True):
     is_idempotent=True,
     max_body_bytes=MAX_BODY_BYTES,
 )
-async def edit_text(call: Call, body: TextEdits) -> web.Response:
+async def edit_text(call: ScopedCall, body: TextEdits) -> web.Response:
     """Apply small edits to the present text, and update its links and tags.
 
     If a string or heading is missing or occurs more than once, the answer is 409 and

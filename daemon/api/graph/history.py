@@ -21,7 +21,7 @@ from daemon.api import shapes
 from daemon.api.graph.nodes import document
 from daemon.api.graph.vaults import keeping_links
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.formats.timestamps import format_time
 from daemon.sync.devices.space_view import SpaceView
 from fractality_client.messages import Message
@@ -224,7 +224,7 @@ async def post_deletion(call: Call, body: DeletionAnswer) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
+async def get_node_history(call: ScopedCall, query: NodeHistoryQuery) -> web.Response:
     """Return what happened to a node, the latest change first."""
     before = sys.maxsize if query.cursor is None else _number(query.cursor)
     if before is None:
@@ -253,7 +253,7 @@ async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_version(call: Call) -> web.Response:
+async def get_version(call: ScopedCall) -> web.Response:
     """Return a node as it was before a change."""
     change = _change_in(call)
     version = await call.service.read(
@@ -388,7 +388,7 @@ def _change(entry: HistoryEntry, view: SpaceView) -> ChangeDocument:
     )
 
 
-def _change_in(call: Call) -> int:
+def _change_in(call: ScopedCall) -> int:
     """Return the change that a path names; one that cannot be is just absent."""
     number = _number(call.path["change"])
     return -1 if number is None else number

@@ -21,8 +21,8 @@ from daemon.api.graph.vaults import (
     reached_spaces,
     vault_links,
 )
-from daemon.api.routing import Call, json_response, route
-from daemon.api.service import Service
+from daemon.api.routing import Call, ScopedCall, json_response, route
+from daemon.api.service import ScopedService
 from daemon.attachments.in_threads import AttachmentsInThreads
 
 if TYPE_CHECKING:
@@ -242,7 +242,7 @@ async def _shared_completions(
     return found[: query.limit]
 
 
-async def _fitting(service: Service, query: CompletionsQuery) -> list[Node]:
+async def _fitting(service: ScopedService, query: CompletionsQuery) -> list[Node]:
     limit, now_ms = query.limit + 1, service.wall_ms()
     nodes = await service.search(
         lambda reader: (
@@ -260,7 +260,7 @@ async def _fitting(service: Service, query: CompletionsQuery) -> list[Node]:
 
 
 def _documents(
-    call: Call, space: Service, nodes: Sequence[Node]
+    call: ScopedCall, space: ScopedService, nodes: Sequence[Node]
 ) -> list[shapes.NodeDocument]:
     return documents(msgspec.structs.replace(call, service=space), nodes)
 
@@ -272,7 +272,7 @@ def _documents(
     programs="read",
     phones=True,
 )
-async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
+async def get_backlinks(call: ScopedCall, query: BacklinksQuery) -> web.Response:
     """Return the nodes that name a node, each with the sentence in which it does."""
     service, after = call.service, decode_cursor(query.cursor)
     node, vault = service.reader.node(call.path["key"]), vault_links(call)
@@ -315,7 +315,9 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
 
 
 def _backlinks(
-    call: Call, space: Service, found: Sequence[tuple[Node, list[str] | None]]
+    call: ScopedCall,
+    space: ScopedService,
+    found: Sequence[tuple[Node, list[str] | None]],
 ) -> list[Backlink]:
     shown = _documents(call, space, [node for node, _ in found])
     return [

@@ -13,7 +13,7 @@ from crdt.read_model.graph_reader import GraphReader
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import write
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.streaming import send_chunks
 from daemon.formats.map_export import MAP_FORMATS, MapConversion, MapFormatName
 from daemon.notes.imports.exported_map import exported_topics
@@ -108,7 +108,7 @@ class MapExportQuery(shapes.Request, frozen=True):
     programs="read",
     phones=True,
 )
-async def get_mind_map(call: Call) -> web.Response:
+async def get_mind_map(call: ScopedCall) -> web.Response:
     """Return the tree below a node, and the other edges inside it."""
     read = partial(_document, key=call.path["key"], now_ms=call.service.wall_ms())
     document = await call.service.read(read)
@@ -125,7 +125,7 @@ async def get_mind_map(call: Call) -> web.Response:
     is_idempotent=True,
     max_body_bytes=_MAX_EDITS_BYTES,
 )
-async def post_map_edits(call: Call, body: MapEditsContent) -> web.Response:
+async def post_map_edits(call: ScopedCall, body: MapEditsContent) -> web.Response:
     """Apply all edits or none, as one step for undo."""
     outcome = await write(call, EditTree(root=call.path["key"], edits=body.edits))
     call.shown.update(edit.key for edit in body.edits)

@@ -10,7 +10,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from daemon.api.graph.vaults import tree_path
 from daemon.api.request_texts import read_text
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.shapes import Request
 
 if TYPE_CHECKING:
@@ -88,7 +88,7 @@ class TitleMatches(msgspec.Struct, frozen=True):
     {200: TitleMatches},
     programs="read",
 )
-async def get_named(call: Call, query: TitleQuery) -> web.Response:
+async def get_named(call: ScopedCall, query: TitleQuery) -> web.Response:
     """Return the nodes with a name, or else suggestions."""
     name = tree_path(call.service, query.name)
     keys, similar = await call.service.read(

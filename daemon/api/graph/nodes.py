@@ -50,7 +50,7 @@ from daemon.api import shapes
 from daemon.api.graph.vaults import reached_spaces
 from daemon.api.problems import ProblemError
 from daemon.api.request_texts import etag_header, matched_tags, only_creates, read_text
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message
 
@@ -65,12 +65,12 @@ _MOMENT: Final = re.compile(r"([0-9]{1,15}) ([0-9]{1,15})", re.ASCII)
 _Asked: TypeAlias = AnyCommand | EditTree | EditText
 
 
-async def write(call: Call, command: _Asked) -> Outcome:
+async def write(call: ScopedCall, command: _Asked) -> Outcome:
     """Execute a command durably, at most once for each idempotency key."""
     return await call.service.owner.write(asked(call, command))
 
 
-def asked(call: Call, command: _Asked) -> _Asked | Once:
+def asked(call: ScopedCall, command: _Asked) -> _Asked | Once:
     """Validate a command, and wrap it in `Once` if the request has an idempotency key.
 
     Keys are namespaced by program, so one program cannot use up the keys of another.
@@ -97,12 +97,12 @@ def asked(call: Call, command: _Asked) -> _Asked | Once:
     )
 
 
-def document(call: Call, node: Node) -> shapes.NodeDocument:
+def document(call: ScopedCall, node: Node) -> shapes.NodeDocument:
     """Return the API representation of a node, with its current energy."""
     return documents(call, [node])[0]
 
 
-def documents(call: Call, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
+def documents(call: ScopedCall, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
     """Return the API representations of nodes, with energy and replication status."""
     service = call.service
     keys = [node.key for node in nodes]
@@ -174,7 +174,7 @@ def decode_number(cursor: str | None) -> int:
     programs="read",
     phones=True,
 )
-async def get_node(call: Call) -> web.Response:
+async def get_node(call: ScopedCall) -> web.Response:
     """Return one node that is not in the trash."""
     return json_response(document(call, call.service.reader.node(call.path["key"])))
 
@@ -186,7 +186,7 @@ async def get_node(call: Call) -> web.Response:
     programs="write",
     is_idempotent=True,
 )
-async def put_node(call: Call, body: shapes.NodeContent) -> web.Response:
+async def put_node(call: ScopedCall, body: shapes.NodeContent) -> web.Response:
     """Create or replace a node."""
     key = check_key(call.path["key"])
     kind = CreateNode if only_creates(call.request) else PutNode
@@ -204,7 +204,7 @@ async def put_node(call: Call, body: shapes.NodeContent) -> web.Response:
     programs="write",
     is_idempotent=True,
 )
-async def patch_node(call: Call, body: shapes.NodePatch) -> web.Response:
+async def patch_node(call: ScopedCall, body: shapes.NodePatch) -> web.Response:
     """Change the given fields of a node."""
     command = PatchNode(
         call.path["key"], body.label, body.type, body.metadata, body.network
@@ -220,7 +220,7 @@ async def patch_node(call: Call, body: shapes.NodePatch) -> web.Response:
     is_idempotent=True,
     phones=True,
 )
-async def delete_node(call: Call) -> web.Response:
+async def delete_node(call: ScopedCall) -> web.Response:
     """Move a node to the trash."""
     await write(call, DeleteNode(call.path["key"]))
     return web.Response(status=HTTPStatus.NO_CONTENT)
@@ -247,7 +247,7 @@ async def restore_node(call: Call) -> web.Response:
     is_idempotent=True,
     phones=True,
 )
-async def pulse(call: Call, body: shapes.PulseContent) -> web.Response:
+async def pulse(call: ScopedCall, body: shapes.PulseContent) -> web.Response:
     """Add energy to a node; return its new energy."""
     outcome = await write(call, Pulse(call.path["key"], body.energy))
     service = call.service
@@ -263,7 +263,7 @@ async def pulse(call: Call, body: shapes.PulseContent) -> web.Response:
     programs="read",
     phones=True,
 )
-async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
+async def list_nodes(call: ScopedCall, query: shapes.NodesQuery) -> web.Response:
     """Return a page of nodes, sorted by key or by time."""
     if query.order == "energy":
         return await _liveliest(call, query)
@@ -306,7 +306,7 @@ async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
     return json_response(shapes.NodeList(documents(call, page), following))
 
 
-async def _liveliest(call: Call, query: shapes.NodesQuery) -> web.Response:
+async def _liveliest(call: ScopedCall, query: shapes.NodesQuery) -> web.Response:
     plain = shapes.NodesQuery(order="energy", limit=query.limit, written=query.written)
     if query != plain:
         raise InvalidError(
@@ -326,7 +326,7 @@ async def _liveliest(call: Call, query: shapes.NodesQuery) -> web.Response:
 
 
 async def _recent(
-    call: Call, query: shapes.NodesQuery, order: TimeOrder
+    call: ScopedCall, query: shapes.NodesQuery, order: TimeOrder
 ) -> web.Response:
     if query.updated_since is not None:
         raise InvalidError(
@@ -386,7 +386,7 @@ def _decode_moment(cursor: str | None) -> TimePlace | None:
     programs="read",
     phones=True,
 )
-async def neighbours(call: Call, query: shapes.NeighboursQuery) -> web.Response:
+async def neighbours(call: ScopedCall, query: shapes.NeighboursQuery) -> web.Response:
     """Return the nodes linked with a node, sorted by distance or by energy."""
     if query.order == "energy":
         return await _energetic(call, query)
@@ -409,7 +409,7 @@ async def neighbours(call: Call, query: shapes.NeighboursQuery) -> web.Response:
     return json_response(shapes.NeighbourList(items, None))
 
 
-async def _energetic(call: Call, query: shapes.NeighboursQuery) -> web.Response:
+async def _energetic(call: ScopedCall, query: shapes.NeighboursQuery) -> web.Response:
     now_ms = call.service.wall_ms()
     found, is_complete = await call.service.read(
         lambda reader: reader.most_energetic(
@@ -432,7 +432,9 @@ async def _energetic(call: Call, query: shapes.NeighboursQuery) -> web.Response:
 
 
 async def _edges_of(
-    call: Call, query: shapes.NeighboursQuery, neighbours: Sequence[shapes.NodeDocument]
+    call: ScopedCall,
+    query: shapes.NeighboursQuery,
+    neighbours: Sequence[shapes.NodeDocument],
 ) -> dict[str, list[shapes.EdgeDocument]]:
     """Return the edges to each neighbour, by its key, if the query asks for them."""
     if not query.edges:
@@ -453,7 +455,7 @@ async def _edges_of(
     {200: shapes.PathDocument},
     programs="read",
 )
-async def find_path(call: Call, query: shapes.PathQuery) -> web.Response:
+async def find_path(call: ScopedCall, query: shapes.PathQuery) -> web.Response:
     """Return the cheapest path between two nodes."""
     now_ms = call.service.wall_ms()
     found = await call.service.read(
@@ -480,7 +482,7 @@ async def find_path(call: Call, query: shapes.PathQuery) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_stream(call: Call, query: shapes.StreamQuery) -> web.Response:
+async def get_stream(call: ScopedCall, query: shapes.StreamQuery) -> web.Response:
     """Return the history of a node."""
     since_ms, until_ms = bounds(query.since, query.until)
     points = await call.service.read(
@@ -526,7 +528,7 @@ def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
     programs="read",
     phones=True,
 )
-async def get_body(call: Call) -> web.Response:
+async def get_body(call: ScopedCall) -> web.Response:
     """Return the body of a node."""
     text = await call.service.read(lambda reader: reader.body(call.path["key"]))
     return web.Response(
@@ -545,7 +547,7 @@ async def get_body(call: Call) -> web.Response:
     programs="write",
     is_idempotent=True,
 )
-async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
+async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
     """Replace the body of a node; an empty one removes it.
 
     `If-Match` with the entity tag of the text that the writer read, or the name of a
@@ -571,7 +573,7 @@ async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT, headers=headers)
 
 
-def _written(call: Call, outcome: Outcome) -> web.Response:
+def _written(call: ScopedCall, outcome: Outcome) -> web.Response:
     node = call.service.reader.node(outcome.key)
     status = HTTPStatus.CREATED if outcome.is_created else HTTPStatus.OK
     return json_response(document(call, node), status)

@@ -25,7 +25,7 @@ from daemon.api import shapes
 from daemon.api.graph.nodes import bounds, decode_number, documents, encode_cursor
 from daemon.api.post_documents import note_matches
 from daemon.api.program_calls import check_right
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.embeddings.meaning import EmbeddedQuestion
 from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message, join_messages
@@ -52,7 +52,7 @@ _WEAK_MATCH: Final = 0.5
     programs="read",
     phones=True,
 )
-async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
+async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
     """Return the nodes that match a text by words, by meaning or by both."""
     skip, cause = decode_number(query.cursor), None
     if skip > _MOST_SKIPPED:
@@ -94,7 +94,7 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
+async def get_resonant(call: ScopedCall, query: shapes.ResonantQuery) -> web.Response:
     """Return the nodes closest in meaning to a node, the closest first."""
     if query.circle is not None:
         return json_response(await _resonant_posts(call, query))
@@ -113,7 +113,7 @@ async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
 
 
 async def _resonant_posts(
-    call: Call, query: shapes.ResonantQuery
+    call: ScopedCall, query: shapes.ResonantQuery
 ) -> shapes.ResonanceList:
     if isinstance(call.holder, Program):
         check_right(call.holder, "matches")
@@ -210,7 +210,7 @@ async def _pattern(
     )
 
 
-async def _parsed(call: Call, query: shapes.SearchQuery) -> ParsedQuery:
+async def _parsed(call: ScopedCall, query: shapes.SearchQuery) -> ParsedQuery:
     """Read the operators, unless the text is the name of a note: `Plan [draft]`."""
     plain, parsed = ParsedQuery(query.q), parse_query(query.q)
     is_asked = query.syntax == "operators"
@@ -250,7 +250,7 @@ def _cut_short(scopes: Sequence[NodeScope], *, by_meaning: bool) -> str | None:
 
 
 async def _scopes(
-    call: Call, query: shapes.SearchQuery, parsed: ParsedQuery
+    call: ScopedCall, query: shapes.SearchQuery, parsed: ParsedQuery
 ) -> list[NodeScope]:
     """Return the filters of a query."""
     scopes = [NodeScope.of(query.type, query.network)]
@@ -273,7 +273,7 @@ async def _scopes(
 
 
 async def _by_meaning(
-    call: Call,
+    call: ScopedCall,
     query: shapes.SearchQuery,
     question: EmbeddedQuestion,
     scopes: Sequence[NodeScope],
@@ -304,7 +304,7 @@ def _threshold(query: shapes.SearchQuery, question: EmbeddedQuestion) -> float:
 
 
 async def _passages(
-    call: Call, question: EmbeddedQuestion, found: Sequence[SimilarNode]
+    call: ScopedCall, question: EmbeddedQuestion, found: Sequence[SimilarNode]
 ) -> dict[str, shapes.PassageDocument]:
     """Return the passages by which nodes were found, by key."""
     passages = await call.service.meaning.passages(question, found)
@@ -317,7 +317,7 @@ async def _passages(
 
 
 async def _ranked(
-    call: Call,
+    call: ScopedCall,
     query: shapes.SearchQuery,
     parsed: ParsedQuery,
     question: EmbeddedQuestion | None,
@@ -394,7 +394,7 @@ def _hit_document(
 
 
 async def _resonances(
-    call: Call,
+    call: ScopedCall,
     question: EmbeddedQuestion,
     similar: Sequence[SimilarNode],
     keys: Sequence[str],

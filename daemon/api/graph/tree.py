@@ -14,7 +14,7 @@ from crdt.ids import key_hash
 from crdt.read_model.tree import TreeKind, TreePlace
 from daemon.api import shapes
 from daemon.api.graph.nodes import decode_number, documents, encode_cursor
-from daemon.api.routing import Call, json_response, route
+from daemon.api.routing import Call, ScopedCall, json_response, route
 from fractality_client.messages import Message
 
 
@@ -62,7 +62,7 @@ class TreeEntries(msgspec.Struct, frozen=True):
     programs="read",
     phones=True,
 )
-async def list_branches(call: Call, query: BranchQuery) -> web.Response:
+async def list_branches(call: ScopedCall, query: BranchQuery) -> web.Response:
     """Return a page of what is right below a place in a tree."""
     first, place = decode_number(query.cursor), TreePlace(query.tree, query.below)
     branches = await call.service.read(lambda reader: reader.branches(place))

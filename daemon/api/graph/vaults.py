@@ -9,10 +9,9 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, TypeVar
 
 from crdt.store.phones import Phone
-from crdt.store.programs import Program
 from crdt.unicode_forms import normalized
-from daemon.api.routing import Call
-from daemon.api.service import Service
+from daemon.api.routing import ScopedCall
+from daemon.api.service import ScopedService, Service
 from daemon.notes.link_tracking.vault_parts import VaultPart
 from daemon.spaces.open_space import vault_around
 
@@ -24,10 +23,10 @@ if TYPE_CHECKING:
 Result = TypeVar("Result")
 
 
-def reached_spaces(call: Call) -> dict[str, Service]:
+def reached_spaces(call: ScopedCall) -> dict[str, ScopedService]:
     """Return the open spaces that a caller may use, by their ids."""
     service, holder = call.service, call.holder
-    if isinstance(holder, Program):
+    if not isinstance(service, Service):  # a program has one space
         return {service.space: service}
     return {
         each.space: each
@@ -38,7 +37,7 @@ def reached_spaces(call: Call) -> dict[str, Service]:
     }
 
 
-def tree_path(service: Service, name: str) -> str:
+def tree_path(service: ScopedService, name: str) -> str:
     """Return a path in a notes folder on this disk as `source/item`; else `name`."""
     path = PurePath(name)
     for folder in service.notes_folders.reports():
@@ -47,16 +46,16 @@ def tree_path(service: Service, name: str) -> str:
     return name
 
 
-def shared_parts(call: Call) -> list[VaultPart]:
+def shared_parts(call: ScopedCall) -> list[VaultPart]:
     """Return the folders of shared spaces in vaults, as far as a caller sees them."""
-    spaces, personal = reached_spaces(call), call.service.personal or call.service
+    spaces, personal = reached_spaces(call), call.service.coordinator.person.personal
     if personal.space not in spaces:
         return []
     found = {
         (each.space, each.source): VaultPart(
             each.space, each.source, each.vault, each.path
         )
-        for each in personal.coordinator.person.folders
+        for each in call.service.coordinator.person.folders
         if each.space in spaces
     }
     # The disk is ahead of the records.
@@ -70,7 +69,7 @@ def shared_parts(call: Call) -> list[VaultPart]:
     return [*found.values()]
 
 
-def vault_links(call: Call) -> "VaultLinks | None":
+def vault_links(call: ScopedCall) -> "VaultLinks | None":
     """Return the vaults with shared folders of which the space of a call is a part."""
     shared, personal = shared_parts(call), call.service.personal or call.service
     vaults = {
@@ -88,7 +87,7 @@ def vault_links(call: Call) -> "VaultLinks | None":
     return VaultLinks(parts, readers)
 
 
-async def foreign_files(call: Call) -> "list[ForeignFile]":
+async def foreign_files(call: ScopedCall) -> "list[ForeignFile]":
     """Return the shared files with which a personal move or rename must reckon.
 
     A shared space gets none: its links must keep their meaning for all members.
@@ -103,7 +102,7 @@ async def foreign_files(call: Call) -> "list[ForeignFile]":
 
 
 async def keeping_links(
-    call: Call, change: Callable[[], Awaitable[Result]]
+    call: ScopedCall, change: Callable[[], Awaitable[Result]]
 ) -> tuple[Result, int]:
     """Make a change that may move shared files, and let personal links follow them.
 
@@ -121,12 +120,14 @@ async def keeping_links(
 
 
 async def update_personal_links(
-    call: Call, vault: "VaultLinks", moves: "list[MovedFile]"
+    call: ScopedCall, vault: "VaultLinks", moves: "list[MovedFile]"
 ) -> int:
     """Let personal links follow some files; return in how many nodes."""
     from daemon.notes.link_tracking.vault_moves import follow_moves
 
     personal = call.service.personal or call.service
-    if not moves or personal.owner.replica.is_read_only:
+    if not moves or not isinstance(personal, Service):
+        return 0
+    if personal.owner.replica.is_read_only:
         return 0
     return await follow_moves(vault, moves, personal.space, personal.wikilinks)
