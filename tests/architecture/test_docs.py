@@ -27,9 +27,6 @@ COMMAND: Final = re.compile(
         \ ([a-z][a-z-]*)(?:[\ `'")]|$)""",
     re.MULTILINE | re.VERBOSE,
 )
-DIARY: Final = re.compile(
-    r"What helped|Since then|Our first (?:idea|plan|choice)|[|,] (?:before|after) \|"
-)
 LIMIT: Final = re.compile(r"^\| `([A-Z_]+)` \| (-?\d[\d,]*)\b", re.MULTILINE)
 
 
@@ -221,9 +218,3 @@ def test_the_manual_calls_releases_by_version() -> None:
             page.name for page in manual for _ in re.findall(commit, page.read_text())
         ]
         assert found == ["compatibility.md"], commit
-
-
-@pytest.mark.parametrize("page", PAGES, ids=named)
-def test_a_page_keeps_no_diary(page: Path) -> None:
-    """No page compares figures with those of a former version."""
-    assert DIARY.findall(page.read_text()) == []

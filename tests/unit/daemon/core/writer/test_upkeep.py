@@ -1,5 +1,7 @@
 """The store is tidied when that is worth while."""
 
+from contextlib import suppress
+from itertools import count
 from typing import Final
 
 import pytest
@@ -53,17 +55,24 @@ def test_a_full_disk_still_has_room_in_the_log() -> None:
         device = Device(folder / "home")
         with device.running() as replica, files_up_to(LOG_BYTES):
             upkeep = Upkeep(replica, lambda: device.now_ms, lambda: 0)
-            faults = number = 0
-            while faults < 3:
-                number += 1
-                try:
-                    replica.apply([PutNode(f"{number}", "x" * 1000)], device.now_ms)
-                    replica.seal()
-                except StoreError:
-                    faults += 1
-                    upkeep.note_fault(StoreError)
-                    while upkeep.wait_seconds() == 2:
-                        upkeep.step()
+            numbers = count()
+
+            def writes_until_full() -> int:
+                written = 0
+                with suppress(StoreError):
+                    while True:
+                        node = PutNode(f"{next(numbers)}", "x" * 1000)
+                        replica.apply([node], device.now_ms)
+                        replica.seal()
+                        written += 1
+                return written
+
+            first = writes_until_full()
+            upkeep.note_fault(StoreError)
+            while upkeep.wait_seconds() == 2:
+                upkeep.step()
+
+            assert writes_until_full() > first / 2 > 0
 
 
 def test_a_lasting_fault_is_logged_once() -> None:
