@@ -40,7 +40,9 @@ def test_sample():
 
 
 def run(folder, *options, **files):
-    (folder / "pytest.ini").write_text("[pytest]\nmarkers = variant\n")
+    (folder / "pytest.ini").write_text(
+        "[pytest]\nmarkers =\n variant\n before_release\n"
+    )
     for name, text in files.items():
         (folder / f"{name}.py").write_text(text)
     plugins = "-pxdist.plugin", *(f"-ptests.support.runs.{each}" for each in PLUGINS)
@@ -82,6 +84,16 @@ def test_a_test_that_has_only_variants_is_refused(tmp_path):
 
     assert ran.returncode != 0
     assert "All cases of test_sample are variants." in ran.stdout
+
+
+@pytest.mark.parametrize(
+    ("options", "said"), [((), "1 deselected"), (("--variants",), "1 passed")]
+)
+def test_a_test_for_releases_runs_only_with_variants(tmp_path, options, said):
+    """It needs no case in CI."""
+    long = "import pytest\n@pytest.mark.before_release\ndef test_sample(): pass\n"
+
+    assert said in run(tmp_path, *options, test_long=long).stdout
 
 
 def test_the_cpu_time_of_a_file_includes_its_child_processes(tmp_path):

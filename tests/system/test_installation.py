@@ -12,6 +12,8 @@ import pytest
 from consensus.embedding.model_folder import find_model
 from tests.support.daemons.daemons import Daemon, environment, wait_until
 
+pytestmark = pytest.mark.before_release
+
 REPOSITORY = Path(__file__).parents[2]
 TOOLS = Path(sys.executable).parent
 PINS = REPOSITORY / "constraints.txt"

@@ -35,6 +35,7 @@ shift
 """
 
 
+@pytest.mark.before_release
 @pytest.mark.timeout(1800)  # it runs hundreds of tests, in about eight minutes
 @pytest.mark.posix("a loop device")
 def test_notes_folders_work_on_a_disk_without_case(tmp_path: Path) -> None:

@@ -1,7 +1,8 @@
 """A pytest plugin: cases with the marker `variant` run only with `--variants`.
 
 A variant repeats a test with another window size, browser, seed or release. CI leaves
-them out, and `make test-all` runs them. Every test function keeps a case in CI.
+them out, and `make test-all` runs them. Every test function keeps a case in CI, unless
+it has the marker `before_release`: such a test takes minutes, and runs with variants.
 """
 
 import pytest
@@ -22,8 +23,12 @@ def pytest_pycollect_makeitem(name):
 
 def pytest_collection_modifyitems(items, config):
     if not config.getoption("variants"):
-        config.hook.pytest_deselected(items=[*filter(_is_variant, items)])
-        items[:] = [each for each in items if not _is_variant(each)]
+        config.hook.pytest_deselected(items=[*filter(_is_left_out, items)])
+        items[:] = [each for each in items if not _is_left_out(each)]
+
+
+def _is_left_out(item):
+    return _is_variant(item) or item.get_closest_marker("before_release") is not None
 
 
 def _is_variant(item):
