@@ -87,7 +87,7 @@ def test_a_test_that_has_only_variants_is_refused(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("options", "said"), [((), "1 deselected"), (("--variants",), "1 passed")]
+    ("options", "said"), [((), "no tests ran"), (("--variants",), "1 passed")]
 )
 def test_a_test_for_releases_runs_only_with_variants(tmp_path, options, said):
     """It needs no case in CI."""
