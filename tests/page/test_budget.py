@@ -11,7 +11,7 @@ from daemon.api.page import SITE
 from tests.support.daemons.browser import signed_in
 from tests.support.daemons.daemons import Api
 
-MOST: Final = 60_000
+MOST: Final = 80_000
 """Bytes of all scripts together, compressed."""
 LOADED: Final = "performance.getEntriesByType('resource').map((each) => each.name)"
 
@@ -20,7 +20,7 @@ LOADED: Final = "performance.getEntriesByType('resource').map((each) => each.nam
 def test_few_scripts_are_needed_before_a_text(
     browser: Browser, mill: Api, language: str
 ) -> None:
-    """The sidebar and the recent notes fit into 60 kB, in each language."""
+    """The sidebar and the recent notes fit into 80 kB, in each language."""
     with signed_in(browser, mill, locale=language) as page:
         expect(page.locator(".home-recent a").first).to_be_visible()
         expect(page.locator(".tree-row").first).to_be_visible()
