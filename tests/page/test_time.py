@@ -88,7 +88,12 @@ def test_ridges_and_patterns_are_said_in_words(
 
 
 @pytest.mark.parametrize(
-    ("screen", "window"), [("graph", 320), ("time", 320), ("time", 1001)]
+    ("screen", "window"),
+    [
+        ("graph", 320),
+        pytest.param("time", 320, marks=pytest.mark.variant),
+        ("time", 1001),
+    ],
 )
 def test_month_names_fit_on_any_day(
     browser: Browser, lived: Api, screen: str, window: int
@@ -103,6 +108,8 @@ def test_month_names_fit_on_any_day(
             "2025-10-01": {"Aug": 22, "Sep": 53, "Oct": 83},
             "2025-12-04": {"Oct": 19, "Nov": 50, "Dec": 80},
             "2025-11-23": {"Sep": 0, "Oct": 30, "Nov": 61},
+            "2024-02-29": {"Jan": 24, "Feb": 55},
+            "2025-12-31": {"Nov": 23, "Dec": 53},
         }.items():
             page.clock.set_fixed_time(f"{today}T12:00:00Z")
             page.reload()
