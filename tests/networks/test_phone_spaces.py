@@ -87,6 +87,33 @@ def test_a_phone_keeps_its_spaces_apart(home: PhoneHome) -> None:
     assert "Too late" not in labels_in(home, space)
 
 
+def test_a_phone_captures_nothing_into_a_shared_folder(home: PhoneHome) -> None:
+    """A note and a photo go to the vault, also offline, and can be opened there."""
+    desk, vault = home.desk, home.lab.folder / "vault"
+    (vault / "family").mkdir(parents=True)
+    (vault / "family" / "Roof.md").write_text("Tiles.\n")
+    desk.command("folder", "add", str(vault))
+    desk.command("space", "share", str(vault / "family"), "--as", "Ada", "--yes")
+    space = desk.api.get("/v1/spaces")["items"][1]["id"]
+    shared = labels_in(home, space)
+    phone = home.paired_phone()
+    desk.command("phone", "allow", "family")
+    phone.page.reload()
+    switch(phone, "family")
+
+    phone.fly()
+    picture = {"name": "a.gif", "mimeType": "image/gif", "buffer": b"GIF89a"}
+    phone.take_photo("My photo", picture)
+    phone.capture("My doubts")
+    phone.open_kept()
+    expect(phone.page.locator(".space-line strong")).to_have_text("Personal")
+    expect(phone.page.get_by_role("heading", level=1)).to_have_text("My doubts")
+    phone.go_to(home.lab.home)
+
+    wait_until(lambda: home.labels() == ["My photo", "My doubts"])
+    assert labels_in(home, space) == shared
+
+
 def write_after_denial(home: PhoneHome, phone) -> None:
     desk = home.desk
     phone.fly()

@@ -6,7 +6,7 @@ export interface Companion {
   /** Takes the place of `fetch`: it asks by a link, or answers from what the phone keeps. */
   fetch(address: string, request: RequestInit): Promise<Response>;
   /** Says that a new thought is kept, and offers to open it. */
-  tellKept(key: string): void;
+  tellKept(space: string | null, key: string): void;
   words: Record<"away" | "tooLarge" | "onComputer", string>;
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;

@@ -6,6 +6,7 @@ import { dialog } from "../shell/beside.ts";
 import { Button, ErrorLine, Headline, ThoughtLine } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
+import { canCreate } from "../spaces/new_notes.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { Cards } from "./cards.tsx";
@@ -20,7 +21,7 @@ export function Home() {
     <div class="home-screen">
       <Headline>{isEmpty ? words.empty : words.recent}</Headline>
       <p class="home-actions">
-        {canEdit.value && (
+        {canCreate.value && (
           <Button kind="main" onClick={askForNote}>
             {texts.sidebar.newNote}
           </Button>

@@ -1,8 +1,7 @@
 // Makes keys for topics, and begins a mind map.
 
-import { ask } from "../api/client.ts";
-import { go } from "../shell/route.ts";
-import { placeOfNew } from "../tree/arranging.ts";
+import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
+import { createNote } from "../tree/arranging.ts";
 import { words } from "./texts.ts";
 
 const KEY_BYTES = 8;
@@ -14,8 +13,6 @@ export function newKey(): string {
 
 /** Its central topic is selected, so typing names it. */
 export async function newMap(): Promise<void> {
-  const { node } = await ask("POST /v1/thoughts", {
-    body: { text: words.central, place: placeOfNew() },
-  });
-  go("mind-map", node.key);
+  const { key } = await createNote({ text: words.central });
+  await openNew(spaceOfNew.value, key, "mind-map");
 }

@@ -1,9 +1,11 @@
 // Takes files and folders that somebody drops on the page. An open thought takes them itself.
 
 import { loadPart } from "../shell/loading.ts";
-import { tellNotLoaded } from "../shell/notice.tsx";
+import { tell, tellNotLoaded } from "../shell/notice.tsx";
 import { go, place } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
+import { isInSharedFolder } from "../spaces/new_notes.ts";
+import { texts } from "../texts/texts.ts";
 
 /** Begins to listen; returns how to end this. */
 export function followDrops(): () => void {
@@ -16,6 +18,11 @@ export function followDrops(): () => void {
       if (isImport(event)) {
         event.preventDefault();
         if (!canEdit.value) {
+          return;
+        }
+        if (isInSharedFolder.value && place.value.join("/") !== "settings/import") {
+          go("settings", "import");
+          tell(texts.arrange.notImported);
           return;
         }
         // A browser tells what was dropped only during the event.

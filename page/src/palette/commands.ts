@@ -7,14 +7,15 @@ import { spaceId } from "../api/space.ts";
 import { newMap } from "../mind_map/new_map.ts";
 import { type Section, sections } from "../settings/sections.ts";
 import { dialog, hasTree, hidesTitles, opened } from "../shell/beside.ts";
-import { openToday, toggleTree } from "../shell/keys.ts";
+import { openToday, openTodayIn, toggleTree } from "../shell/keys.ts";
 import type { MenuEntry, MenuItem } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
 import { isSplit } from "../shell/panes.ts";
 import { closeSecond, go, type Place } from "../shell/route.ts";
 import { chooseTheme, THEMES } from "../shell/theme.ts";
 import { undoByKey } from "../shell/undo.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit, space } from "../spaces/current.ts";
+import { canCreate, isInSharedFolder } from "../spaces/new_notes.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { noteActions } from "../thought/open_note.ts";
 import { showTab, TABS, togglePanel } from "../thought/panel_state.ts";
@@ -32,7 +33,7 @@ const { panel, settings } = laterTexts();
 export function commands(): Command[] {
   const entries: MenuEntry[] = [
     { name: texts.say.name, keys: "/", run: () => go("say") },
-    ...(canEdit.value ? ofCreating() : []),
+    ...ofCreating(),
     ...(opened.value === null ? [] : ofNote(opened.value.key)),
     isSplit.value && { name: laterTexts().sheet.closeSecond, run: closeSecond },
     canEdit.value && { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
@@ -51,18 +52,28 @@ export function commands(): Command[] {
   return entries.filter((each) => typeof each === "object");
 }
 
+/** Whether the person can write daily notes in the tab's space. A shared folder has none. */
+function hasDailyNotes(): boolean {
+  return canEdit.value && !isInSharedFolder.value;
+}
+
 function ofCreating(): MenuEntry[] {
   return [
-    { name: sidebar.newNote, keys: "Alt+N", run: askForNote },
+    canCreate.value && { name: sidebar.newNote, keys: "Alt+N", run: askForNote },
     { name: does.today, keys: "Alt+T", run: openToday },
-    { name: sidebar.newMap, run: newMap },
-    {
+    spaceId !== null &&
+      hasDailyNotes() && {
+        name: does.sharedToday(space.value?.name ?? ""),
+        run: () => openTodayIn(spaceId),
+      },
+    canCreate.value && { name: sidebar.newMap, run: newMap },
+    canEdit.value && {
       name: arrange.newNoteIn,
       run: () => {
         arranging.value = { what: "note", folder: null };
       },
     },
-    { name: sidebar.newFolder, run: askForFolder },
+    canEdit.value && { name: sidebar.newFolder, run: askForFolder },
   ];
 }
 
@@ -78,7 +89,7 @@ function ofNote(key: string): MenuEntry[] {
       name: `${panel.name}: ${panel.tabs[each]}`,
       run: () => showTab(each),
     })),
-    canEdit.value && { name: does.template, run: makeTemplate },
+    hasDailyNotes() && { name: does.template, run: makeTemplate },
   ];
 }
 

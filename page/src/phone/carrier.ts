@@ -26,6 +26,11 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
   if (address === SPACES && request.method === "GET") {
     return spacesAnswer(link.value);
   }
+  if (request.method === "POST" && address === "/v1/thoughts") {
+    const thought = JSON.parse(request.body as string);
+    const node = madeNode(await capture(space, thought), thought.text, new Date().toISOString());
+    return Response.json({ node: { ...node, body: Boolean(thought.body) } }, { status: 201 });
+  }
   if (space !== spaceId) {
     return link.value?.fetch(named, request) ?? Promise.reject(broken()); // such as a search in all spaces
   }
@@ -34,11 +39,6 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
   const { method, body } = request;
   if (address === "/v1/events") {
     return (await nextLink()).fetch(named, request);
-  }
-  if (method === "POST" && address === "/v1/thoughts") {
-    const thought = JSON.parse(body as string);
-    const node = madeNode(await capture(thought), thought.text, new Date().toISOString());
-    return Response.json({ node: { ...node, body: Boolean(thought.body) } }, { status: 201 });
   }
   if (method === "POST" && key !== null && part === "/files") {
     const label = (await shownNotes()).get(key)?.node.label ?? key;

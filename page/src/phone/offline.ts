@@ -54,7 +54,9 @@ export async function otherAnswer(address: string, key: string | null): Promise<
 export async function readAnswer({ numbers = [], hashes = [] }: { numbers?: number[]; hashes?: string[] }): Promise<Response | undefined> {
   const all: ShownNode[] = JSON.parse((await (await keptAnswer(READ))?.text()) ?? "[]");
   const items = all.filter(({ number, key }) => numbers.includes(number) || (hashes.length > 0 && hashes.includes(hashOf(key))));
-  return items.length > 0 ? Response.json({ items }) : undefined;
+  const written = hashes.length > 0 && items.length === 0 ? [...(await shownNotes()).values()] : []; // such as one in the outbox
+  const nodes = [...items, ...written.map(({ node }) => node).filter(({ key }) => hashes.includes(hashOf(key)))];
+  return nodes.length > 0 ? Response.json({ items: nodes }) : undefined;
 }
 
 function fits(node: NodeDocument, { since, until, type, network }: Record<string, string>): boolean {

@@ -109,7 +109,7 @@ export async function fileEntry(key: string, label: string, file: Blob, name: st
 }
 
 /** Stores a new thought with its files, and returns its key. Its text is an entry of its own, which every daemon takes. */
-export async function capture({ text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number, space = spaceId): Promise<string> {
+export async function capture(space: string | null, { text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number): Promise<string> {
   const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
   const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
   await add([{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share, space);

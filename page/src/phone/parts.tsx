@@ -5,7 +5,8 @@ import { newThought } from "../say/new_thought.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo, go } from "../shell/route.ts";
+import { addressTo } from "../shell/route.ts";
+import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
@@ -33,8 +34,8 @@ export function useAge(): string {
   return time === undefined ? words.noNotes : words.age(ago(new Date(time).toISOString()));
 }
 
-export function tellKept(key: string): void {
-  tell(words.isKept, { name: words.open, run: () => go("thought", key) });
+export function tellKept(space: string | null, key: string): void {
+  tell(words.isKept, { name: words.open, run: () => openNew(space, key) });
 }
 
 export function Standing() {
@@ -65,7 +66,7 @@ export function Photo({ text, onKept }: { text: string; onKept: (key: string) =>
     const files = [...(currentTarget.files ?? [])];
     currentTarget.value = ""; // the next photo may have the same name
     const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
-    void attempt(async () => files.length > 0 && onKept(await capture(newThought(label), files)));
+    void attempt(async () => files.length > 0 && onKept(await capture(spaceOfNew.value, newThought(label), files)));
   };
   return (
     <>
@@ -89,10 +90,10 @@ function Shared() {
   const [number, { text, files }] = next;
   const names = files.map(({ name }) => name).join(", ");
   const answer = async (isKept: boolean) => {
-    const key = isKept && (await capture(newThought(text || names), files, number));
+    const key = isKept && (await capture(null, newThought(text || names), files, number));
     await (await database()).delete("shares", number);
     await look();
-    return key && tellKept(key);
+    return key && tellKept(null, key);
   };
   return (
     <Dialog key={number} title={words.shared} onClose={() => setNext(null)}>

@@ -98,6 +98,6 @@ async function copyToPersonal(entries: readonly Entry[]): Promise<void> {
     const files = own.flatMap(({ file, name = "" }) =>
       file ? [new File([file], name, { type: file.type })] : [],
     );
-    await capture({ text: label, body }, files, undefined, null);
+    await capture(null, { text: label, body }, files);
   }
 }

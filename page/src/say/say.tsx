@@ -2,9 +2,10 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { ask, isReachable } from "../api/client.ts";
+import { isReachable } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NamedList, NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../circles/tell.tsx";
 import type { ScreenProps } from "../screens.ts";
@@ -19,11 +20,12 @@ import { wantsBeside } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Place, go, goBack, openBeside } from "../shell/route.ts";
-import { canEdit, hasShared, space } from "../spaces/current.ts";
+import { hasShared, space } from "../spaces/current.ts";
+import { canCreate, openNew, spaceOfNew } from "../spaces/new_notes.ts";
 import { Elsewhere, linkTo, useElsewhere } from "../spaces/search.tsx";
 import { nameOfSpace } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
-import { placeOfNew } from "../tree/arranging.ts";
+import { createNote } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
 import { fallbackHit, findFallbackHit } from "./fallback_hit.ts";
 import { FilterFields } from "./filters.tsx";
@@ -57,7 +59,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const { shown, problem, latest, more } = useWorded(words, isAll ? filters : null);
   const { named } = useMeant(isAll ? "" : text);
   const elsewhere = useElsewhere(words, isAll ? filters : null);
-  const mayKeep = !isAll && canEdit.value;
+  const mayKeep = !isAll && canCreate.value;
   const name = texts.say.name;
   const here = hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
   const isEmpty = words === "";
@@ -93,20 +95,21 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       setPicked(NEW);
       return null;
     }
-    const { node } = await ask("POST /v1/thoughts", { body: { ...newThought(words), place: placeOfNew() } });
+    const node = await createNote(newThought(words));
     keepDraft("");
     return node;
   };
   const isTwin = shown.words === words && hasTwin(shown);
   const keepAndOpen = async (hasSeenTwin: boolean) => {
     const node = await keep(hasSeenTwin);
-    return node && (abilities.hasQuickCapture ? goOn(node.key) : leave("thought", node.key, "!"));
+    return node && (abilities.hasQuickCapture ? goOn(node.key) : write(node.key));
   };
+  const write = (key: string) => (spaceOfNew.value === spaceId ? leave("thought", key, "!") : openNew(spaceOfNew.value, key, "!"));
   /** Who catches a thought on a phone is done, or has the next one. */
   const goOn = (key: string) => {
     setText("");
     field.current?.blur(); // the keyboard would cover the notice
-    phone?.tellKept(key);
+    phone?.tellKept(spaceOfNew.value, key);
   };
   const wantsNew = useRef(false);
   // Somebody may press Enter again, or before the hits are there.
@@ -253,10 +256,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 
 /** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
 function firstChoice(found: Worded, isAll: boolean): string | undefined {
-  const opens = !abilities.hasQuickCapture || !canEdit.value || hasTwin(found);
+  const opens = !abilities.hasQuickCapture || !canCreate.value || hasTwin(found);
   const written = found.items.filter((hit) => !isUnwritten(hit));
   const first = isAll ? found.items[0] : opens && written.some(hasAllWords) && written[0];
-  return first ? idOfHit(first) : isAll || !canEdit.value ? undefined : NEW;
+  return first ? idOfHit(first) : isAll || !canCreate.value ? undefined : NEW;
 }
 
 function hasTwin({ items, words }: Worded): boolean {

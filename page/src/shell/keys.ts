@@ -1,6 +1,7 @@
 // Keys that work everywhere. `palette/texts.ts` lists them for people.
 
 import { canEdit } from "../spaces/current.ts";
+import { canCreate } from "../spaces/new_notes.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { dialog, hasTree, isNarrow, wantsFocus } from "./beside.ts";
 import { isComposing } from "./composing.ts";
@@ -69,7 +70,7 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     // A Mac makes a sign of Alt with a letter, which one may want to write.
     const typed = /Mac/.test(navigator.platform) ? key : latinKey(event);
     const letter = /^[a-z]$/.test(typed) ? typed : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
-    return isControl ? undefined : { b: toggleTree, n: canEdit.value ? askForNote : undefined, t: canEdit.value ? openToday : undefined }[letter];
+    return isControl ? undefined : { b: toggleTree, n: canCreate.value ? askForNote : undefined, t: openToday }[letter];
   }
   if (isControl) {
     return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
@@ -99,8 +100,13 @@ function openPalette(): void {
   dialog.value = "palette";
 }
 
+/** Opens the personal daily note, whichever space the tab shows. */
 export function openToday(): Promise<void> {
-  return writingAhead(async () => (await loadPart(() => import("../tree/today.ts"))).goToToday());
+  return openTodayIn(null);
+}
+
+export function openTodayIn(space: string | null): Promise<void> {
+  return writingAhead(async () => (await loadPart(() => import("../tree/today.ts"))).goToToday(space));
 }
 
 /** Shows the tree and goes there, or hides it. */

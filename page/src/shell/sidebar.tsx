@@ -7,6 +7,7 @@ import { Resting } from "../api/use_answer.ts";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
 import { noteVisit } from "../say/recent.ts";
 import { canEdit } from "../spaces/current.ts";
+import { canCreate } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { askForFolder, askForNote } from "../tree/arranging.ts";
 import { Tree } from "../tree/tree.tsx";
@@ -29,8 +30,8 @@ const NEW_MENU = [
     name: words.newMap,
     run: async () => (await loadPart(() => import("../mind_map/new_map.ts"))).newMap(),
   },
-  { name: words.newFolder, run: askForFolder },
 ];
+const NEW_FOLDER = { name: words.newFolder, run: askForFolder };
 
 export function Sidebar() {
   // The daemon answers in turn, so the open screen asks first.
@@ -65,23 +66,25 @@ export function Sidebar() {
       </div>
       <div class="sidebar-actions">
         <ScreenLink screen="say" icon="search" name={words.search} />
-        {canEdit.value && (
-          <>
-            <MenuButton name={words.new} class="sidebar-item" entries={NEW_MENU}>
-              <Icon name="new" />
-              <span>{words.new}</span>
-            </MenuButton>
-            <button
-              type="button"
-              class="sidebar-item"
-              title={words.today}
-              onClick={() => attempt(openToday)}
-            >
-              <Icon name="today" />
-              <span>{words.today}</span>
-            </button>
-          </>
+        {canCreate.value && (
+          <MenuButton
+            name={words.new}
+            class="sidebar-item"
+            entries={[...NEW_MENU, canEdit.value && NEW_FOLDER]}
+          >
+            <Icon name="new" />
+            <span>{words.new}</span>
+          </MenuButton>
         )}
+        <button
+          type="button"
+          class="sidebar-item"
+          title={words.today}
+          onClick={() => attempt(openToday)}
+        >
+          <Icon name="today" />
+          <span>{words.today}</span>
+        </button>
       </div>
       <Resting.Provider value={isStarting}>
         {hasTree.value && !keptSearch.value && <Tree />}
@@ -120,7 +123,7 @@ export function Tabs() {
         <span>{texts.shell.tree}</span>
       </button>
       <ScreenLink screen="say" icon="search" name={words.search} />
-      {canEdit.value && (
+      {canCreate.value && (
         <button type="button" class="sidebar-item" onClick={askForNote}>
           <Icon name="new" />
           <span>{words.new}</span>

@@ -152,6 +152,9 @@ export const de: Texts = {
     make: { note: "Neue Notiz", folder: "Neuer Ordner" },
     name: "Name",
     inFolder: (folder) => `In ${folder}`,
+    inVault: "In deinem Vault. Nur du kannst sie lesen.",
+    inSpace: (space) => `Alle Mitglieder von „${space}“ können sie lesen.`,
+    notImported: "Nichts wurde importiert, weil ein geteilter Ordner offen ist. Um diese Dateien zu teilen, lege sie noch einmal hier ab.",
     create: "Erstellen",
     rename: "Umbenennen",
     renameOne: (name) => `„${name}“ umbenennen`,
@@ -1206,6 +1209,7 @@ export const later: LaterTexts = {
     isTemplate: "Neue tägliche Notizen beginnen mit diesem Text. {{date}} und {{time}} werden eingesetzt.",
     does: {
       today: "Heutige Notiz öffnen",
+      sharedToday: (space) => `Heutige geteilte Notiz in „${space}“ öffnen`,
       showTree: "Seitenleiste einblenden",
       hideTree: "Seitenleiste ausblenden",
       undo: "Letzten Schritt rückgängig machen",

@@ -150,6 +150,9 @@ export const en = {
     make: { note: "New note", folder: "New folder" },
     name: "Name",
     inFolder: (folder: string) => `In ${folder}`,
+    inVault: "In your vault. Only you can read it.",
+    inSpace: (space: string) => `All members of “${space}” can read it.`,
+    notImported: "Nothing was imported, because a shared folder is open. To share these files, drop them here again.",
     create: "Create",
     rename: "Rename",
     renameOne: (name: string) => `Rename “${name}”`,
@@ -1194,6 +1197,7 @@ export const later = {
     isTemplate: "New daily notes begin with this text. {{date}} and {{time}} are filled in.",
     does: {
       today: "Open today's note",
+      sharedToday: (space: string) => `Open today's shared note in “${space}”`,
       showTree: "Show sidebar",
       hideTree: "Hide sidebar",
       undo: "Undo the last step",

@@ -2,11 +2,13 @@
 
 import { useEffect } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { ThoughtChoice } from "../shell/finder.tsx";
 import { findThoughts } from "../shell/finding.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { readersOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { makeNamed, unclear } from "./linking.ts";
 
@@ -32,6 +34,7 @@ function Question({ name, from, onChosen }: NonNullable<typeof unclear.value>) {
   return (
     <Dialog title={texts.thought.whichOne(name)} onClose={close}>
       <ErrorLine problem={problem} />
+      {spaceId !== null && <p class="soft">{readersOfNew(spaceId)}</p>}
       {nodes.length > 0 && <p class="soft">{texts.thought.updatesLink}</p>}
       <ThoughtChoice nodes={nodes} onChoose={(node) => end(node)} />
       <div class="dialog-ways">

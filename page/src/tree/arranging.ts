@@ -1,10 +1,12 @@
 // What the person is asked when notes are arranged. The dialogs are loaded when they are needed.
 
 import { effect, signal } from "@preact/signals";
-import type { NodeDocument } from "../api/schema.ts";
+import { ask } from "../api/client.ts";
+import type { NodeDocument, ThoughtContent } from "../api/schema.ts";
 import type { PostRequest } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import type { Space } from "../spaces/current.ts";
+import { isInSharedFolder, spaceOfNew } from "../spaces/new_notes.ts";
 
 /** A folder, a file, or a thought without a file. A path begins with its source. */
 export interface Arranged {
@@ -33,9 +35,14 @@ effect(() => {
   lastOpened = opened.value?.key ?? lastOpened;
 });
 
-/** Returns the `place` of a new thought: a vault may want it beside the last open note. */
-export function placeOfNew(): { beside: string | null } {
-  return { beside: lastOpened };
+/**
+ * Makes a note for which nobody chose a folder, in `spaceOfNew`.
+ * A vault may want it beside the last open note, but it never goes beside a shared one.
+ */
+export async function createNote(content: ThoughtContent): Promise<NodeDocument> {
+  const place = { beside: isInSharedFolder.value ? null : lastOpened };
+  const body = { ...content, place };
+  return (await ask("POST /v1/thoughts", { body, space: spaceOfNew.value })).node;
 }
 
 /** Asks for the name of a new note, which goes to the place for new notes. */

@@ -1,9 +1,11 @@
 // The dialogs that move, rename, delete and make notes and folders.
 
 import { useLayoutEffect } from "preact/hooks";
+import { spaceId } from "../api/space.ts";
 import { PlaceFolder } from "../notes/place_folder.tsx";
 import { PostNotes } from "../posting/post_notes.tsx";
 import { Question } from "../shell/dialogs.tsx";
+import { readersOfNew } from "../spaces/new_notes.ts";
 import { MoveFiles, ShareFolder } from "../spaces/share.tsx";
 import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
@@ -46,10 +48,11 @@ export function ArrangingDialog() {
     };
     return <FolderPicker title={arrange.where[what]} onChoose={goOn} onClose={close} />;
   }
+  const readers = what === "note" && readersOfNew(spaceId);
   return (
     <NameForm
       title={arrange.make[what]}
-      hint={arrange.inFolder(folder)}
+      hint={[arrange.inFolder(folder), readers].filter(Boolean).join(". ")}
       action={arrange.create}
       onName={(name) => (what === "note" ? makeNote : makeFolder)(folder, name)}
     />

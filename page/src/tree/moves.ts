@@ -2,11 +2,13 @@
 
 import { ask } from "../api/client.ts";
 import type { MoveContent, MoveDocument, PlaceChoice } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { opened } from "../shell/beside.ts";
 import { tell } from "../shell/notice.tsx";
-import { go, leaveNote } from "../shell/route.ts";
+import { leaveNote } from "../shell/route.ts";
+import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
-import { type Arranged, arranging, placeOfNew } from "./arranging.ts";
+import { type Arranged, arranging, createNote } from "./arranging.ts";
 import { lastPart, parentOf } from "./paths.ts";
 import { focusedNext, reveal, unselect } from "./state.ts";
 import { arrange, trash } from "./texts.ts";
@@ -73,20 +75,18 @@ export async function deleteItems(items: readonly Arranged[]): Promise<void> {
 }
 
 export async function makeUsualNote(name: string): Promise<void> {
-  const { node } = await ask("POST /v1/thoughts", {
-    body: { text: name.trim(), place: placeOfNew() },
-  });
-  beginWriting(node.key);
+  const { key } = await createNote({ text: name.trim() });
+  await beginWriting(spaceOfNew.value, key);
 }
 
 export async function makeNote(folder: string, name: string): Promise<void> {
   const { key } = await ask("POST /v1/tree/notes", { body: { folder, name } });
-  beginWriting(key);
+  await beginWriting(spaceId, key);
 }
 
-function beginWriting(key: string): void {
+function beginWriting(space: string | null, key: string): Promise<void> {
   document.querySelector<HTMLDialogElement>("dialog[open]")?.close(); // it would keep the focus
-  go("thought", key, "!");
+  return openNew(space, key, "!");
 }
 
 function named(items: readonly Arranged[]): { keys: string[]; paths: string[] } {

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
+import { readersOfNew, spaceOfNew } from "../spaces/new_notes.ts";
 import { arranging } from "./arranging.ts";
 import { makeUsualNote } from "./moves.ts";
 import { arrange } from "./texts.ts";
@@ -14,7 +15,12 @@ export function close(): void {
 /** It is loaded with the app, because people type the name at once. */
 export function NewNote() {
   return (
-    <NameForm title={arrange.make.note} hint="" action={arrange.create} onName={makeUsualNote} />
+    <NameForm
+      title={arrange.make.note}
+      hint={readersOfNew(spaceOfNew.value)}
+      action={arrange.create}
+      onName={makeUsualNote}
+    />
   );
 }
 

@@ -11,6 +11,7 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { spaceOfNew } from "../spaces/new_notes.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { filled, filledProperties, mergedProperties } from "./template.ts";
 
@@ -23,9 +24,10 @@ export interface TemplatePickerProps {
 
 /** Gives a note the properties of a template, and returns the text for it. */
 async function applied(key: string, note: NodeDocument, list: TemplateList): Promise<string> {
+  const source = { path: { key }, space: spaceOfNew.value };
   const [template, text] = await Promise.all([
-    ask("GET /v1/nodes/{key}", { path: { key } }),
-    ask("GET /v1/nodes/{key}/body", { path: { key } }),
+    ask("GET /v1/nodes/{key}", source),
+    ask("GET /v1/nodes/{key}/body", source),
   ]);
   const { language } = navigator;
   const locale = /^(?:en|de)\b/.test(language) ? texts.language : language;
@@ -41,7 +43,7 @@ async function applied(key: string, note: NodeDocument, list: TemplateList): Pro
 
 export function TemplatePicker({ node, onClose }: TemplatePickerProps) {
   const id = useId();
-  const { value, problem, refresh } = useAnswer("GET /v1/templates", {});
+  const { value, problem, refresh } = useAnswer("GET /v1/templates", { space: spaceOfNew.value });
   const [text, setText] = useState("");
   const [at, setAt] = useState(0);
   const wanted = text.toLowerCase().split(/\s+/);
