@@ -17,6 +17,7 @@ from pathlib import Path
 
 from tests.compat.fixtures import FIXTURES, NOT_COPIED, answers
 from tests.compat.make_features import make_features
+from tests.compat.make_sharing import make_sharing
 from tests.compat.make_vault import make_vault
 from tests.compat.programs import (
     SECOND_RELEASE,
@@ -219,6 +220,7 @@ def main(commit):
         features = work / "features", work / "out" / "features"
         make_features(released(commit), *features, ending)
         make_vault(released(commit), work / "vault", work / "out" / "vault", ending)
+        make_sharing(released(commit), work / "out" / "sharing", ending)
         shutil.copytree(work / "out", Path(FIXTURES, commit), dirs_exist_ok=True)
 
 

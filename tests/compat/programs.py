@@ -8,6 +8,8 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+import pytest
+
 from tests.support.daemons.daemons import PROGRAM, Daemon, environment
 from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.forked_program import run_forked
@@ -19,7 +21,8 @@ SECOND_RELEASE = "501b8976"
 RELEASE_0_5 = "a8584339"
 RELEASE_0_6 = "de7ff7c9"
 RELEASE_0_7 = "d4277381"
-LAST_RELEASE = RELEASE_0_7
+RELEASE_0_8 = "0e3e74fa"
+LAST_RELEASE = RELEASE_0_8
 """For what has to hold with any release. A test of one release's ways names it."""
 RELEASES = {
     SECOND_RELEASE: None,
@@ -29,6 +32,7 @@ RELEASES = {
     RELEASE_0_5: "0.5.0",
     RELEASE_0_6: "0.6.0",
     RELEASE_0_7: "0.7.0",
+    RELEASE_0_8: "0.8.0",
 }
 """Those that sync with today's program, and the version that each tells others."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")
@@ -130,6 +134,22 @@ def released(commit):
 def releases_since(commit):
     """Return a release and all later ones."""
     return [*RELEASES][[*RELEASES].index(commit) :]
+
+
+def as_cases(commits, *, in_ci):
+    """Return releases as parameters of a test; those not `in_ci` are variants."""
+    return [
+        pytest.param(each, marks=() if each in in_ci else pytest.mark.variant)
+        for each in commits
+    ]
+
+
+def oldest_in_ci(commit):
+    """Return a release and all later ones as parameters; the later ones are variants.
+
+    The fixture of the oldest release goes through the most migrations.
+    """
+    return as_cases(releases_since(commit), in_ci={commit})
 
 
 def ask(daemon, method, path, document=None, **more):

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.compat.programs import (
-    LAST_RELEASE,
     RELEASE_0_6,
+    RELEASE_0_7,
     TODAY,
     ask,
     read,
@@ -77,9 +77,9 @@ def menu(*names, nuts=""):
     return "\nOrdered: no\n\n".join(dishes) + "\nOrdered: no\n"
 
 
-def test_a_merge_that_the_last_release_gets_wrong_is_corrected(tmp_path, ending):
+def test_a_merge_that_0_7_0_gets_wrong_is_corrected(tmp_path, ending):
     """It takes git's result. All three come to rest, and an upgrade changes nothing."""
-    old = released(LAST_RELEASE)
+    old = released(RELEASE_0_7)
     old.init(tmp_path / "desk")
     daemons = [old.serve(ending, tmp_path / "desk")]
     for name in ("laptop", "tablet"):

@@ -7,11 +7,13 @@ import pytest
 
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
 from tests.compat.programs import (
+    LAST_RELEASE,
     RELEASES,
     REPOSITORY,
     SECOND_RELEASE,
     TODAY,
     WITH_MODEL,
+    as_cases,
     ask,
 )
 from tests.support.daemons.daemons import Api, wait_until
@@ -31,7 +33,7 @@ NOT_KEPT = {
 """What each format left out in the first release."""
 
 
-@pytest.fixture(params=RELEASES)
+@pytest.fixture(params=as_cases(RELEASES, in_ci={SECOND_RELEASE, LAST_RELEASE}))
 def commit(request):
     """Give each release since the first one."""
     return request.param
@@ -72,6 +74,7 @@ def test_stored_vectors_are_searched(commit, tmp_path, ending):
     assert (hit["node"]["key"], hit["resonance"] > 0.5) == ("weir", True)
 
 
+@pytest.mark.parametrize("commit", RELEASES)
 def test_homes_open_whole_and_go_on_syncing(commit, tmp_path, ending):
     """With attachment, program and circle; also the one that was killed."""
     # One at a time: a daemon may get the port that the other home remembers.
@@ -181,7 +184,9 @@ def test_the_database_of_a_relay_gives_all_back(commit, tmp_path):
 
 
 @pytest.mark.parametrize("name", NOT_KEPT)
-@pytest.mark.parametrize("commit", ["52c76a9", *RELEASES])
+@pytest.mark.parametrize(
+    "commit", as_cases(["52c76a9", *RELEASES], in_ci={"52c76a9", LAST_RELEASE})
+)
 def test_an_export_comes_back_with_all_that_its_format_keeps(
     tmp_path, ending, commit, name
 ):

@@ -8,7 +8,14 @@ import pytest
 from consensus.opinions.stances import Stance
 from tests.compat.fixtures import Recorded, like
 from tests.compat.make_features import GUESTS, SCAN, SECRET
-from tests.compat.programs import RELEASE_0_6, TODAY, ask, read, releases_since
+from tests.compat.programs import (
+    RELEASE_0_6,
+    TODAY,
+    ask,
+    oldest_in_ci,
+    read,
+    releases_since,
+)
 from tests.compat.test_erasing import after, erasures
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import peer_port
@@ -29,7 +36,7 @@ class Features(Recorded):
         assert api.request("GET", f"/v1/files/{self.said['scan']}").content == SCAN
 
 
-@pytest.fixture(params=releases_since(RELEASE_0_6))
+@pytest.fixture(params=oldest_in_ci(RELEASE_0_6))
 def kept(request, tmp_path):
     return Features(request.param, tmp_path)
 
@@ -50,6 +57,7 @@ def test_a_mind_map_and_an_attachment_are_whole(kept, source, tmp_path, ending):
     assert like(api.get(f"/v1/mind-maps/{kept.said['root']}")["topics"], then) == then
 
 
+@pytest.mark.parametrize("kept", releases_since(RELEASE_0_6), indirect=True)
 def test_a_shared_space_opens_and_goes_on_syncing(kept, ending):
     """Members keep their roles, and the change that only Ben had arrives."""
     desk, ben = (TODAY.serve(ending, kept.copy(name)) for name in ("desk", "ben"))

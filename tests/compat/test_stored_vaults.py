@@ -14,7 +14,15 @@ from tests.compat.make_vault import (
     keys_with_tail,
     vote,
 )
-from tests.compat.programs import RELEASE_0_7, TODAY, ask, read, releases_since, write
+from tests.compat.programs import (
+    RELEASE_0_7,
+    TODAY,
+    ask,
+    oldest_in_ci,
+    read,
+    releases_since,
+    write,
+)
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.households import role_in, wait_node
@@ -22,7 +30,7 @@ from tests.support.daemons.spaces import in_space, listed, wait_equal
 from tests.system.test_notes_folders import read as read_folder
 
 
-@pytest.fixture(params=releases_since(RELEASE_0_7))
+@pytest.fixture(params=oldest_in_ci(RELEASE_0_7))
 def kept(request, tmp_path):
     return Recorded(request.param, "vault", tmp_path)
 
@@ -49,10 +57,15 @@ def connect(api, daemon):
     assert api.request("POST", "/v1/peers", address).status < 300
 
 
+@pytest.mark.parametrize("kept", releases_since(RELEASE_0_7), indirect=True)
 def test_a_vault_is_written_again_and_its_conflicts_are_settled(kept, desk, tmp_path):
     """With its canvas, settings, empty folder and conflict copies, byte for byte."""
     root, files, then = tmp_path / "notes", kept.said["files"], kept.said["conflicts"]
     kept.check(desk.api, "desk")
+    for each in then:
+        if desk.home.name == "new" and each["original"] == "plan":
+            # Only the device that changed a property knows when, and this is a new one.
+            each.get("first_author", {}).pop("time", None)
     assert like(conflicts(desk), then) == then
     move_vault(desk, root)
     wait_until(lambda: read_folder(root) == files and (root / EMPTY_FOLDER).is_dir())

@@ -12,6 +12,7 @@ from tests.compat.programs import (
     RELEASES,
     TODAY,
     WITH_MODEL,
+    as_cases,
     ask,
     read,
     released,
@@ -30,12 +31,7 @@ from tests.support.replicas.replicas import scratch_folder
 TEXT = "It grinds rye.\n\nThe wheel is of oak.\n\nNobody lives there.\n"
 
 
-@pytest.fixture(
-    params=[
-        pytest.param(each, marks=() if each == LAST_RELEASE else pytest.mark.variant)
-        for each in RELEASES
-    ]
-)
+@pytest.fixture(params=as_cases(RELEASES, in_ci={LAST_RELEASE}))
 def commit(request):
     """Give each release that syncs with today's program."""
     return request.param
@@ -46,6 +42,14 @@ def programs(request, commit):
     """Give a release and today's program, in one order or the other."""
     both = released(commit), TODAY
     return both if request.param == "release first" else both[::-1]
+
+
+one_order_in_ci = pytest.mark.parametrize(
+    "programs",
+    ["release first", pytest.param("today first", marks=pytest.mark.variant)],
+    indirect=True,
+)
+"""For tests in which both devices do much the same, whichever has invited the other."""
 
 
 def paired(programs, folder, ending):
@@ -104,6 +108,7 @@ def test_they_pair_and_merge_what_both_wrote_apart(programs, commit, tmp_path, e
     assert standing(today, today)["version"] == VERSION
 
 
+@one_order_in_ci
 def test_they_come_to_the_merge_of_git(programs, tmp_path, ending):
     """Today's device writes it, and the released one takes it as any other change."""
     laptop, phone = devices = paired(programs, tmp_path, ending)
@@ -139,6 +144,7 @@ def in_turns(laptop, phone, has_given):
     wait_until(lambda: graph(laptop.api.export()) == exported)
 
 
+@one_order_in_ci
 def test_they_share_a_folder(programs, tmp_path, ending):
     """Each reads what the other has left there."""
     devices = paired(programs, tmp_path, ending)
@@ -255,6 +261,7 @@ def test_devices_of_today_say_their_version(tmp_path, ending):
     assert standing(laptop, phone)["version"] == VERSION
 
 
+@one_order_in_ci
 def test_they_rename_one_thought_apart(programs, tmp_path, ending):
     """It is one thought afterwards, with the edits of both."""
     devices = paired(programs, tmp_path, ending)
@@ -270,6 +277,7 @@ def test_they_rename_one_thought_apart(programs, tmp_path, ending):
     assert read(devices[1], node["key"]) == TEXT.replace(*edits[0]).replace(*edits[1])
 
 
+@one_order_in_ci
 def test_they_rename_one_thought_in_turn(programs, tmp_path, ending):
     """It stays one thought, also if one repeats what the other has taken back."""
     first, second = devices = paired(programs, tmp_path, ending)
