@@ -1,4 +1,4 @@
-"""Compares Fractality with 0.7.0 and Yjs: `python -m bench.compare`.
+"""Compares Fractality with 0.8.0 and Yjs: `python -m bench.compare`.
 
 All do the same work in turns, a few times. Prints a table in Markdown.
 """
@@ -22,13 +22,13 @@ from bench.process import PROGRAM
 from bench.report import machine, rounded
 
 NODES: Final = 10_000
-RELEASE: Final = "d4277381"
-"""The commit of 0.7.0."""
+RELEASE: Final = "0e3e74fa"
+"""The commit of 0.8.0."""
 _RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
 CONTENDERS: Final = {
     "Fractality": Contender(PROGRAM),
     "without the model": Contender(PROGRAM, embeddings=False),
-    "0.7.0": Contender((str(_RELEASED),)),
+    "0.8.0": Contender((str(_RELEASED),)),
 }
 _HERE: Final = Path(__file__).parent
 _Values = dict[str, list[float]]
