@@ -18,7 +18,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381
+RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
@@ -92,6 +92,10 @@ test-all: ## Run both of these with the variants of each test; a release must pa
 unit: .test-setup ## Run tests of any suite, without other checks; PYTEST="-k name" selects them.
 	@$(MAKE) $(IN_PARALLEL) releases .page-tests
 	$(RUN_TESTS) $(PYTEST)
+
+.PHONY: stress
+stress: .test-setup releases ## Look for races: repeat the changed tests under load, and slow the browser; PART, FILES, BASE, TIMES.
+	PYTHONASYNCIODEBUG=1 scripts/stress $(PYTHON_HERE) $(lastword $(RELEASES)) --maxfail=5 -rfEs $(PYTEST)
 
 # Missing system packages are named before anything is downloaded. The other steps use
 # .venv, so they must not overlap with the one in which pip changes it.

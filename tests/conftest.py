@@ -27,6 +27,7 @@ pytest_plugins = [
     "tests.support.runs.browser_failures",
     "tests.support.runs.cpu_times",
     "tests.support.runs.seeds",
+    "tests.support.runs.slow_browser",
     "tests.support.runs.variants",
 ]
 
