@@ -78,6 +78,50 @@ def test_several_new_lines_prove_that_the_text_was_seen():
         assert text_before("".join(saved).encode(), held, former) == held
 
 
+@pytest.mark.parametrize("seed", range(12))
+def test_one_of_two_new_lines_can_be_deleted(seed):
+    """Whichever is longer, also beside an own line. A save without both is stale."""
+    roll = random.Random(seed)
+    old, own = sentences(roll, 3), sentences(roll, seed % 2)
+    new = roll.sample(["- eggs\n", "- coffee\n", "- 買牛奶\n", sentence(roll)], 2)
+    held = old
+    for line in new:
+        held = with_line(held, roll.randint(0, len(held)), line)
+    fresh, stale = [e for e in held if e != new[0]] + own, [*old, sentence(roll)]
+    former, held, fresh, stale = (
+        "".join(e).encode() for e in (old, held, fresh, stale)
+    )
+    assert text_before(fresh, held, [former]) == held
+    assert text_before(stale, held, [former]) == former
+
+
+@pytest.mark.parametrize(
+    ("former", "held", "saved", "is_stale"),
+    [
+        ("Ask [[baker]]", "Ask [[village shop]]", "Ask [[river people]] now.", False),
+        ("Ask [[baker]]", "Ask [[village shop]]", "Ask [[baker]] now.", True),
+        ("", "Ask the village shop for flour.", "Ask the mill for flour.", False),
+        ("", "Ask the village shop for flour.", "Feed the cat.", True),
+        ("Later", "Soup\nCake", "Salad", True),
+        ("Later", "Grandmother wants everybody to bring warm blankets", "Salad", True),
+    ],
+)
+def test_a_line_that_arrived_can_be_rewritten(former, held, saved, is_stale):
+    """Unless the old words are back, or many words vanish without a trace."""
+    former, held, saved = (f"{e}\n\nThe end.\n".encode() for e in (former, held, saved))
+    assert text_before(saved, held, [former]) == (former if is_stale else held)
+
+
+def test_a_time_that_both_plugins_update_hides_no_missing_line():
+    """However short the line is."""
+    note = "---\nupdated: {}\n---\n- milk\n{}".format
+    former, held = note("2026-02-27T09:10", ""), note("2026-03-01T18:45", "- tea\n")
+    saved = note("2026-03-01T18:47", "- eggs\n")
+    assert (
+        text_before(saved.encode(), held.encode(), [former.encode()]) == former.encode()
+    )
+
+
 @pytest.mark.parametrize("values", [("open", "finished", "cancelled"), (500, 600, 550)])
 def test_a_value_that_arrived_can_be_changed(values):
     """A third value takes nothing back."""
@@ -102,11 +146,13 @@ Last the bank.
 EQUAL_CHANGES = {
     "tick": ("[ ] milk", "[x] milk"),
     "ticks": ("[ ] milk\n- [ ]", "[x] milk\n- [x]"),
+    "done": ("[ ] milk", "[x] milk [completion:: 2026-03-01] #bought-at-the-market"),
+    "word": ("reader", "terminal"),
     "line": ("bread\n", "bread\n- [ ] a large bag of floury potatoes for the soup\n"),
     "deletion": ("Pay in cash, the reader for cards has been broken since May.\n", ""),
 }
 MISSED_CHANGES = {
-    "line": ("- [ ] bread\n", "- [ ] bread\n- [ ] insulin\n"),
+    "line": ("- [ ] bread\n", "- [ ] bread\n- [ ] insulin\n- [ ] syringes\n"),
     "tick": ("[ ] bread", "[x] bread"),
     "value": ("300", "450"),
     "deleted line": ("Then the market.\n", ""),
@@ -139,7 +185,7 @@ def test_an_equal_change_hides_no_other_one(equal, missed):
 def test_the_base_is_older_than_every_change_that_the_save_lacks():
     """Also if a later text is nearer, because of a long equal line."""
     line = "a large bag of floury potatoes\n"
-    former = [b"tea\n", f"tea\n{line}salt\n".encode()]
+    former = [b"tea\n", f"tea\n{line}salt\noil\n".encode()]
     held, saved = b"rice\n" + former[1], f"tea\n{line}".encode()
     assert text_before(saved, held, former) == former[0]
 
@@ -335,13 +381,13 @@ def test_a_line_that_programs_add_proves_nothing(line):
 
 @pytest.mark.parametrize("seed", range(40))
 def test_a_corrected_typo_takes_nothing_back(seed):
-    """But two people can spell one line differently, so it excuses no missing line."""
+    """But two people can spell one line differently, so it excuses no two others."""
     roll = random.Random(seed)
     old, word, at = sentences(roll, 4), "chamomile\n", roll.randrange(8)
     slip = roll.choice(("", "x", word[at] * 2))
     swapped = word[:at] + word[at + 1] + word[at] + word[at + 2 :]
     typo = roll.choice((word[:at] + slip + word[at + 1 :], swapped))
-    former, more = "".join(old).encode(), sentences(roll, seed % 3)
+    former, more = "".join(old).encode(), sentences(roll, seed % 2 * 2)
     held = "".join([*old, typo, *more]).encode()
     for kept in (more, []):
         saved = "".join([*old, word, *kept, *sentences(roll, 2)]).encode()
