@@ -2,26 +2,35 @@
 
 Rules of this file:
 
-1. Lists of plugins and snippets are sets. Any other list is one value.
+1. Lists of plugins and snippets are sets, and bookmarks merge one by one. Any other
+   list is one value.
 2. Of two times or counts that a plugin notes as it runs, the later one stays, without a
-   conflict.
+   conflict. Nor is the state of a view one: its zoom, its panels, or its recent files.
 3. Where two versions contradict each other there are two results, which differ only in
    those places.
 4. A stale save is a conflict. The values that it takes back stay, unless it changes
    only one value: a person may have undone that.
+5. Bookmarks are saved only when a person changes them. So a save that only takes some
+   back is meant, and a stale save with a change of its own merges without a conflict.
 """
 
 import json
 import re
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Any, Final, NamedTuple, NoReturn, TypeAlias
 
 from crdt.graph.records import is_shallow
+from crdt.merging.bookmarks import are_bookmarks, flat_bookmarks, merge_bookmarks
 
 MAX_SETTINGS_BYTES: Final = 4 * 1024 * 1024
 _Path: TypeAlias = tuple[str, ...]
 _ABSENT: Final = object()
 _SETS: Final = ((), ("enabledCssSnippets",))
+_BOOKMARKS: Final = "items"
+_GRAPH_VIEW: Final = re.compile(r"scale|close|collapse-[a-z-]+")
+"""The keys of `graph.json` for the zoom, and for which panels are open."""
+_RECENT: Final = re.compile(r"recent(ly)?(Used|Opened)?([A-Z][a-z]+)?|lastOpenFiles")
 _WORD: Final = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _EVENTS: Final = frozenset(
     ("started", "starts", "launched", "launches", "opened", "updated", "modified")
@@ -76,7 +85,12 @@ def merge_settings(
         kept, other = _merge(before, first, second), _merge(before, second, first)
         if stale is not None:
             loaded, present = map(_mergeable, stale)
-            if not _is_undo(present, second):
+            if _has_bookmarks(present) and _has_bookmarks(second):
+                restored = _merge(loaded, present, second)
+                if _text(restored) != _text(present):
+                    kept = _merge(before, first, restored)
+                    other = _merge(before, _merge(loaded, second, present), first)
+            elif not _is_undo(present, second):
                 kept = _merge(before, first, _merge(loaded, present, second))
             elif not _differences(kept, other):
                 other = _merge(before, present, first)
@@ -131,6 +145,11 @@ def _merge(base: Any, one: Any, two: Any, path: _Path = ()) -> Any:
     if _is_set(path, one) and _is_set(path, two):
         removed = {*base} - ({*one} & {*two}) if _is_set(path, base) else set()
         return [each for each in dict.fromkeys(one + two) if each not in removed]
+    if path == (_BOOKMARKS,) and are_bookmarks(one) and are_bookmarks(two):
+        known = base if are_bookmarks(base) else []
+        return merge_bookmarks(known, one, two, partial(_merge, path=path))
+    if _is_view_state(path, first) and _is_view_state(path, second):
+        return max(one, two, key=_text)  # any, but the same in both results
     if _is_stamp(path, first) and _is_stamp(path, second):
         return max(one, two) if isinstance(one, str) == isinstance(two, str) else one
     return one
@@ -165,7 +184,12 @@ def _read(content: bytes) -> dict[_Path, str] | None:
 
 
 def _settings(value: Any) -> dict[_Path, str]:
-    return {path: text for path, text in _values(value) if not _is_stamp(path, text)}
+    """Return the values that a person has chosen, as JSON, by their keys."""
+    return {
+        path: text
+        for path, text in _values(value)
+        if not _is_stamp(path, text) and not _is_view_state(path, text)
+    }
 
 
 def _values(value: Any, path: _Path = ()) -> Iterator[tuple[_Path, str]]:
@@ -175,6 +199,10 @@ def _values(value: Any, path: _Path = ()) -> Iterator[tuple[_Path, str]]:
             yield from _values(each, (*path, name))
     elif _is_set(path, value):
         yield from (((*path, each), "") for each in value)
+    elif path == (_BOOKMARKS,) and are_bookmarks(value):
+        yield from (
+            ((*path, key), _text(e)) for key, e in flat_bookmarks(value).items()
+        )
     else:
         yield path, _text(value)
 
@@ -182,6 +210,18 @@ def _values(value: Any, path: _Path = ()) -> Iterator[tuple[_Path, str]]:
 def _is_set(path: _Path, value: Any) -> bool:
     is_list = path in _SETS and isinstance(value, list)
     return is_list and all(isinstance(each, str) for each in value)
+
+
+def _has_bookmarks(settings: Any) -> bool:
+    is_alone = isinstance(settings, dict) and settings.keys() == {_BOOKMARKS}
+    return is_alone and are_bookmarks(settings[_BOOKMARKS])
+
+
+def _is_view_state(path: _Path, text: str) -> bool:
+    """Whether a value, as JSON, changes when a person only looks at notes."""
+    if text.startswith("["):
+        return bool(path and _RECENT.fullmatch(path[-1]))
+    return len(path) == 1 and bool(_GRAPH_VIEW.fullmatch(path[0]))
 
 
 def _is_stamp(path: _Path, text: str) -> bool:

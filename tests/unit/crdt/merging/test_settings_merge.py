@@ -105,3 +105,25 @@ def test_a_save_is_stale_if_it_is_nearest_to_an_earlier_version(saved, is_stale)
     loaded = raw({"a": 0, "b": 0, "c": 0, "lastRun": EARLY})
     present = raw({"a": 1, "b": 1, "c": 1, "lastRun": LATE})
     assert stale_base(raw(saved), present, [loaded]) == (loaded if is_stale else None)
+
+
+@pytest.mark.parametrize(
+    ("key", "states", "is_conflict"),
+    [
+        ("scale", (1, 0.19, 2.5), False),
+        ("collapse-forces", (None, True, False), False),
+        ("recentFiles", ([], [{"path": "a.md"}], [{"path": "b.md"}]), False),
+        ("recentlyUsedIcons", ([], ["leaf"], ["sun"]), False),
+        ("recentlyUsedIconsSize", (5, 6, 7), True),
+        ("pngExportScale", (1, 2, 3), True),
+    ],
+)
+def test_the_state_of_a_view_is_no_conflict(key, states, is_conflict):
+    """Neither apart, nor at the first sync, nor if it is taken back. A setting is."""
+    base, one, two = (raw({key: each, "showTags": True}) for each in states)
+    found = (
+        merge_settings(base, one, two).other,
+        keep_first_settings(one, two).other,
+        stale_base(base, one, [base]),
+    )
+    assert [each is not None for each in found] == [is_conflict] * 3

@@ -11,6 +11,7 @@ from crdt.graph.conflict_copies import cause_of
 from crdt.graph.origin import Origin, item_in
 from daemon.notes.folders.disk.errors import INVALID_ELSEWHERE, INVALID_JSON
 from daemon.notes.folders.kinds import editor_files
+from tests.support.bookmarks import bookmarks
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import exchange, with_folders
 from tests.support.work import lines_run
@@ -308,3 +309,28 @@ def test_opting_in_costs_in_proportion_to_the_plugins():
 
     small, large = cost(8), cost(48)
     assert all(b < 7 * a for a, b in zip(small, large, strict=True)), (small, large)
+
+
+def test_bookmarks_merge_without_a_conflict(both):
+    """Made apart, then in a stale save; and one that has arrived can be deleted."""
+    laptop, desk = both
+    path = ".obsidian/bookmarks.json"
+
+    def names():
+        found, copies = state(*both, path=path)
+        assert copies == []
+        return "".join(sorted(each["path"] for each in found["items"]))
+
+    save(laptop, bookmarks("a"), path)
+    exchange(*both)
+    save(laptop, bookmarks("a b"), path)
+    save(desk, bookmarks("a c"), path)
+    assert names() == "abc"
+    save(desk, bookmarks("a b c d"), path)
+    assert names() == "abcd"
+    save(laptop, bookmarks("a b c d e"), path)
+    assert names() == "abcde"
+    save(desk, bookmarks("b c d f"), path)
+    assert names() == "bcdef"
+    save(laptop, bookmarks("b c d e"), path)
+    assert names() == "bcde"
