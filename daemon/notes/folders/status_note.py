@@ -1,10 +1,17 @@
 """Writes the note that lists what needs attention at the top of a vault.
 
-Rule: a file of that name is replaced or removed only if it begins with `HEADER`.
-Names, causes and the sides of conflicts may come from other people, so all are escaped.
+Rules of this file:
+
+1. A file of that name is replaced or removed only if it begins with `HEADER`. Plugins
+   may have put properties before that, and the file's name as a heading.
+2. The note ends in a digest of its text, and is replaced only if that digest changes.
+   So this program and one that formats notes do not rewrite it in turns.
+3. Names, causes and the sides of conflicts may come from other people, so all are
+   escaped.
 """
 
 import posixpath
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -22,10 +29,16 @@ HEADER: Final = (
     "Fractality writes this note, and removes it when all is well. It does not sync,"
     " and your edits to it are not kept."
 )
+_OWN_START: Final = re.compile(
+    rb"(?:\xef\xbb\xbf)?(?P<properties>---\r?\n(?:(?!---).*\n)*---\r?\n)?"
+    rb"\s*(?i:# Fractality status\s+)?"
+    + rb"\s+".join(map(re.escape, HEADER.encode().split()))
+)
 _RESOLVING: Final = (
     "Both versions were kept. Edit the place in the note, or delete the conflict copy."
 )
 _SIDE_CHARACTERS: Final = 200
+_DIGEST_BYTES: Final = 8
 
 
 class ListedConflict(msgspec.Struct, frozen=True):
@@ -76,15 +89,22 @@ def write_status(vault: Path, text: str | None) -> None:
     disk = disk_at(vault)
     read = disk.read(STATUS_NOTE, MAX_NOTE_BYTES)
     present = read and read[1]
-    content = None if text is None else text.encode(errors="replace")
-    is_own = present is None or present.startswith(HEADER.encode())
-    if present == content or not is_own:
+    properties, expected = b"", None
+    if present is not None:
+        if (start := _OWN_START.match(present)) is None:
+            return
+        properties, expected = start["properties"] or b"", content_digest(present)
+    if text is None:
+        if expected is not None:
+            disk.remove(STATUS_NOTE, expected)
         return
-    expected = None if present is None else content_digest(present)
-    if content is None:
-        disk.remove(STATUS_NOTE, expected or b"")
+    body = text.encode(errors="replace")
+    digest = content_digest(body)[:_DIGEST_BYTES].hex().encode()
+    if present is not None and digest in present:
         return
-    temporary = disk.prepare(STATUS_NOTE, [content])
+    temporary = disk.prepare(
+        STATUS_NOTE, [properties, body, b"\n<!-- %b -->\n" % digest]
+    )
     try:
         disk.place(temporary, STATUS_NOTE, expected)
     finally:

@@ -1,11 +1,16 @@
 """The text and the file of the note that lists what needs attention."""
 
+import textwrap
+
+import pytest
+
 from daemon.api.attention_shapes import attention_document
 from daemon.api.status_notes import LastingEntries
 from daemon.notes.folders.crossing import links_in
 from daemon.notes.folders.note_paths import STATUS_NOTE
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.status_note import (
+    HEADER,
     ListedConflict,
     ListedProblem,
     status_text,
@@ -14,6 +19,7 @@ from daemon.notes.folders.status_note import (
 from daemon.system.attention import Attention
 
 URL = "http://127.0.0.1:7373"
+PROPERTIES = "---\nupdated: 2026-03-01T10:15\ntags:\n  - inbox\n---\n"
 
 
 def test_other_peoples_text_links_nothing(tmp_path):
@@ -35,12 +41,52 @@ def test_only_its_own_file_is_replaced_or_removed(tmp_path):
     text = status_text([], [ListedProblem("Backup", "there is none", None)], URL)
     for each in (text, f"{text}more", status_text([], [], URL)):
         write_status(tmp_path, each)
-        assert [e.read_text() for e in tmp_path.iterdir()] == [each] * bool(each)
+        found = [e.read_text().partition("\n<!--")[0] for e in tmp_path.iterdir()]
+        assert found == [each] * bool(each)
 
-    (tmp_path / STATUS_NOTE).write_text("My own note.\n")
-    for each in (text, None):
-        write_status(tmp_path, each)
-        assert (tmp_path / STATUS_NOTE).read_text() == "My own note.\n"
+    for own in (
+        "",
+        "My own note.\n",
+        f"{PROPERTIES}My own note.\n",
+        f"{PROPERTIES}It said:\n\n---\n{text}",
+        f"# My copy\n\n{text}",
+    ):
+        (tmp_path / STATUS_NOTE).write_text(own)
+        for each in (text, None):
+            write_status(tmp_path, each)
+            assert (tmp_path / STATUS_NOTE).read_text() == own
+
+
+PLUGINS = {
+    "property": lambda text: text,
+    "heading": lambda text: f"\n# Fractality Status\n\n{text}",
+    "lists": lambda text: text.replace("    - ", "\t* ").replace(
+        "attention", "Attention"
+    ),
+    "wrapping": lambda text: text.replace(HEADER, textwrap.fill(HEADER)),
+    "line ends": lambda text: text.replace("\n", "\r\n"),
+}
+
+
+@pytest.mark.parametrize("plugin", PLUGINS)
+def test_a_note_that_a_plugin_has_changed_stays_current(tmp_path, plugin):
+    """It is rewritten only for news, so the two take no turns. Its properties stay."""
+    note = tmp_path / STATUS_NOTE
+    first, second = (
+        status_text([], [ListedProblem(each, "it failed", "Try again.")], URL)
+        for each in ("Backup", "Relay")
+    )
+    write_status(tmp_path, first)
+    changed = (PROPERTIES + PLUGINS[plugin](note.read_text())).encode()
+    note.write_bytes(changed)
+
+    write_status(tmp_path, first)
+    assert note.read_bytes() == changed
+    write_status(tmp_path, second)
+    assert note.read_text().startswith(PROPERTIES + second)
+    note.write_bytes(changed)
+    write_status(tmp_path, None)
+    assert not note.exists()
 
 
 def test_what_passes_by_itself_is_listed_late():
