@@ -68,6 +68,8 @@ class Alignment:
         if old.kind is not new.kind and not {old.kind, new.kind}.isdisjoint(_MULTILINE):
             return 0
         shared = _overlap(self._words_in(old), self._words_in(new))
+        if old.kind is BlockKind.HEADING and old.key == "#" * new.depth:
+            return _SIMILAR  # an empty heading has got its words
         if (
             (old.property_name or None) == new.property_name
             or (old.kind is BlockKind.FENCE and {old, new} <= self._data)

@@ -199,8 +199,20 @@ class _BlockMerge:
         }
         found = added - self._elsewhere
         found |= {e for e in removed if e.key.strip() != own.origins[e].key.strip()}
-        found |= removed & {above for each in found for above in each.ancestors()}
+        above = removed & {above for each in found for above in each.ancestors()}
+        found |= {each for each in above if not self._is_dissolved(side, each)}
         return sorted(found - self._elsewhere, key=lambda each: each.index)
+
+    def _is_dissolved(self, side: int, heading: TextBlock) -> bool:
+        """Whether the other side removed only a heading, and kept its content."""
+        old, other = self._sides[side].origins[heading], self._sides[1 - side]
+        below = takewhile(lambda e: e.depth > old.depth, self._base[old.index + 1 :])
+        kept = [
+            e in other.versions and e not in other.moved for e in below if e.has_words
+        ]
+        return (
+            old.begins_section and any(kept) and (kept[0] or 2 * sum(kept) > len(kept))
+        )
 
     def _is_rescued(self, side: int, block: TextBlock) -> bool:
         """Whether a block stays although the other side removed it."""
@@ -283,11 +295,11 @@ class _BlockMerge:
 
 
 def _is_content(block: TextBlock) -> bool:
-    return block.kind is not BlockKind.HEADING
+    return not block.begins_section
 
 
 def _is_prose(block: TextBlock) -> bool:
-    return block.kind not in (BlockKind.HEADING, BlockKind.ITEM)
+    return _is_content(block) and block.kind is not BlockKind.ITEM
 
 
 def _unmerged(sources: BlockPair, conflict: TextBlock | None = None) -> MergedBlock:

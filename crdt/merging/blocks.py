@@ -29,7 +29,9 @@ _PROPERTY: Final = re.compile(
 )
 _MARKUP: Final = re.compile(r"^\s*\d+[.)]\s|</?\w+>|\[!\w+\]")
 _WORD: Final = re.compile(r"[^\W_]|[^\s\x00-\x7f]")
-_TEXT_DEPTH: Final = 7
+_BOLD_LABEL: Final = re.compile(r"(\*\*|__)\*?[^*_]++(?<![.!\u3002\uff01])\*?\1:?")
+_LABEL_DEPTH: Final = 7
+_TEXT_DEPTH: Final = 8
 _MAX_INDENT: Final = 64
 _PROPERTY_DEPTH: Final = _TEXT_DEPTH + _MAX_INDENT + 2
 
@@ -76,6 +78,11 @@ class TextBlock:
     def has_words(self) -> bool:
         """Whether it is more than markup, such as a rule or an empty list item."""
         return _WORD.search(_MARKUP.sub("", self.text)) is not None
+
+    @property
+    def begins_section(self) -> bool:
+        """Whether it is a heading, or a bold line that stands for one."""
+        return self.depth <= _LABEL_DEPTH
 
     def ancestors(self) -> Iterator["TextBlock"]:
         """Yield the items and headings above it, the nearest first."""
@@ -198,6 +205,8 @@ def _property_name(block: TextBlock, previous: TextBlock | None) -> str:
 def _depth(block: TextBlock, previous: TextBlock | None) -> int:
     if block.kind is BlockKind.HEADING:
         return len(block.text) - len(block.text.lstrip("#"))
+    if _BOLD_LABEL.fullmatch(block.key):
+        return _LABEL_DEPTH
     if block.property_name:
         return _PROPERTY_DEPTH
     start = block.text[:_MAX_INDENT].expandtabs(4)[:_MAX_INDENT]

@@ -151,6 +151,9 @@ def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> lis
     """Return the topics with another parent or place, in the order of the side."""
     old, new = base.parents(), side.parents()
     shifted = _displaced([*old], [*new]) if known is None else known
+    # Without the title, the other headings often get a higher level.
+    titles = [each.id for each in base.root.subtopics if each.prefix.level]
+    lost_title = titles[0] if len(titles) == 1 and titles[0] not in side.nodes else None
     moved = set()
     for each in old.keys() & new.keys():
         # A heading that was only typed above a line, or removed there, moves nothing.
@@ -158,7 +161,10 @@ def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> lis
             (new[each] not in base.nodes or old[each] not in side.nodes)
             and not base.nodes[old[each]].prefix.is_item
             and each not in shifted
-            and base.nodes[each].prefix == side.nodes[each].prefix
+            and (
+                base.nodes[each].prefix == side.nodes[each].prefix
+                or old[each] == lost_title
+            )
         )
         if old[each] != new[each] and not is_in_place:
             moved.add(each)

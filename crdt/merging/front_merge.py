@@ -53,6 +53,7 @@ def merge_fronts(base: str, one: str, two: str) -> MergedText:
         clean is not None
         and not has_repeated_name(clean)
         and (is_valid(clean) or not (is_valid(one) and is_valid(two)))
+        and has_merged_values(clean, base, one, two)
     ):
         return MergedText(clean)
     versions = [_entries(each) for each in (base, one, two)]
@@ -64,6 +65,24 @@ def merge_fronts(base: str, one: str, two: str) -> MergedText:
     )
     lines = lines_of(one)
     return concatenated((lines[0], *entries, lines[-1]))
+
+
+def has_merged_values(merged: str, *versions: str) -> bool:
+    """Whether a merge by lines gave each property that both changed its right value.
+
+    All are front matters with their fences; `versions` are the base and the two sides.
+    """
+    result, *entries = map(_entries, (merged, *versions))
+    for name in result:
+        texts = [each.get(name, "") for each in entries]
+        if len({*texts}) == 3:
+            found, *values = map(_value, (result[name], *texts))
+            if any(isinstance(each, bytes) for each in values):
+                continue
+            value, has_conflict = merge_values(name, *values)
+            if has_conflict or not is_equal(value, found):
+                return False
+    return True
 
 
 def is_valid(front: str) -> bool:

@@ -3,57 +3,39 @@
 A line of the result is doubtful unless all of this holds:
 
 1. Somebody wrote it, or it joins two edits of what is clearly one line.
-2. It stands below the heading and the list item where its author put it.
+2. It stands below the heading, label and list item where its author put it, and its
+   cells stand below their column names.
 3. It is there no more often than the two sides wrote it.
+4. If it is a label, it has the repeated lines below it that both sides kept.
 
 Lines are compared by their words, so indentation, bullets and padding may differ. Front
-matter is not checked. This file imports nothing of the merge, not even its parser: a
-shared mistake would go unnoticed.
+matter is left to `front_merge`. This file and the two that it imports use nothing of
+the merge, not even its parser: a shared mistake would go unnoticed.
 """
 
-import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from functools import cache
-from typing import Final, NamedTuple
+from typing import Final
 
-import regex
-
-from crdt.yjs.text_difference import UNSPACED
-
-_FRONT_MATTER: Final = re.compile(
-    r"\ufeff?---\s*?\n.*?^---\s*?$", re.DOTALL | re.MULTILINE
+from crdt.merging.checked_lines import (
+    CheckedCell,
+    CheckedLine,
+    LineContent,
+    content_of,
+    read_cells,
+    read_lines,
 )
-_MARKER: Final = re.compile(r"(#{1,6})\s|([ \t]*+)((?:[-*+]|\d++[.)])\s++(\[.\])?)?")
-_FENCE: Final = re.compile(r"[\s>]*+(`{3,}+(?!.*`)|~{3,}+|<!--(?!.*-->))")
-_KEY: Final = re.compile(r"\s*+(?:[\w.-]++::|\{)")
-_ITEM_DEPTH: Final = 7
+from crdt.merging.checked_places import Labels, LinePlace, Regrouping, line_places
+
 _SAME_SHARE: Final = 0.75
 _LONG_LINE_WORDS: Final = 12
-_MAX_CHARACTERS: Final = 64 * 1024
-"""A longer line is data, and counts as one word."""
 _CANDIDATES: Final = 24
-
-
-class _Content(NamedTuple):
-    """What a line says."""
-
-    words: tuple[str, ...]
-    """Sorted."""
-    checkbox: str = ""
-    key: str = ""
-    """The name of an inline property, or the brace of a line of JSON."""
-
-
-class _Line(NamedTuple):
-    number: int
-    content: _Content
-    parent: "_Line | None"
 
 
 def is_same_line(old: str, new: str) -> bool:
     """Whether a line is clearly an edit of another one, and not its replacement."""
-    return _is_same(_content(old), _content(new))
+    return _is_same(content_of(old), content_of(new))
 
 
 def doubtful_lines(
@@ -63,81 +45,51 @@ def doubtful_lines(
 
     `disputed` are the numbers of lines that a conflict already shows.
     """
-    read = cache(_content)  # most lines are in all four texts
-    old, *sides, result = (_lines(each, read) for each in (base, one, two, merged))
+    read = cache(content_of)  # most lines are in all four texts
+    old, *sides, result = (read_lines(each, read) for each in (base, one, two, merged))
     counts = [Counter(line.content for line in each) for each in (old, *sides)]
     repeated = {content for each in counts for content in each if each[content] > 1}
     edits = [_edits(counts[0], each) for each in counts[1:]]
     names = [
-        _renamed_parents(old, side, repeated) | _without(own, repeated)
+        _renamed_parents(old, side, repeated) | _without(_closest(own), repeated)
         for side, own in zip(sides, edits, strict=True)
     ]
+    # A line that both wrote cannot stand for a different former line on each side.
+    for content in counts[1].keys() & counts[2].keys():
+        if names[0].get(content) != names[1].get(content):
+            for own in names:
+                own.pop(content, None)
     both = names[0] | names[1]
     for content, edit in _joins(result, counts, edits).items():
         both[content] = both.get(edit, edit)
-    ids: dict[Hashable, int] = {}
-    *written, found = (
-        _places(lines, own, repeated, ids)
-        for lines, own in zip((old, *sides, result), ({}, *names, both), strict=True)
-    )
-    wrong = _too_often(found, *written)
+    versions = line_places((old, *sides, result), ({}, *names, both), repeated)
+    *written, found = ([(e.parent, e.name) for e in each] for each in versions)
+    if wrong := _too_often(found, *written):
+        regrouping = Regrouping(versions[0], versions[-1], repeated)
+        wrong &= _too_often(found, *map(regrouping.places, versions[:-1]))
     doubled = _too_often(*([name for _, name in each] for each in (found, *written)))
-    groups = defaultdict[_Content, list[int]](list)
-    shown = set[_Content]()
+    misplaced = _mislabelled(versions, repeated) | _misplaced_cells(
+        base, one, two, merged
+    )
+    groups = defaultdict[LineContent, list[int]](list)
+    shown = set[LineContent]()
     for line, (parent, name) in zip(result, found, strict=True):
         if line.number in disputed:
             shown.add(name)
-        elif (parent, name) in wrong or (name in doubled and name not in repeated):
+        elif (
+            (parent, name) in wrong
+            or line.number in misplaced
+            or (name in doubled and name not in repeated)
+        ):
             groups[name].append(line.number)
     return [each for name, each in groups.items() if name.words and name not in shown]
 
 
-@cache
-def _word() -> regex.Pattern[str]:
-    """Return the pattern of a word. A date or a decimal number is one word."""
-    letters = rf"[\w--[_{UNSPACED}]]++"
-    number = r"\d++(?:[-.,:/]\d++)++"
-    return regex.compile(rf"[{UNSPACED}]|{number}|{letters}", regex.VERSION1)
-
-
-def _content(line: str) -> _Content:
-    if len(line) > _MAX_CHARACTERS:
-        return _Content((line.strip(),))
-    marker, key = _MARKER.match(line), _KEY.match(line)
-    start, checkbox = (marker.end(), marker[4]) if marker else (0, None)
-    words = tuple(sorted(_word().findall(line[start:].casefold())))
-    return _Content(words, checkbox or "", key[0].strip() if key else "")
-
-
-def _lines(text: str, read: Callable[[str], _Content]) -> list[_Line]:
-    """Return the lines that are not empty, each with its heading or parent item."""
-    front = _FRONT_MATTER.match(text)
-    skipped = front[0].count("\n") + 1 if front else 0
-    lines, path, fence = list[_Line](), list[tuple[int, _Line]](), ""
-    # `path` has the headings and items above a line, and `fence` what ends its block.
-    for number, each in enumerate(text.split("\n")[skipped:], skipped):
-        marker = _MARKER.match(each)
-        if marker is None or not each.strip():
-            continue
-        heading, indent, bullet, _ = marker.groups("")
-        depth = len(heading) or _ITEM_DEPTH + len(indent.expandtabs(4))
-        while not fence and path and path[-1][0] >= depth:
-            path.pop()
-        lines.append(_Line(number, read(each), path[-1][1] if path else None))
-        if not fence and (heading or bullet):
-            path.append((depth, lines[-1]))
-        if fence:
-            fence = "" if each.rstrip().endswith(fence) else fence
-        elif opening := _FENCE.match(each, marker.end()):
-            fence = opening[1].replace("<!--", "-->")
-    return lines
-
-
-def _shared_words(one: _Content, two: _Content) -> int:
+def _shared_words(one: LineContent, two: LineContent) -> int:
     return (Counter(one.words) & Counter(two.words)).total()
 
 
-def _is_same(old: _Content, new: _Content) -> bool:
+def _is_same(old: LineContent, new: LineContent) -> bool:
     """Words may be added or removed freely, but only few may be replaced."""
     shared, fewer = _shared_words(old, new), min(len(old.words), len(new.words))
     least = min(fewer * _SAME_SHARE, max(fewer / 2, _LONG_LINE_WORDS))
@@ -145,10 +97,10 @@ def _is_same(old: _Content, new: _Content) -> bool:
 
 
 def _nearest(
-    wanted: Iterable[_Content], among: Iterable[_Content]
-) -> dict[_Content, _Content]:
+    wanted: Iterable[LineContent], among: Iterable[LineContent]
+) -> dict[LineContent, LineContent]:
     """Return the most similar line for each one, among those with its rarest words."""
-    index = defaultdict[str, list[_Content]](list)
+    index = defaultdict[str, list[LineContent]](list)
     for content in among:
         for word in dict.fromkeys(content.words):
             index[word].append(content)
@@ -166,23 +118,37 @@ def _nearest(
 
 
 def _edits(
-    base: Counter[_Content], side: Counter[_Content]
-) -> dict[_Content, _Content]:
+    base: Counter[LineContent], side: Counter[LineContent]
+) -> dict[LineContent, LineContent]:
     """Return the line of the base for each new line that is clearly an edit of it."""
     nearest = _nearest((each for each in side if each not in base), base - side)
     return {new: old for new, old in nearest.items() if _is_same(old, new)}
 
 
+def _closest(
+    edits: Mapping[LineContent, LineContent],
+) -> dict[LineContent, LineContent]:
+    """Leave one edit of each line, the most similar one. The others are additions."""
+    ranked = sorted(edits.items(), key=lambda each: _shared_words(*each))
+    return {new: old for old, new in {old: new for new, old in ranked}.items()}
+
+
 def _without(
-    edits: Mapping[_Content, _Content], repeated: Collection[_Content]
-) -> dict[_Content, _Content]:
-    """Leave out the edits of repeated lines: nothing says which one was edited."""
-    return {new: old for new, old in edits.items() if old not in repeated}
+    edits: Mapping[LineContent, LineContent], repeated: Collection[LineContent]
+) -> dict[LineContent, LineContent]:
+    """Leave out the edits of and to repeated lines: nothing says which one is meant."""
+    return {
+        new: old
+        for new, old in edits.items()
+        if old not in repeated and new not in repeated
+    }
 
 
 def _renamed_parents(
-    base: Sequence[_Line], side: Sequence[_Line], repeated: Collection[_Content]
-) -> dict[_Content, _Content]:
+    base: Sequence[CheckedLine],
+    side: Sequence[CheckedLine],
+    repeated: Collection[LineContent],
+) -> dict[LineContent, LineContent]:
     """Return the former text of each heading or item that only its content identifies.
 
     Repeated lines identify nothing: every copy of a template has them.
@@ -198,10 +164,10 @@ def _renamed_parents(
 
 
 def _joins(
-    result: Sequence[_Line],
-    counts: Sequence[Counter[_Content]],
-    edits: Sequence[Mapping[_Content, _Content]],
-) -> dict[_Content, _Content]:
+    result: Sequence[CheckedLine],
+    counts: Sequence[Counter[LineContent]],
+    edits: Sequence[Mapping[LineContent, LineContent]],
+) -> dict[LineContent, LineContent]:
     """Return the first side's line for each line that rightly joins two others."""
     unwritten = [e.content for e in result if not any(e.content in c for c in counts)]
     ones, twos = (_nearest(unwritten, side - counts[0]) for side in counts[1:])
@@ -216,25 +182,58 @@ def _joins(
     return found
 
 
-def _places(
-    lines: Sequence[_Line],
-    names: Mapping[_Content, _Content],
-    repeated: Collection[_Content],
-    ids: dict[Hashable, int],
-) -> list[tuple[int, _Content]]:
-    """Return the id of each line's parent, and the line as it was before its edits.
+def _mislabelled(
+    versions: Sequence[Sequence[LinePlace]], repeated: Collection[LineContent]
+) -> set[int]:
+    """Return the numbers of wrongly labelled lines, and of labels that lost lines."""
+    labels = Labels(versions, repeated)
+    numbers = [each.line.number for each in versions[-1]]
+    *written, found = ([*labels.labelled(each)] for each in versions)
+    wrong = _too_often(found, *written)
+    misplaced = {at for at, each in zip(numbers, found, strict=True) if each in wrong}
+    base, one, two = map(Counter, written)
+    lost = base - (base - one) - (base - two) - Counter(found)
+    emptied = {label for label, name in lost if name.words and name in repeated}
+    if misplaced:  # an added paragraph may be a label, or only a remark
+        *written, new = ([*labels.labelled(e, with_new=True)] for e in versions)
+        wrong = _too_often(new, *written)
+        misplaced &= {at for at, e in zip(numbers, new, strict=True) if e in wrong}
+    return misplaced | {e.line.number for e in versions[-1] if e.name in emptied}
 
-    A unique parent keeps its id wherever it moves. Others are told apart by theirs.
-    """
-    repeated_words = {each.words for each in repeated}
-    places, own_ids = list[tuple[int, _Content]](), dict[int, int]()
-    for line in lines:
-        parent = own_ids[line.parent.number] if line.parent else -1
-        name = names.get(line.content, line.content)
-        identity = name.words, parent if name.words in repeated_words else None
-        own_ids[line.number] = ids.setdefault(identity, len(ids))
-        places.append((parent, name))
-    return places
+
+def _misplaced_cells(*texts: str) -> set[int]:
+    """Return the numbers of the result's rows that have a cell in another column."""
+    base, *sides, result = ([*read_cells(each)] for each in texts)
+    renamed = _renamed_columns(base, sides[0]) | _renamed_columns(base, sides[1])
+    columns = defaultdict[tuple[str, str], set[str]](set)
+    for cell in (*sides[0], *sides[1]):
+        columns[cell.entry].add(renamed.get(cell.column, cell.column))
+    return {
+        cell.number
+        for cell in result
+        if (own := columns[cell.entry])
+        and renamed.get(cell.column, cell.column) not in own
+    }
+
+
+def _renamed_columns(
+    base: Sequence[CheckedCell], side: Sequence[CheckedCell]
+) -> dict[str, str]:
+    """Return the former name of each column that kept a cell, or most of its name."""
+    old = {each.entry: each for each in base}
+    pairs = [
+        (cell.column, cell.header, before.column, before.header)
+        for cell in side
+        if (before := old.get(cell.entry))
+    ]
+    for new, former in dict.fromkeys((each[1], each[3]) for each in pairs):
+        alike = (e for e in zip(new, former, strict=False) if is_same_line(*e))
+        pairs += ((name, new, other, former) for name, other in alike)
+    return {
+        name: other
+        for name, new, other, former in pairs
+        if name not in former and other not in new
+    }
 
 
 def _too_often(

@@ -1,7 +1,8 @@
 """Merges two values of a note's property with their base.
 
 Rules of this file:
-1. Lists merge by items, texts by lines, and mappings name by name.
+1. Lists merge by items, texts by lines, and mappings name by name. Two edits of one
+   item merge like two values.
 2. A value wins against an empty one, and against its removal.
 3. Of two times at which a program says that the note changed, the later one counts.
 4. Two links become a list of both.
@@ -15,6 +16,8 @@ from typing import Any, Final, NamedTuple
 import msgspec
 
 from crdt.graph.records import is_same
+from crdt.merging.list_items import first_field, item_text, item_versions
+from crdt.merging.merge_check import doubtful_lines
 from crdt.merging.regions import merged_cleanly, merged_items
 from crdt.properties.days import read_day, read_time
 
@@ -26,6 +29,8 @@ _LONGEST_TIME: Final = 64
 _CHANGED: Final = re.compile(r"modif|updat|edited|changed|lastmod", re.IGNORECASE)
 _CREATED: Final = re.compile(r"creat(?:ed|ion)", re.IGNORECASE)
 _LINK: Final = re.compile(r"\[\[[^\]]+\]\]")
+_SETS: Final = "tags", "aliases", "cssclasses"
+_TAG: Final = re.compile(r"[^\s\d]+")
 
 
 class MergedValue(NamedTuple):
@@ -47,7 +52,7 @@ def merge_values(name: str, base: Any, one: Any, two: Any) -> MergedValue:
     if isinstance(one, dict) and isinstance(two, dict):
         return _merged_mapping(base if isinstance(base, dict) else {}, one, two)
     if isinstance(one, list) or isinstance(two, list):
-        return MergedValue(_merged_list(*map(_as_list, (base, one, two))))
+        return _merged_list(name, *map(_as_list, (base, one, two)))
     return _merged_scalar(name, base, one, two)
 
 
@@ -113,10 +118,33 @@ def _merged_mapping(*versions: Mapping[str, Any]) -> MergedValue:
     )
 
 
-def _merged_list(*versions: list[Any]) -> list[Any]:
-    """Return the entries of both; one that both added is there once."""
-    written = ([msgspec.json.encode(e).decode() for e in each] for each in versions)
-    return [msgspec.json.decode(entry) for entry in merged_items(*written)]
+def _merged_list(name: str, *versions: list[Any]) -> MergedValue:
+    """Return the items of both, with the edits of both; an equal addition is one."""
+    base, one, two = versions
+    lists = [[*map(item_text, each)] for each in versions]
+    ones, twos = item_versions(base, one), item_versions(base, two)
+    has_conflict = False
+    for at in ones.keys() & twos.keys():
+        items = base[at], one[ones[at]], two[twos[at]]
+        if name not in _SETS and not all(map(_is_name, items[1:])):
+            merged = _merged_item(name, *items)
+            has_conflict |= merged.has_conflict
+            for texts, index in zip(lists, (at, ones[at], twos[at]), strict=True):
+                texts[index] = item_text(merged.value)
+    return MergedValue([*map(msgspec.json.decode, merged_items(*lists))], has_conflict)
+
+
+def _is_name(item: Any) -> bool:
+    """Whether an item is a link or a tag, which is replaced and never edited."""
+    return isinstance(item, str) and bool(_LINK.fullmatch(item) or _TAG.fullmatch(item))
+
+
+def _merged_item(name: str, base: Any, one: Any, two: Any) -> MergedValue:
+    """Return an item with both edits. A mapping with a new first field is another."""
+    are_edited = len({*map(item_text, (base, one, two))}) == 3
+    if are_edited and first_field(one) != first_field(two):
+        return MergedValue(one, has_conflict=True)
+    return merge_values(name, base, one, two)
 
 
 def _merged_scalar(name: str, base: Any, one: Any, two: Any) -> MergedValue:
@@ -126,4 +154,6 @@ def _merged_scalar(name: str, base: Any, one: Any, two: Any) -> MergedValue:
         return MergedValue([one, two])
     are_texts = all(isinstance(each, str) for each in (base, one, two))
     clean = merged_cleanly(base, one, two) if are_texts else None
-    return MergedValue(one, has_conflict=True) if clean is None else MergedValue(clean)
+    if clean is None or doubtful_lines(base, one, two, clean):
+        return MergedValue(one, has_conflict=True)
+    return MergedValue(clean)

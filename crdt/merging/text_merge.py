@@ -3,7 +3,8 @@
 Rules of this file:
 1. There are three ways to merge: as `git merge-file` does, by blocks, and by blocks
    after repeating the moves of headings and list items in all versions. A result counts
-   only if `merge_check` doubts none of its lines.
+   only if `merge_check` doubts none of its lines. Before that, a link that one side
+   renamed is renamed in the other side's edit of its line.
 2. If it doubts them all, the doubtful passages of the best result become conflicts.
 3. By blocks, a fenced block or a table that both changed is merged by its lines in the
    same way, and a line by its words.
@@ -34,10 +35,16 @@ from crdt.merging.fences import (
     looks_like_json,
     merged_data,
 )
-from crdt.merging.front_merge import has_repeated_name, merge_fronts, split_front
+from crdt.merging.front_merge import (
+    has_merged_values,
+    has_repeated_name,
+    merge_fronts,
+    split_front,
+)
 from crdt.merging.inline_properties import merged_property, with_single_properties
 from crdt.merging.layout import laid_out, with_first_numbers
 from crdt.merging.line_difference import hunks
+from crdt.merging.link_updates import with_renamed_links
 from crdt.merging.merge_check import doubtful_lines, is_same_line
 from crdt.merging.regions import merged_cleanly
 from crdt.merging.results import MergedText, TextConflict, concatenated, with_line_end
@@ -54,6 +61,8 @@ from crdt.yjs.text_difference import lines_of
 
 def merge_texts(base: str, one: str, two: str) -> MergedText:
     """Return `base` with the changes of both. In one place, `one` is first."""
+    if len({base, one, two}) == 3:
+        base, one, two = with_renamed_links(base, one, two)
     if len({base, one, two}) < 3:
         return MergedText(_changed(base, one, two))
     doubted = []
@@ -162,7 +171,11 @@ def _changed(base: str, one: str, two: str) -> str:
 def _well_formed_merge(base: str, one: str, two: str) -> str | None:
     """Return the merge of git, None if it has a conflict or a new defect."""
     clean = merged_cleanly(base, one, two)
-    if clean is None or not (defects := {*_defects(clean)}):
+    if clean is None:
+        return None
+    if not has_merged_values(*(split_front(e)[0] for e in (clean, base, one, two))):
+        return None
+    if not (defects := {*_defects(clean)}):
         return clean
     return clean if defects <= {*_defects(one), *_defects(two)} else None
 

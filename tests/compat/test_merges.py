@@ -5,6 +5,7 @@ import pytest
 from tests.compat.programs import (
     RELEASE_0_6,
     RELEASE_0_7,
+    RELEASE_0_8,
     TODAY,
     ask,
     read,
@@ -106,3 +107,68 @@ def test_a_merge_that_0_7_0_gets_wrong_is_corrected(tmp_path, ending):
     assert [each.api.space()["digest"] for each in daemons] == [digest] * 3
     assert read(daemons[0], "menu") == wanted
     assert daemons[0].api.get("/v1/conflicts")["items"] == []
+
+
+def labelled_menu(*names, nuts=""):
+    dish = "**{}**\n- Vegan: yes\n- Allergens: {}\n- Ordered: no\n".format
+    return "\n".join(dish(each, "nuts" if each == nuts else "none") for each in names)
+
+
+ASK = "Ask [[{}]]{}\n".format
+ROTA = "| Who | {} |\n|---|---|---|\n| Ann | | |\n| Bob | | {} |\n".format
+NOTES = {
+    "menu": (
+        labelled_menu("Soup", "Salad", "Cake"),
+        labelled_menu("Salad", "Cake", "Soup"),
+        labelled_menu("Soup", "Salad", "Cake", nuts="Soup"),
+    ),
+    "link": (ASK("Doctor", ""), ASK("Surgery", ""), ASK("Doctor", " about it")),
+    "rota": (ROTA("Mon | Tue", ""), ROTA("Tue | Wed", ""), ROTA("Mon | Tue", "x")),
+}
+"""The base and the two sides of notes that 0.8.0 merges differently."""
+
+
+def test_merges_of_0_8_0_are_corrected(tmp_path, ending):
+    """All three come to rest on today's texts, and an upgrade changes nothing."""
+    old = released(RELEASE_0_8)
+    old.init(tmp_path / "desk")
+    daemons = [old.serve(ending, tmp_path / "desk")]
+    for name in ("laptop", "tablet"):
+        TODAY.join(daemons[0], tmp_path / name)
+        daemons.append(TODAY.serve(ending, tmp_path / name))
+
+    def wait_for(texts, *devices):
+        wait_until(lambda: all(read(d, k) == texts[k] for d in devices for k in texts))
+
+    def pause(*, is_paused):
+        for daemon in daemons:
+            ask(daemon, "POST", "/v1/sync", {"paused": is_paused})
+
+    for key, (base, *_) in NOTES.items():
+        daemons[0].api.put_node(key)
+        write(daemons[0], key, base)
+    wait_for({key: each[0] for key, each in NOTES.items()}, *daemons)
+    pause(is_paused=True)
+    for key, (_, one, two) in NOTES.items():
+        write(daemons[0], key, one)
+        write(daemons[2], key, two)
+    pause(is_paused=False)
+
+    wanted = {
+        "menu": labelled_menu("Salad", "Cake", "Soup", nuts="Soup"),
+        "link": ASK("Surgery", " about it"),
+        "rota": "\n".join(sorted(NOTES["rota"][1:])),
+    }
+    wait_for(wanted, *daemons)
+    wait_in_step(*daemons)
+    assert "Update Fractality on desk" in advice(daemons[1])[0]
+    digest = daemons[0].api.space()["digest"]
+    assert daemons[0].stop() == 0
+    daemons[0] = TODAY.serve(ending, tmp_path / "desk")
+
+    assert [each.api.space()["digest"] for each in daemons] == [digest] * 3
+    assert {key: read(daemons[0], key) for key in wanted} == wanted
+    for daemon in daemons:
+        listed = {each["key"] for each in daemon.api.get("/v1/conflicts")["items"]}
+        assert "rota" in listed
+        assert "menu" not in listed

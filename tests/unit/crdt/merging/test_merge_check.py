@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from crdt.merging import merge_check, text_merge
+from crdt.merging import checked_lines, checked_places, merge_check, text_merge
 from crdt.merging.conflict_records import with_side
 from crdt.merging.merge_check import doubtful_lines
 from crdt.merging.regions import merged_cleanly
@@ -164,7 +164,9 @@ def test_the_check_takes_linear_work():
 
 def test_the_check_imports_nothing_of_the_merge():
     """A mistake that both share would go unnoticed."""
-    tree = ast.parse(Path(merge_check.__file__).read_text(encoding="utf-8"))
-    imported = [e.module for e in ast.walk(tree) if isinstance(e, ast.ImportFrom)]
+    own = {e.__name__: e for e in (merge_check, checked_lines, checked_places)}
+    for module in own.values():
+        tree = ast.parse(Path(module.__file__).read_text(encoding="utf-8"))
+        imported = {e.module for e in ast.walk(tree) if isinstance(e, ast.ImportFrom)}
 
-    assert not [each for each in imported if each.startswith("crdt.merging")]
+        assert {e for e in imported if e.startswith("crdt.merging")} <= own.keys()
