@@ -1,18 +1,24 @@
-"""Follows open conflicts through a merge that changes their passages.
+"""Follows open conflicts through changes of their passages that do not settle them.
 
 A person who edits the passage of a conflict settles it. A change that was made without
-seeing the conflict must not, so it is applied to each side as well.
+seeing the conflict must not, so it is applied to each side as well. Neither must a
+change that programs make on their own, such as updating a link.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from typing import Final
 
 from crdt.merging.conflict_records import ConflictText, with_side
+from crdt.merging.link_updates import paired_lines, without_links
 from crdt.merging.results import TextConflict, narrowed, with_line_end
 from crdt.merging.text_merge import merge_texts
+from crdt.yjs.text_difference import lines_of
 
 _TRACKED_SINGLY: Final = 16
 """Each costs two merges, so more conflicts become a single one."""
+_TITLES: Final = "# ", "title:"
+_BLOCK_ID: Final = re.compile(r"(?<!\S)\^[\w-]++\s*+$")
 
 
 def relocated(
@@ -41,6 +47,45 @@ def rewritten(
         one, two = (_with_choice(group, side, before, after) for side in (0, 1))
         if not one.split() == two.split() == after.split():
             yield narrowed(TextConflict(0, after, (one, two), group[0].authors))
+
+
+def unsettled(
+    conflicts: Sequence[TextConflict], before: str, after: str
+) -> Iterator[TextConflict]:
+    """Yield the conflicts whose passages have kept their wording, as `after` has them.
+
+    Links, the title, ids of blocks and white space are not part of the wording.
+    """
+    old, new = (lines_of(with_line_end(each)) for each in (before, after))
+    places = paired_lines(old, new, _wording)
+    for conflict in conflicts:
+        first = before.count("\n", 0, conflict.start)
+        span = range(first, first + conflict.passage.count("\n"))
+        kept = {at: places[at] for at in span if at in places}
+        if not kept:
+            continue
+        top, bottom = min(kept.values()), max(kept.values()) + 1
+        if _wordings(new[top:bottom]) != _wordings(old[span.start : span.stop]):
+            continue
+        updates = {old[at]: new[there] for at, there in kept.items()}
+        one, two = (
+            "".join(updates.get(line, line) for line in lines_of(side))
+            for side in conflict.sides
+        )
+        if one != two:
+            start, passage = sum(map(len, new[:top])), "".join(new[top:bottom])
+            yield TextConflict(start, passage, (one, two), conflict.authors)
+
+
+def _wording(line: str) -> str:
+    """Return a line without the parts that programs update on their own."""
+    if line.startswith(_TITLES):
+        return "#"
+    return "".join(without_links(_BLOCK_ID.sub("", line)).split())
+
+
+def _wordings(lines: Sequence[str]) -> list[str]:
+    return [*filter(None, map(_wording, lines))]
 
 
 def _with_choice(

@@ -17,12 +17,13 @@ from crdt.graph.commands import (
     text_tag,
 )
 from crdt.ids import format_id
-from crdt.merging.conflict_records import as_stale
+from crdt.merging.conflict_records import as_stale, records_in
 from crdt.merging.results import SideAuthor, with_authors
 from crdt.merging.small_edits import with_edits
 from crdt.replica.commands.conflict_recording import (
     drop_settled,
     keep_conflicts,
+    keep_unsettled,
     last_editor,
     record_conflicts,
 )
@@ -55,12 +56,14 @@ def put_body(
     if merged.conflicts:
         own = SideAuthor(format_id(batch.device), batch.now_ms)
         merged = with_authors(merged, last_editor(batch, node.key), own)
-    present = batch.text(number) if merged.text != command.text else None
+    present = batch.text(number) if records_in(node.metadata) else None
     is_changed = batch.write_text(number, node.key, lambda _: merged.text)
     drop_settled(batch, number)
     record_conflicts(batch, number, merged, "stale_save" if is_stale else "edits")
-    if present is not None:
+    if present is not None and merged.text != command.text:
         keep_conflicts(batch, number, node, present)
+    elif present is not None:
+        keep_unsettled(batch, number, node, "text", (present, merged.text))
     if is_changed and not keeps_time:
         batch.note_edit(number)
     return Outcome(node.key, is_changed=is_changed)

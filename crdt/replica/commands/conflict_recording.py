@@ -1,5 +1,7 @@
 """Stages what a merge leaves beside its text: conflict records, or a conflict copy."""
 
+from collections import defaultdict
+
 import msgspec
 from msgspec.structs import replace
 
@@ -16,8 +18,8 @@ from crdt.merging.conflict_records import (
     records_in,
     with_side,
 )
-from crdt.merging.conflict_tracking import rewritten
-from crdt.merging.results import MergedText, SideAuthor
+from crdt.merging.conflict_tracking import rewritten, unsettled
+from crdt.merging.results import MergedText, SideAuthor, TextConflict
 from crdt.merging.stored_fronts import front_of, with_front
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.staging.write_batch import WriteBatch
@@ -97,6 +99,23 @@ def keep_conflicts(batch: WriteBatch, number: int, former: Node, text: str) -> N
     closed = [old.find(each) for each in records if new.find(each) is None]
     found = tuple(rewritten([*filter(None, closed)], text, after))
     record_conflicts(batch, number, MergedText(after, conflicts=found))
+
+
+def keep_unsettled(
+    batch: WriteBatch, number: int, former: Node, part: NotePart, texts: tuple[str, str]
+) -> None:
+    """Stage the conflicts in whose passages an edit has changed only links or the like.
+
+    `former` has their records. `texts` are the part before the edit and after it.
+    """
+    old, new = map(ConflictText, texts)
+    closed = defaultdict[tuple[ConflictKind, int], list[TextConflict]](list)
+    for record in records_in(former.metadata).values():
+        if record.part == part and not new.find(record) and (found := old.find(record)):
+            closed[record.kind, record.late].append(found)
+    for (kind, late), conflicts in closed.items():
+        merged = MergedText(texts[1], conflicts=(*unsettled(conflicts, *texts),))
+        record_conflicts(batch, number, merged, kind, part=part, late=late)
 
 
 def drop_settled(batch: WriteBatch, number: int) -> None:

@@ -49,10 +49,12 @@ from crdt.graph.records import (
 )
 from crdt.graph.schema import body_stamp, next_version
 from crdt.ids import NodeKey, check_key
+from crdt.merging.conflict_records import records_in
 from crdt.merging.stored_fronts import front_of
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.trash import expiry_ms
 from crdt.read_model.rows import absence_of
+from crdt.replica.commands.conflict_recording import keep_unsettled
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import forget_given_text
 from crdt.replica.staging.write_batch import WriteBatch
@@ -247,6 +249,9 @@ def replace_node(
     if is_same_node(before, after):
         return Outcome(before.key, is_changed=False)
     batch.change_node(number, before, after)
+    if any(each.part == "front" for each in records_in(after.metadata).values()):
+        fronts = front_of(before), front_of(after)
+        keep_unsettled(batch, number, after, "front", fronts)
     return Outcome(before.key, is_created=before.deleted_ms is not None)
 
 
