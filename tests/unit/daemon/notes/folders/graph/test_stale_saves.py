@@ -112,14 +112,17 @@ def test_a_line_that_arrived_can_be_rewritten(former, held, saved, is_stale):
     assert text_before(saved, held, [former]) == (former if is_stale else held)
 
 
-def test_a_time_that_both_plugins_update_hides_no_missing_line():
-    """However short the line is."""
-    note = "---\nupdated: {}\n---\n- milk\n{}".format
-    former, held = note("2026-02-27T09:10", ""), note("2026-03-01T18:45", "- tea\n")
-    saved = note("2026-03-01T18:47", "- eggs\n")
-    assert (
-        text_before(saved.encode(), held.encode(), [former.encode()]) == former.encode()
+def test_a_time_that_both_plugins_update_hides_no_old_value():
+    """Also if the save has edited the line of that value."""
+    former, held, saved = (
+        f"---\nupdated: 2026-03-01T{time}\n---\nGive {dose}.\n".encode()
+        for time, dose in (
+            ("09:10", "2 ml"),
+            ("18:45", "3 ml"),
+            ("19:01", "2 ml daily"),
+        )
     )
+    assert text_before(saved, held, [former]) == former
 
 
 @pytest.mark.parametrize("values", [("open", "finished", "cancelled"), (500, 600, 550)])
