@@ -103,10 +103,12 @@ def stress(checkout, **variables):
     ],
 )
 def test_variables_select_the_runs(checkout, variables, runs):
+    """The variables choose the part, the files and the number of rounds."""
     assert stress(checkout, **variables) == (0, runs)
 
 
 def test_a_failed_round_is_the_last_one(checkout):
+    """No later round can hide a failure."""
     status, runs = stress(checkout, FAILING_RUN="2")
 
     assert (status, len(runs)) == (1, 2)
@@ -114,11 +116,13 @@ def test_a_failed_round_is_the_last_one(checkout):
 
 @pytest.mark.parametrize("wrong", [{"BASE": "typo"}, {"TIMES": "0"}, {"PART": "typo"}])
 def test_a_wrong_variable_does_not_pass_for_success(checkout, wrong):
+    """Nothing runs, and the exit status says so."""
     assert stress(checkout, **wrong) == (2, [])
 
 
 @pytest.mark.parametrize("ending", [signal.SIGTERM, signal.SIGKILL])
 def test_the_busy_process_ends_with_the_script(checkout, ending):
+    """However the script is ended, it leaves no core busy."""
     with start(checkout, WAITS="yes") as process:
         first_line = process.stdout.readline()
         assert "busy process" in first_line

@@ -100,6 +100,7 @@ def run_command(page, name):
 
 
 def test_today_is_the_daily_note_of_the_vault(page, ada, space):
+    """The diary stays private while a shared note is open."""
     press(page, "Today")
 
     expect_personal(page)
@@ -129,6 +130,7 @@ def test_a_new_note_goes_to_the_vault(page, ada, space):
 
 
 def test_the_search_creates_a_note_in_the_vault(page, ada):
+    """The search names no folder, so its note is private."""
     page.keyboard.press("Control+o")
     page.get_by_role("textbox", name="Search notes").fill("Presents")
     press(page, "Create note")
@@ -138,6 +140,7 @@ def test_the_search_creates_a_note_in_the_vault(page, ada):
 
 
 def test_a_new_mind_map_goes_to_the_vault(page, ada, space):
+    """The members get no note."""
     before = labels(in_space(ada, space))
     run_command(page, "New mind map")
 
@@ -147,6 +150,7 @@ def test_a_new_mind_map_goes_to_the_vault(page, ada, space):
 
 
 def test_a_shared_note_takes_a_template_of_the_vault(page, ada):
+    """The space has no templates of its own."""
     page.locator(".tree").get_by_role("link", name="Gate").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Gate")
     wait_until_idle(page)
@@ -174,6 +178,7 @@ def test_a_chosen_folder_gets_the_note(page, ada):
 
 
 def test_a_dropped_file_is_shared_only_on_the_screen_of_imports(page, ada, space):
+    """Elsewhere, a drop may be meant for the vault."""
     page.get_by_role("link", name="Trash").click()
     page.evaluate(DROP)
     expect(page.get_by_text("Nothing was imported")).to_be_visible()
@@ -185,6 +190,7 @@ def test_a_dropped_file_is_shared_only_on_the_screen_of_imports(page, ada, space
 
 
 def test_a_space_outside_the_vault_takes_new_notes_but_not_the_diary(tab, ada):
+    """Such a space is a place that the person has chosen."""
     club = new_space(ada, "club")
     put_note(in_space(ada, club), "rules", "Be kind.")
     visit(tab, ada, club, "thought/rules")
@@ -204,6 +210,7 @@ def test_a_space_outside_the_vault_takes_new_notes_but_not_the_diary(tab, ada):
 
 
 def test_a_reader_of_a_shared_folder_makes_own_notes(browser, house, ada, space):
+    """The role in the space does not limit the vault."""
     bob = house.first("bob")
     house.keep_vaults(bob)
     join_with_folder(ada, space, bob, "Home")

@@ -152,7 +152,7 @@ export const en = {
     inFolder: (folder: string) => `In ${folder}`,
     inVault: "In your vault. Only you can read it.",
     inSpace: (space: string) => `All members of “${space}” can read it.`,
-    notImported: "Nothing was imported, because a shared folder is open. To share these files, drop them here again.",
+    notImported: "Nothing was imported, because a shared space is open. To share these files, drop them here again.",
     create: "Create",
     rename: "Rename",
     renameOne: (name: string) => `Rename “${name}”`,
