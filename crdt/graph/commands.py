@@ -429,6 +429,8 @@ class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
     """The front matter that a note was edited from, if its node has changed since."""
     is_stale: bool = False
     """Whether the note was edited from an older text than its file had."""
+    is_new: bool = False
+    """Whether the note was just created, so that it is no version of its node."""
 
 
 class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):

@@ -13,11 +13,13 @@ import msgspec
 from crdt.graph.derived import without_mark
 from crdt.graph.origin import (
     CONFLICT,
+    MOVED,
     ORIGIN,
     Origin,
     as_become,
     as_erased,
     became,
+    moved_to,
     origin_of,
 )
 from crdt.graph.records import Metadata, Node, is_same
@@ -57,6 +59,8 @@ def erased_entries(
     label, origin, heir = ERASED_LABEL, origin_of(node), became(node)
     if expired and heir is not None:
         metadata = as_become(metadata, heir)
+    if moved_to(node) is not None:
+        metadata[MOVED] = True  # so its file is no old copy, if it comes back
     if not expired and origin is not None:
         # A concurrent edit brings the note back, and then it needs its file.
         label = origin.item.rpartition("/")[2].removesuffix(".md")[:255] or label

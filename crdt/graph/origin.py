@@ -301,6 +301,11 @@ def moved_to(node: Node) -> str | None:
             return None
 
 
+def was_moved(node: Node) -> bool:
+    """Whether a node, which may be erased, last left for another space."""
+    return bool(node.metadata.get(MOVED))
+
+
 def is_revived(node: Node) -> bool:
     """Whether an edit has brought back a node that had become another one."""
     return node.deleted_ms is None and _BECAME in node.metadata

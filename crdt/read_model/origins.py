@@ -212,6 +212,23 @@ def moved_nodes(connection: apsw.Connection) -> list[Node]:
     return [node for node in map(to_node, rows) if moved_to(node) is not None]
 
 
+def revived_after_move(
+    connection: apsw.Connection, after: int | None, known: Sequence[NodeKey]
+) -> dict[NodeKey, str]:
+    """Return the items of visible nodes that had left for another space, by key.
+
+    It reads the `known` nodes and those in the feed `after` a sequence; None means all.
+    """
+    query = f"SELECT {_ITEM}, key FROM node WHERE +state = 1 AND instr(metadata, ?) AND"
+    mark = f'"{MOVED}":['
+    if after is None:
+        rows = [*connection.execute(f"{query} {_HAS_ORIGIN}", (mark,))]
+    else:
+        rows = [*connection.execute(f"{query} feed_sequence > ?", (mark, after))]
+        rows += connection.executemany(f"{query} key = ?", [(mark, e) for e in known])
+    return {NodeKey(key): item for item, key in rows if isinstance(item, str)}
+
+
 def count_minor(connection: apsw.Connection) -> int:
     """Return how many visible nodes are tags, placeholders and attachments."""
     query = (

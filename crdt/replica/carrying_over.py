@@ -10,8 +10,10 @@ of it. Rules of this file:
 2. Entries keep their times and versions. So they merge as if they had come late: a
    newer change wins, and a deletion counts only for what its author knew.
 3. Of a text, what the former device inserted and deleted is merged. What nobody else
-   had accepted is told by the hashes of its envelopes.
+   had accepted is told by the hashes of its envelopes. The base of that merge is a text
+   from its history. Without one, both versions stay as conflicts.
 4. Where it wrote in a node that the graph lacks, the node comes back as it was there.
+   An erased node comes back only for a text that nobody else had.
 5. Energy is imported, as from a file: so nothing of it counts twice.
 6. How far this has come is stored with each step, so none is made twice. A step ends
    when its time is over, as others wait for it.
@@ -21,7 +23,7 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Final, NamedTuple, TypeAlias
 
 from crdt.envelope_log.authorship import body_document
@@ -30,6 +32,7 @@ from crdt.envelopes.envelope import Envelope, decode, envelope_hash, open_payloa
 from crdt.envelopes.payload import BodyChange
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutNode
+from crdt.graph.origin import is_erased
 from crdt.graph.schema import edge_prefix, fold_edge, is_later, node_prefix
 from crdt.graph.shard_content import AllEntries, shard_content
 from crdt.ids import (
@@ -42,11 +45,15 @@ from crdt.ids import (
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.merging.results import MergedText
-from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.past.node_past import UNDO_REQUEST, changes_of
 from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.nodes import made_node
 from crdt.replica.commands.other_versions import write_other_version
-from crdt.replica.commands.text_merging import checked_merge, common_lines, merged_texts
+from crdt.replica.commands.text_merging import (
+    checked_merge,
+    checked_versions,
+    merged_texts,
+)
 from crdt.replica.histories import former_client
 from crdt.replica.merge import difference, stage_content
 from crdt.replica.staging.write_batch import WriteBatch
@@ -86,7 +93,8 @@ class _Written(NamedTuple):
 class _Versions(NamedTuple):
     """The texts of a three-way merge."""
 
-    before: str
+    before: str | None
+    """None if it is not known."""
     written: str
     """By the former device."""
     present: str
@@ -154,6 +162,10 @@ class FormerDevice:
         query = "SELECT key FROM node WHERE id = ?"
         ((key,),) = self._connection.execute(query, (node,)).fetchall()
         return NodeKey(str(key))
+
+    def number(self, key: NodeKey) -> int:
+        query = "SELECT id FROM node WHERE key = ?"
+        return int(self._connection.execute(query, (key,)).get or 0)
 
     def body(self, node: int) -> BodyDocument:
         """Return the body of a node."""
@@ -231,8 +243,13 @@ class FormerDevice:
                 missing[each.client].append((first, end))
         if not missing and not deleted:
             return None
-        before = document.text_without(missing)
-        return _Versions(before, document.text(), held.text_without(deleted))
+        # The base had the letters that are left of it, and those that were deleted.
+        left = document.text_without(missing)
+        length = _units(left) + _count_outside(deleted, missing)
+        past = (each.before.text for each in changes_of(self._connection, node))
+        texts = (each for each in chain([left], past) if each is not None)
+        bases = (e for e in texts if _units(e) == length and _is_subsequence(left, e))
+        return _Versions(next(bases, None), document.text(), held.text())
 
     def _note_deletions(self, envelope: Envelope) -> None:
         epoch = self._keys.epoch(envelope.header.epoch_key_id)
@@ -279,7 +296,7 @@ class UpgradedDevice(FormerDevice):
             return None
         if held.clocks().keys().isdisjoint(document.clocks()):
             # This text may have come by a third device, under other ids.
-            return _Versions(common_lines(present, written), written, present)
+            return _Versions(None, written, present)
         only_here, only_there = _beyond(held, document), _beyond(document, held)
         gone = {**only_here, **merged_deletes(document.summary.deletes, only_here)}
         before = merged_texts(
@@ -288,6 +305,26 @@ class UpgradedDevice(FormerDevice):
             document.text_without(only_there),
         )
         return _Versions(before, written, present)
+
+
+def _units(text: str) -> int:
+    """Return the length of a text in the clocks of Yjs."""
+    return len(text.encode("utf-16-le")) // 2
+
+
+def _count_outside(ranges: Deletes, others: Deletes) -> int:
+    """Return how many letters are in some ranges, and in none of the others."""
+    return sum(
+        end - first - sum(max(0, min(end, b) - max(first, a)) for a, b in own)
+        for client, some in ranges.items()
+        for own in [others.get(client, ())]
+        for first, end in some
+    )
+
+
+def _is_subsequence(letters: str, text: str) -> bool:
+    rest = iter(text)
+    return all(each in rest for each in letters)
 
 
 def _beyond(document: BodyDocument, other: BodyDocument) -> Deletes:
@@ -312,7 +349,7 @@ def carry_some(
     place = bisect_left(documents, read_carried(batch.connection).get(former.device, 0))
     for document in documents[place:]:
         if document < SHARD_COUNT:
-            _carry_shard(batch, former, ShardNumber(document))
+            _carry_shard(batch, chains, former, ShardNumber(document))
         elif document >= _FIRST_ENERGY:
             _carry_energy(batch, former, document - _FIRST_ENERGY)
         else:
@@ -331,12 +368,23 @@ def _carry_energy(batch: WriteBatch, former: FormerDevice, part: int) -> None:
         batch.import_energy(number, device, half_life, landmark)
 
 
-def _carry_shard(batch: WriteBatch, former: FormerDevice, shard: ShardNumber) -> None:
+def _carry_shard(
+    batch: WriteBatch, chains: ChainStore, former: FormerDevice, shard: ShardNumber
+) -> None:
     held = _held(batch, shard)
     missing = _newer(former.own_entries(shard), held)
+    secret = batch.keys.shard_secret
+    written = shard_content(missing, shard, secret)
+    for key in {*written.nodes, *(source for source, _ in written.edges)}:
+        if _stays_erased(batch, chains, former, key):
+            edges = (edge_prefix(*each) for each in written.edges if each[0] == key)
+            prefixes = node_prefix(key), *edges
+            for name, entries in missing.items():
+                missing[name] = {
+                    at: e for at, e in entries.items() if not at.startswith(prefixes)
+                }
     if not any(missing.values()):
         return
-    secret = batch.keys.shard_secret
     there = former.entries(shard)
     whole, changed = (shard_content(e, shard, secret) for e in (there, missing))
     nodes = set(changed.nodes)
@@ -349,6 +397,17 @@ def _carry_shard(batch: WriteBatch, former: FormerDevice, shard: ShardNumber) ->
     stage_entries(batch, shard, missing)
     for key in nodes:
         _bring_node(batch, former, key)
+
+
+def _stays_erased(
+    batch: WriteBatch, chains: ChainStore, former: FormerDevice, key: NodeKey
+) -> bool:
+    """Whether a node is erased, and the former device has no text of it to add."""
+    number = batch.index.keys.number(key)
+    if (node := batch.node(number)) is None or not is_erased(node):
+        return False
+    held = load_body(batch.connection, number, batch.client_id)
+    return former.versions(former.number(key), held, chains) is None
 
 
 def _bring_node(batch: WriteBatch, former: FormerDevice, key: NodeKey) -> None:
@@ -370,7 +429,10 @@ def _carry_body(
     _bring_node(batch, former, key)
     number = batch.ensure_number(key)
     try:
-        merged = checked_merge(*versions)
+        if versions.before is None:
+            merged = checked_versions(versions.written, versions.present)
+        else:
+            merged = checked_merge(versions.before, versions.written, versions.present)
     except InvalidError:  # they are too long together
         merged = MergedText(held.text(), versions.written)
     batch.write_text(number, key, lambda _: merged.text)

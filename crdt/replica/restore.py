@@ -44,7 +44,6 @@ from crdt.store.settings import (
     write_waiting_joins,
 )
 from crdt.store.sources.notes_folders import (
-    delete_notes_folder,
     read_notes_folders,
     write_notes_folder,
 )
@@ -107,8 +106,7 @@ def pause_outside(connection: Connection) -> None:
         shared = read_folders(connection)
         write_folders(connection, [replace(each, access="none") for each in shared])
         for number, folder in read_notes_folders(connection).items():
-            # What was agreed there would make old files look like new edits.
-            delete_notes_folder(connection, number)
+            # Its baseline stays, but counts only for files that prove to be the same.
             paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)
             write_notes_folder(connection, paused, number)
         if (schedule := read_schedule(connection)) is not None:

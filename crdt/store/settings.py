@@ -142,6 +142,8 @@ class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
     by then."""
     held_back: int = 0
     """The last envelope of this device that it held back; it may have it by now."""
+    version: str | None = None
+    """The version of the program that it told last."""
 
 
 _UNCHECKED: Final = "handed over "

@@ -21,7 +21,6 @@ from daemon.api.service import Service
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.membership_report import membership_attention
 from daemon.spaces.spaces import SharedSpace
-from daemon.spaces.stray_folders import stray_folders
 from daemon.system.attention import Attention, AttentionLevel
 from fractality_client.messages import Message
 
@@ -77,7 +76,7 @@ async def owner_attention(
         documents.append(attention_document(Attention("waiting", "space", "", _BUSY)))
     if own is None:
         found = await _of_open(service)
-        found += await stray_folders(coordinator.person, service)
+        found += await coordinator.personal_attention()
         for circle in service.circles.all():
             shown = circle.overview()
             if shown.cause:

@@ -119,7 +119,7 @@ def _shared_folders(service: ScopedService) -> Iterator[Attention]:
 
 def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:
     level: AttentionLevel = "problem"
-    if folder.gone or folder.erased:
+    if folder.has_question:
         level = "question"
     elif folder.cause == UNWATCHED[0]:
         level = "notice"

@@ -3,6 +3,7 @@
 import asyncio
 import os
 from collections.abc import Mapping, Sequence
+from functools import partial
 from http import HTTPStatus
 from pathlib import Path
 from typing import Final
@@ -19,10 +20,12 @@ from daemon.notes.folders.editor_paths import EditorChoice
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.choices import forget_folders
-from daemon.spaces.open_space import wait_while
+from daemon.spaces.open_space import is_catching_up, wait_while
 from fractality_client.shapes import WithMessages
 
 _PLACING_SECONDS: Final = 10.0
+
+_CATCH_UP_SECONDS: Final = 20.0
 
 
 class NotesFolderDocument(WithMessages, frozen=True):
@@ -111,6 +114,8 @@ class NotesFolderResumption(shapes.Request, frozen=True):
     """Whether files that are gone were deleted on purpose; null if none are."""
     delete_erased: bool | None = None
     """Whether to delete the `erased_files` permanently, or to sync them again."""
+    sync_ignored: bool = False
+    """Whether to share the files that were ignored, and that no pattern covers now."""
 
 
 class DirectoryQuery(shapes.Request, frozen=True):
@@ -269,9 +274,14 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     """Go on with a folder, and say what happened to files that are gone."""
     folders = call.service.notes_folders
     others = await _of_other_spaces(call)
+    if any(each.is_restored for each in folders.reports()):
+        # The notes that are on their way may be the very texts of the files.
+        await wait_while(partial(is_catching_up, call.service), _CATCH_UP_SECONDS)
     report = await folders.pause(body.path, is_paused=False, others=others)
     if body.delete_erased is not None:
         await folders.answer_erased(report.path, are_deleted=body.delete_erased)
+    if body.sync_ignored:
+        await folders.share_withheld(report.path)
     if body.deleted is not None:
         report = await folders.answer(report.path, are_deleted=body.deleted)
     return json_response(notes_folder_document(call, report))

@@ -69,10 +69,19 @@ class IgnoreRules:
         self._rules = [(line, each) for line, each in rules if each is not None]
         self._folders: dict[str, bool] = {"": False}
 
+    @property
+    def has_patterns(self) -> bool:
+        return bool(self._rules or self._outer)
+
+    @property
+    def lines(self) -> list[str]:
+        """The patterns of its own file, in their order."""
+        return [line for line, _ in reversed(self._rules)]
+
     def ignores(self, path: str) -> bool:
         """Whether a file is ignored, by its own path or by that of a folder."""
         return self.ignores_folder(path.rpartition("/")[0]) or (
-            bool(self._rules or self._outer) and self._matches(path, is_folder=False)
+            self.has_patterns and self._matches(path, is_folder=False)
         )
 
     def ignores_folder(self, path: str) -> bool:
@@ -180,8 +189,12 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
 
 def with_marked(rules: IgnoreRules) -> str:
     """Return the text of an ignore file that also names the marked folders."""
-    escaped = (re.sub(r"[\\*?[]", r"\\\g<0>", each) for each in sorted(rules.marked))
-    return rules.text + "".join(f"\n/{each}/" for each in escaped)
+    return rules.text + "".join(f"\n/{literal(e)}/" for e in sorted(rules.marked))
+
+
+def literal(path: str) -> str:
+    """Return the pattern that matches only this path."""
+    return re.sub(r"[\\*?[]", r"\\\g<0>", path)
 
 
 def add_patterns(folder: Path, patterns: Iterable[str]) -> None:

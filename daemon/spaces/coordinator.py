@@ -145,6 +145,15 @@ class SpaceCoordinator(MeshListener):
             found += missing_folders(self.person, space)
             found += await stray_folders(self.person, space)
             found += [each async for each in self._folders.missing_embeds(space)]
+            found += await self._folders.left_behind(space)
+        return found
+
+    async def personal_attention(self) -> list[Attention]:
+        """Return what needs attention where the vaults meet shared folders."""
+        person = self.person
+        found = await stray_folders(person, person.personal)
+        if any(each.notes_folders.paths for each in person.spaces.opened):
+            found += await self._folders.left_behind(person.personal)
         return found
 
     @cached_property

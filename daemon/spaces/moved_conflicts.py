@@ -6,7 +6,8 @@ Rules of this file:
    another, and members must not learn of personal ones.
 2. Sides cross only to a note with the same text, and only from the device that moved
    it. So nothing crosses with a note that was deleted, or that another member moved.
-3. Carrying may be repeated. What was settled in the new space does not return.
+3. A member gets no line that the file does not show. Such a conflict stays behind.
+4. Carrying may be repeated. What was settled in the new space does not return.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -90,23 +91,41 @@ class MovedConflicts:
         ]
 
 
-def adoption(old: NodeWithText, key: NodeKey, text: str) -> AdoptConflicts:
+def adoption(
+    old: NodeWithText, key: NodeKey, text: str, *, is_shared: bool
+) -> AdoptConflicts:
     """Return what gives a node the conflicts of a note whose text it has.
 
-    In `text`, lines may have other links than in the note.
+    In `text`, lines may have other links than in the note. `is_shared` tells of the
+    node's space.
     """
     is_copy = old.node.type == OTHER_VERSION
     return AdoptConflicts(
         key=key,
         moved_ms=old.node.deleted_ms or 0,
         records=[
-            msgspec.json.decode(msgspec.json.encode(e)) for e in _records(old, text)
+            msgspec.json.decode(msgspec.json.encode(each))
+            for each in _records(old, text, is_shared=is_shared)
         ],
         disputed=disputed_names(old.node) if is_copy else None,
     )
 
 
-def _records(old: NodeWithText, text: str) -> Iterator[ConflictRecord]:
+def has_hidden_sides(note: NodeWithText) -> bool:
+    """Whether an open conflict of a note has a line that its file does not show."""
+    records, front = records_in(note.node.metadata), front_of(note.node)
+    found = open_conflicts(records, text=note.text, front=front)
+    return not all(_is_shown(each, front + note.text) for each in found.values())
+
+
+def _is_shown(conflict: TextConflict, text: str) -> bool:
+    sides = {line.strip() for side in conflict.sides for line in side.splitlines()}
+    return sides <= {"", *map(str.strip, text.splitlines())}
+
+
+def _records(
+    old: NodeWithText, text: str, *, is_shared: bool
+) -> Iterator[ConflictRecord]:
     """Yield the open conflicts of a note, recorded anew for another text."""
     records, front = records_in(old.node.metadata), front_of(old.node)
     before, after = (lines_of(with_line_end(each)) for each in (old.text, text))
@@ -115,6 +134,8 @@ def _records(old: NodeWithText, text: str) -> Iterator[ConflictRecord]:
     )
     parts = {"text": ConflictText(text), "front": ConflictText(front)}
     for name, found in open_conflicts(records, text=old.text, front=front).items():
+        if is_shared and not _is_shown(found, front + old.text):
+            continue
         kind, part = records[name].kind, records[name].part
         conflict = _crossing(found, relinked if part == "text" else {})
         if (record := parts[part].record(conflict, kind, part)) is not None:
@@ -141,7 +162,7 @@ def _adopt(replica: Replica, notes: Sequence[NodeWithText], now_ms: int) -> list
         for key in by_name.get(basename(item_in(old.node.metadata) or ""), ()):
             node, text = visible_node(replica, key), body_text(replica, key)
             if node is not None and _is_same(old, NodeWithText(node, text)):
-                commands.append(adoption(old, key, text))
+                commands.append(adoption(old, key, text, is_shared=replica.is_shared))
                 done.append(old.node)
     if commands:
         replica.apply(commands, now_ms, UNDO_REQUEST)

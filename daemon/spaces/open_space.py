@@ -62,6 +62,13 @@ def has_caught_up(space: RunningSpace) -> bool:
     return bool(heard) and not is_installing and not any(e.pending_in for e in heard)
 
 
+def is_catching_up(space: RunningSpace) -> bool:
+    """Whether a connected device has changes that this one lacks."""
+    linked = (each for each in space.devices.others() if each.link is not None)
+    is_installing = space.owner.replica.installation is not None
+    return is_installing or any(e.pending_in and not e.has_fault for e in linked)
+
+
 def own_member(space: RunningSpace) -> str:
     """Return the name by which the other members know this person."""
     name = space.mesh.view.member_name(space.identity.device)

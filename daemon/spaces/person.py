@@ -4,12 +4,15 @@ from copy import deepcopy
 from functools import partial
 from typing import Any, Final
 
+from msgspec.structs import replace
+
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.records import LAND_KEY, Metadata
 from crdt.ids import DeviceId
 from crdt.roster.roster import Roster
 from crdt.store.sources.note_rules import is_upgraded
 from crdt.store.space_state import LocalSpaces, write_local_spaces
+from daemon.core.version import VERSION
 from daemon.spaces.open_space import RunningSpace
 from daemon.spaces.records import (
     DeviceRecord,
@@ -70,6 +73,7 @@ class PersonSpaces:
 
     async def publish(self, space: str, record: DeviceRecord) -> None:
         """Replace this device's record if it has changed."""
+        record = replace(record, version=VERSION)
         if record != self.own(space):
             await self.save()
             await self.write(
@@ -113,14 +117,20 @@ class PersonSpaces:
         return [e for e in self.unshared if e.id not in self.state.of(e.space).unshared]
 
     def outdated_devices(self, since: tuple[int, int] = (0, 7)) -> list[str]:
-        """Return the names of own devices that are known to be older than a release."""
-        view = self.personal.mesh.view
-        versions = {each: view.record(each).version for each in view.other_devices}
+        """Return the names of own devices that are not known to have a release."""
         return sorted(
             self.device_name(device)
-            for device, version in versions.items()
-            if version and not is_upgraded(version, since=since)
+            for device in self.personal.mesh.view.other_devices
+            if not any(is_upgraded(e, since=since) for e in self._versions(device))
         )
+
+    def _versions(self, device: DeviceId) -> list[str]:
+        """Return versions that a device has at least. Its records reach it anywhere."""
+        peer = self.personal.mesh.view.record(device)
+        if peer.version is not None:
+            return [peer.version]
+        records = (each[device] for each in self.records.values() if device in each)
+        return [peer.last_version or "", *(each.version for each in records)]
 
     def elsewhere(self) -> dict[str, DeviceRecord]:
         """Return a record of each space that only other devices have, or had."""

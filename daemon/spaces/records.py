@@ -59,6 +59,8 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     """Changes when the escrow is outdated."""
     welcomes: dict[DeviceId, bytes] = {}
     """The sealed `SpaceAccess` for each device that is added, but still asks."""
+    version: str = "0.7.0"
+    """Of its program. Records came with 0.7.0, and tell this from 0.9.0 on."""
 
     @property
     def device(self) -> DeviceId:
@@ -93,7 +95,12 @@ class UnshareRecord(msgspec.Struct, frozen=True):
     id: str
     """Random, so that a device acts on each request once."""
     seen: dict[str, int]
-    """What the requesting device had of the person's devices in the space."""
+    """What the requesting device had of the person's devices in the space. Only 0.8.0
+    reads it."""
+    preparing: str = ""
+    """The requesting device, until it has made the personal notes. The others wait."""
+    outdated: list[str] = []
+    """The `outdated_versions` of the folder on that device."""
 
     @property
     def field(self) -> str:

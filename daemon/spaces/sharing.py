@@ -8,6 +8,7 @@ import asyncio
 import os
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -21,6 +22,9 @@ from crdt.read_model.origins import source_names
 from daemon.access.programs import NotGrantedError
 from daemon.formats.folder_marker import is_marked_for, marked_around
 from daemon.notes.folders.crossing import VaultFiles
+from daemon.notes.folders.graph.old_copies import BasedFile
+from daemon.notes.folders.graph.unshared_files import personal_ancestries, shared_bases
+from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.other_spaces import check_apart
 from daemon.notes.imports.naming import free_name
@@ -116,6 +120,7 @@ async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) 
     if source is not None and source in own:
         has_new_thoughts = own[source].has_new_thoughts
         await folders.remove(own[source].path)
+    bases = await _last_agreed(person, folder, space, source) if source else []
     others = (e for e in (person.personal, *person.spaces.opened) if e is not space)
     await folders.add(
         str(folder),
@@ -123,7 +128,28 @@ async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) 
         has_new_thoughts=has_new_thoughts,
         others=[each.notes_folders for each in others],
         shares_existing=True,
+        bases=bases,
     )
+
+
+async def _last_agreed(
+    person: PersonSpaces, folder: Path, space: RunningSpace, source: str
+) -> list[BasedFile]:
+    """Return the baseline that a folder had with a space when it was unshared."""
+    vault = _vault(person, folder, "path")
+    find = partial(
+        personal_ancestries,
+        vault=person.personal.notes_folders.number_of(str(vault)),
+        path=folder.relative_to(vault).as_posix(),
+        space=space.space,
+    )
+    ancestries, bases = await person.personal.owner.run(find), list[BasedFile]()
+    for paths in in_groups([*ancestries]):
+        some = {path: ancestries[path] for path in paths}
+        bases += await space.owner.run(
+            partial(shared_bases, source=source, ancestries=some)
+        )
+    return bases
 
 
 async def _former_source(

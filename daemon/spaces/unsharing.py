@@ -6,26 +6,32 @@ Rules of this file:
    after a kill.
 2. The space stops syncing the folder before the vault may read it.
 3. The space keeps its notes, so nothing is deleted for the members.
+4. The requesting device makes the personal notes. Only then do the others act, so each
+   of their files meets its note, and is not a second one.
 
 This loads what reads notes, so it is imported on first use.
 """
 
 import asyncio
+import os
 import secrets
-from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError
 from crdt.ids import format_id
-from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.formats.folder_marker import has_marker, marked_around, marked_space
-from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.disk.ignore_file import ignore_in_vault
 from daemon.notes.folders.folder_checks import unmark
-from daemon.notes.folders.graph.twins import SharedPath, baseline_of, twin_items
+from daemon.notes.folders.graph.unshared_files import (
+    UnsharedFolder,
+    outdated_versions,
+    take_over,
+)
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.other_spaces import remove_marker
@@ -60,8 +66,8 @@ async def request_unshare(person: PersonSpaces, path: Path) -> str | None:
         if record.source and (outdated := person.outdated_devices(since=(0, 8))):
             message = Message(
                 "unshare.needs_upgrade",
-                "{devices} would go on sharing it. Update Fractality there first."
-                " Nothing was changed.",
+                "{devices} would go on sharing it. Update Fractality there first, and"
+                " let it connect. Nothing was changed.",
                 devices=", ".join(outdated),
             )
             raise ConflictError(message)
@@ -84,6 +90,20 @@ async def follow_unshare(
     person: PersonSpaces, record: UnshareRecord, space: RunningSpace | None
 ) -> bool:
     """Hand a folder to the vault; return False if that has to wait."""
+    others = map(format_id, person.personal.mesh.view.other_devices)
+    if record.preparing in others or not await _make_personal(person, record, space):
+        return False
+    if record.preparing == format_id(person.device):
+        find = partial(outdated_versions, source=record.source)
+        outdated = await space.owner.run(find) if space else []
+        ready = replace(record, preparing="", outdated=outdated)
+        await person.write({record.field: msgspec.to_builtins(ready)})
+    return True
+
+
+async def _make_personal(
+    person: PersonSpaces, record: UnshareRecord, space: RunningSpace | None
+) -> bool:
     vaults = person.personal.notes_folders.reports()
     vault = next((each for each in vaults if each.source == record.vault), None)
     if vault is None:  # else it would share the folder anew when the vault is back
@@ -98,7 +118,12 @@ async def follow_unshare(
         if space and is_inside and folder.source == record.source:
             if not folder.is_idle and folder.cause is None:
                 return False  # it may hold edits that nobody else has
-            await _release(person, record, space, folder, path)
+            is_there = not folder.is_missing and not folder.is_restored
+            if is_there and await asyncio.to_thread(_is_free, path):
+                rename = partial(rename_if_free, folder.path, str(path))
+                await space.notes_folders.relocate(folder.path, str(path), rename)
+                return False
+            await _release(person, record, space, folder, vault)
     local = person.state.of(record.space)
     local.paths.pop(record.source, None)
     local.placed.discard(record.source)
@@ -144,7 +169,8 @@ def _record(
     own = (device for _, device in person.state.of(space).devices)
     seen = {format_id(each): vector[each] for each in own if each in vector}
     name = secrets.token_hex(_ID_BYTES)
-    return UnshareRecord(space, source, vault.source, item, name, seen)
+    preparing = format_id(person.device) if folder is not None else ""
+    return UnshareRecord(space, source, vault.source, item, name, seen, preparing)
 
 
 async def _release(
@@ -152,46 +178,32 @@ async def _release(
     record: UnshareRecord,
     space: RunningSpace,
     folder: NotesFolderReport,
-    to: Path,
+    vault: NotesFolderReport,
 ) -> None:
-    """Take a folder from its space, and bring it to the recorded path."""
-    outdated = await _outdated_files(person, record, space, folder)
-    await space.notes_folders.remove(folder.path)
-
-    def release(path: Path) -> None:
-        disk = disk_at(path)
-        for entry in outdated:
-            with suppress(NoteChangedError):
-                disk.remove(entry.path, entry.digest)
-        if path != to and to.parent.is_dir() and not folder.is_missing:
-            with suppress(FileExistsError):
-                rename_if_free(str(path), str(to))
-                path = to
-        remove_marker(path, record.space)
-
-    await asyncio.to_thread(release, Path(folder.path))
-
-
-async def _outdated_files(
-    person: PersonSpaces,
-    record: UnshareRecord,
-    space: RunningSpace,
-    folder: NotesFolderReport,
-) -> list[BaselineEntry]:
-    """Return the files that the vault already has from the device that unshared.
-
-    They would be conflict copies of its newer texts. There are none if this device has
-    changes that the other one had not seen.
-    """
-    own = space.identity.device
-    seen = record.seen.get(format_id(own), 0)
-    has_more = await space.owner.run(
-        lambda e: e.seal_due_ms is not None or e.vector.get(own, 0) > seen
+    """Take a folder from its space, and give its baseline to the vault."""
+    folders, vaults = space.notes_folders, person.personal.notes_folders
+    path = Path(folder.path)
+    unshared = UnsharedFolder(
+        folders.in_owner,
+        folders.number_of(folder.path),
+        folder.source,
+        record.space,
+        record.id,
+        path.relative_to(vault.path).as_posix(),
     )
-    if has_more or not folder.is_idle:
-        return []
-    place = SharedPath(record.space, record.vault, record.path)
-    personal = await person.personal.owner.run(partial(twin_items, place=place))
-    entries = await space.owner.run(partial(baseline_of, folder=folder.path))
-    items = {*personal.values()}
-    return [each for each in entries if each.item in items]
+    is_own = record.preparing == format_id(person.device)
+    local = person.state.of(record.space)
+    async with folders.halted_around(folder.path), vaults.halted_around(folder.path):
+        if not folder.is_missing and not folder.is_restored:
+            graph, disk = vaults.graph_of(vault.path), disk_at(Path(vault.path))
+            outdated = None if is_own else {*record.outdated}
+            await asyncio.to_thread(ignore_in_vault, Path(vault.path), path)
+            await asyncio.to_thread(take_over, graph, disk, unshared, outdated)
+        # The vault must not see these files as ignored, or their deletions are void.
+        await vaults.release(vault.path, local.paths.get(record.source, ""))
+        await asyncio.to_thread(remove_marker, path, record.space)
+        await folders.remove(folder.path)
+
+
+def _is_free(path: Path) -> bool:
+    return path.parent.is_dir() and not os.path.lexists(path)

@@ -11,6 +11,7 @@ This loads what reads notes, so it is imported only if there is such a folder.
 """
 
 import asyncio
+from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -19,7 +20,10 @@ from pathlib import Path
 import msgspec
 
 from crdt.errors import FractalityError
-from crdt.ids import NodeKey
+from crdt.graph.records import LAND_KEY
+from crdt.ids import DeviceId, NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.folder_marker import NOT_SHARED, is_marked_for
 from daemon.formats.ignore_rules import IgnoreRules, read_rules
@@ -42,10 +46,16 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.report import NotesFolderReport
+from daemon.spaces.left_behind import NotesLeftBehind
 from daemon.spaces.moved_conflicts import MovedConflicts
-from daemon.spaces.open_space import RunningSpace, is_admitted, vault_around
+from daemon.spaces.open_space import (
+    RunningSpace,
+    is_admitted,
+    is_catching_up,
+    vault_around,
+)
 from daemon.spaces.person import PersonSpaces
-from daemon.spaces.records import FolderRecord
+from daemon.spaces.records import FolderRecord, decode_unshare_records
 from daemon.spaces.unsharing import follow_unshare
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from daemon.system.attention import Attention
@@ -61,6 +71,8 @@ class VaultFolders:
         self._personal = person.personal
         self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}
         self._conflicts = MovedConflicts()
+        self._left_behind = defaultdict[DeviceId, NotesLeftBehind](NotesLeftBehind)
+        """By this device's id in each space, which changes with its store."""
         self._refused: dict[Path, tuple[bytes, Mapping[str, FileMark]]] = {}
         """Leftovers with unknown files, and the digest that their space had then."""
 
@@ -68,6 +80,10 @@ class VaultFolders:
         """Do what can be done for a space now; return what remains."""
         if self._personal.owner.replica.installation is not None:
             return []  # a record may have come before the deletions of its twins
+        for folder in space.notes_folders.reports() if space else ():
+            vault = vault_around(self._personal, Path(folder.path))
+            if space and vault and folder.is_missing and not vault.is_missing:
+                await self._find_renamed(space, folder)
         ended = set[str]()
         for each in self._person.pending_unshares():
             if each.space != space_id:
@@ -95,6 +111,12 @@ class VaultFolders:
         recorded = [each for each in self._person.folders if each.space == space_id]
         found += [await self._not_shared(each) for each in recorded]
         return [*filter(None, found)]
+
+    async def left_behind(self, space: RunningSpace) -> list[Attention]:
+        """Return the notes of a space with text that did not follow them to another."""
+        spaces = self._personal, *self._person.spaces.opened
+        others = [each for each in spaces if each is not space]
+        return await self._left_behind[space.identity.device].attention(space, others)
 
     async def missing_embeds(self, space: RunningSpace) -> AsyncIterator[Attention]:
         """Yield the folders whose notes embed attachments that members do not get."""
@@ -132,8 +154,6 @@ class VaultFolders:
         record: FolderRecord | None,
     ) -> Attention | None:
         """Look after a folder that this device has."""
-        if folder.is_missing and not vault.is_missing:
-            await self._find_renamed(space, folder)
         is_read = folder.is_idle and (vault.is_idle or vault.cause is not None)
         if not is_read or not is_admitted(space):
             return None
@@ -219,6 +239,8 @@ class VaultFolders:
             return None
         if vault.is_paused or vault.is_missing or space.devices.is_paused:
             return None
+        if any(each.is_restored for each in own) and is_catching_up(space):
+            return None
         rules = await asyncio.to_thread(read_rules, Path(vault.path))
         if IgnoreRules(rules.text).ignores_folder(record.path):
             return None
@@ -288,7 +310,18 @@ class VaultFolders:
         crossed: Mapping[NodeKey, tuple[bytes, BaselineEntry | None]],
     ) -> None:
         run, now_ms = self._personal.owner.run, self._personal.wall_ms()
-        clear = partial(clear_twins, place=place, crossed=crossed, now_ms=now_ms)
+
+        def clear(replica: Replica, keys: Sequence[NodeKey]) -> None:
+            # The record may have arrived with these notes, after this step began.
+            land = any_node(replica, LAND_KEY)
+            done = self._person.state.of(place.space).unshared
+            if not any(
+                (each.space, each.vault) == (place.space, place.vault)
+                and each.id not in done
+                for each in decode_unshare_records(land.metadata if land else {})
+            ):
+                clear_twins(replica, place, keys, crossed, now_ms)
+
         for keys in in_groups([*await run(partial(twin_items, place=place))], 500):
             await run(partial(clear, keys=keys))
 
@@ -339,7 +372,7 @@ def _waits_for_upgrade(path: str, devices: Sequence[str]) -> Attention:
     )
     fix = Message(
         "attention.upgrade.fix",
-        "Update Fractality on {devices}.",
+        "Update Fractality on {devices}, and let it connect.",
         devices=", ".join(devices),
     )
     return Attention("waiting", "upgrade", path, cause, fix)

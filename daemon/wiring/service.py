@@ -126,16 +126,11 @@ def _prepare(folder: Path, key: bytes) -> None:
     upgrade_home(folder, key, lambda text, has_steps: None)
 
 
-def _neighbours(
+def _other_folders(
     own: NotesFolders, personal: Service | None, spaces: SharedSpaces[Service]
-) -> dict[str, str]:
-    """Return the folders of other spaces; only the personal one gets their ids."""
-    return {
-        path: "" if personal else each.space
-        for each in filter(None, (personal, *spaces.opened))
-        if each.notes_folders is not own
-        for path in each.notes_folders.paths
-    }
+) -> list[NotesFolders]:
+    found = (each.notes_folders for each in filter(None, (personal, *spaces.opened)))
+    return [each for each in found if each is not own]
 
 
 async def _fail_with(owner: Owner) -> None:
@@ -164,7 +159,7 @@ async def _open_service(
     circles = await connect_circles(store, mesh, meaning, link_reader)
     attachments = await open_attachments(store, mesh)
     notes = await open_notes_folders(store, attachments, wikilinks)
-    notes.neighbours = partial(_neighbours, notes, personal, spaces)
+    notes.other_spaces = partial(_other_folders, notes, personal, spaces)
     peering = await serve_peers(
         store, mesh, notices, circles.circles, attachments, notes=notes
     )

@@ -41,13 +41,17 @@ from crdt.graph.items import (
 from crdt.graph.origin import Origin, is_erased, origin_of, shown_metadata, with_origin
 from crdt.graph.records import Edge, Metadata, Node, is_same
 from crdt.graph.schema import next_version
-from crdt.ids import NodeKey, edge_id
+from crdt.ids import NodeKey, edge_id, format_id
 from crdt.merging.conflict_records import ConflictKind, as_stale
 from crdt.merging.front_merge import merge_fronts, split_front
-from crdt.merging.results import MergedText
+from crdt.merging.results import MergedText, SideAuthor, with_authors
 from crdt.merging.stored_fronts import front_in, front_of
 from crdt.replica.commands.bodies import put_body
-from crdt.replica.commands.conflict_recording import write_front
+from crdt.replica.commands.conflict_recording import (
+    last_editor,
+    record_conflicts,
+    write_front,
+)
 from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
 from crdt.replica.commands.imported_order import (
@@ -64,8 +68,9 @@ from crdt.replica.commands.nodes import (
 )
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import (
+    checked_versions,
     forget_given_text,
-    guess_given_text,
+    had_text,
     note_given_text,
     write_given_text,
 )
@@ -200,11 +205,14 @@ def _change(
     else:
         if node.deleted_ms is not None:
             from_trash(batch, number, node)  # however long ago it was deleted
+        if given is None and node.deleted_ms is None and command.base_front is None:
+            command = msgspec.structs.replace(command, base_front="")
         front = _merged_front(batch, command, node)
         _put(batch, wanted, command.origin)
         if given is None:
-            _note_first_text(batch, command, node)
-        is_changed = (has_new_text and _put_text(batch, command)) or is_changed
+            is_changed = _put_first_text(batch, command, node) or is_changed
+        elif has_new_text:
+            is_changed = _put_text(batch, command) or is_changed
         if front is not None:
             text = batch.text(number)
             body = split_front(text)[1] if front.is_in_text else text
@@ -245,15 +253,28 @@ def _merged_front(
     return _MergedFront(merged, is_in_text=(saved, present) != valid)
 
 
-def _note_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> None:
-    """Note from which text an item was made that was never read."""
+def _put_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> bool:
+    """Merge an item that was never read into its node; return whether that changes."""
     number = batch.index.keys.number(node.key)
-    place = batch.connection, command.source, number
-    present_text = batch.bodies.text(number)
-    if node.deleted_ms is None:
-        guess_given_text(*place, command.text, present_text)
-    else:  # a new note does not get the text of one that was deleted
-        write_given_text(*place, present_text)
+    place, present = (batch.connection, command.source, number), batch.text(number)
+    if node.deleted_ms is not None:
+        base = present  # a new note does not get the text of one that was deleted
+    elif present in ("", command.text):
+        return _put_text(batch, command)
+    elif had_text(batch.connection, number, command.text):
+        base = command.text  # the item is just older
+    elif command.is_new or not command.text:
+        base = ""
+    else:
+        own = SideAuthor(format_id(batch.device), batch.now_ms)
+        merged = checked_versions(command.text, present)
+        merged = with_authors(merged, last_editor(batch, node.key), own)
+        outcome = put_body(batch, PutBody(node.key, merged.text))
+        record_conflicts(batch, number, merged)
+        write_given_text(*place, command.text)
+        return outcome.is_changed or bool(merged.conflicts)
+    write_given_text(*place, base)
+    return _put_text(batch, command)
 
 
 def _put_own(batch: WriteBatch, command: TakeItem, number: int) -> None:

@@ -16,6 +16,7 @@ from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.limits import check_body
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import merge_texts
+from crdt.merging.unknown_base import both_versions
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
 from crdt.yjs.text_difference import difference
@@ -84,29 +85,9 @@ def _given(
     return present if tag == text_tag(present) else _find(connection, number, tag)
 
 
-def guess_given_text(
-    connection: apsw.Connection, source: str, number: int, text: str, present: str
-) -> None:
-    """Note which text a file gave before, as far as it can be known.
-
-    `text` is what the file has now. If the node had it once, the file is just older,
-    and nothing changed there. Else the lines that both have are taken for it, so that
-    the result has all lines of both.
-    """
-    if present in ("", text):
-        return
-    is_older = _find(connection, number, text_tag(text)) is not None
-    former = text if is_older else common_lines(present, text)
-    connection.execute(
-        "INSERT OR IGNORE INTO given_text (source, node, tag, text)"
-        " VALUES (?, ?, ?, ?)",
-        (
-            source_hash(source),
-            number,
-            text_tag(former),
-            zlib.compress(former.encode()),
-        ),
-    )
+def had_text(connection: apsw.Connection, number: int, text: str) -> bool:
+    """Whether a text is in the past of a node."""
+    return _find(connection, number, text_tag(text)) is not None
 
 
 def common_lines(text: str, other: str) -> str:
@@ -195,6 +176,13 @@ def checked_merge(read: str, written: str, present: str) -> MergedText:
     Raises `InvalidError` if it is too long.
     """
     merged = merge_texts(read, present, written)
+    check_body(merged.text)
+    return merged
+
+
+def checked_versions(written: str, present: str) -> MergedText:
+    """Return both of two texts without a known base. Raises `InvalidError` likewise."""
+    merged = both_versions(present, written)
     check_body(merged.text)
     return merged
 

@@ -39,7 +39,7 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     is_joining: bool = False
     """Whether its files were never looked at, so that they may be an old copy."""
     is_restored: bool = False
-    """Whether it came from a backup; it is paused then, and nothing is agreed there."""
+    """Whether it came from a backup; it is paused then, and its baseline is old."""
     added_ms: int = 0
     syncs_settings: bool = False
     """Whether the editor's settings sync on this device,"""

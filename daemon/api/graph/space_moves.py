@@ -340,7 +340,8 @@ def _write(
     for note in original.with_copies:
         key, text = keys[note.node.key], _without_paths(note)
         commands += [PutBody(key, text)] if text else []
-        commands.append(adoption(NodeWithText(note.node, note.text), key, text))
+        old = NodeWithText(note.node, note.text)
+        commands.append(adoption(old, key, text, is_shared=replica.is_shared))
         commands += (PutEdge(key, keys[each.key], ATTACHED) for each in note.files)
     commands += (
         msgspec.structs.replace(e, source=keys[e.source], target=keys[e.target])

@@ -245,6 +245,11 @@ def pause(session: Session, path: Path | None) -> None:
     default=None,
     help="If erased files are back: delete them permanently, or sync them again.",
 )
+@click.option(
+    "--sync-ignored",
+    is_flag=True,
+    help="In a shared folder: share the files that no pattern ignores any more.",
+)
 @pass_session
 def resume(
     session: Session,
@@ -252,11 +257,14 @@ def resume(
     *,
     deleted: bool | None,
     delete_erased: bool | None = None,
+    sync_ignored: bool = False,
 ) -> None:
     """Resume the notes folder PATH after a pause, a restore or a mass deletion."""
     asked = {"path": _chosen(session, path), "deleted": deleted}
     if delete_erased is not None:  # an older daemon may be running
         asked["delete_erased"] = delete_erased
+    if sync_ignored:
+        asked["sync_ignored"] = True
     _change(session, "resume", asked, "is syncing again")
 
 

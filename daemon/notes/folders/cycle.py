@@ -44,7 +44,7 @@ from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
 from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.note_paths import SyncKind, item_at
+from daemon.notes.folders.note_paths import SyncKind, is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import FileAction
 from daemon.notes.folders.reconcile.guard import (
@@ -186,6 +186,10 @@ class FolderCycle:
 
     def files_reported(self, paths: Collection[str]) -> None:
         """Queue files from the watcher; scan fully if one of them cannot sync."""
+        rules, ignored = self._disk.ignore.rules, self._disk.ignored
+        for path in paths:
+            if rules.ignores(path) or rules.pattern_for(path, is_folder=True):
+                ignored.note(path)
         self.files_changed(paths)
         self._must_walk = self._must_walk or self._files.has_obstacle(paths)
 
@@ -210,6 +214,11 @@ class FolderCycle:
         else:
             self._accepted.update(held)
         self._files.add(held)
+
+    def share_withheld(self) -> None:
+        """Sync the files that were ignored, and that no pattern covers any more."""
+        self._disk.ignored.allow()
+        self._is_begun = False
 
     def forget_disk(self, mount: str, *, are_deleted: bool) -> None:
         """Give up on a missing disk: its files are deleted, or else written again."""
@@ -268,6 +277,7 @@ class FolderCycle:
         self.cancel_transfers()
         self._guard.gone = None
         self._disk.settings.follow(self._graph.share_settings)
+        self._withhold_unknown()
         self._graph.join(self._disk)
         for entry in filter(None, map(self._writes.after_kill, self._graph.load())):
             baseline.put(entry, is_stored=True)
@@ -290,6 +300,16 @@ class FolderCycle:
         for kind, handler in self._copied.items():
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
 
+    def _withhold_unknown(self) -> None:
+        """After a restore, a file that the space lacks may have been withheld."""
+        ignored = self._disk.ignored
+        if not ignored.record.is_outdated:
+            return
+        if self._disk.ignore.rules.has_patterns:
+            for path in self._graph.unknown(self._disk.scan(is_synced)):
+                ignored.note(path)
+        ignored.record.is_outdated, ignored.is_unsaved = False, True
+
     def _walk(self) -> dict[str, FileMark | None]:
         self._must_walk, self._are_folders_due = False, True
         self._disk.settings.follow(self._graph.share_settings)
@@ -297,7 +317,11 @@ class FolderCycle:
         self._touched |= self._baseline.keys_at(self._files.left_out)
         for path in self._files.left_out:  # a node may be waiting for this path
             self._touched.update(e.key for e in self._nodes.with_item(item_at(path)))
-        return self._files.walk()
+        changed, disk = self._files.walk(), self._disk
+        disk.ignored.update(
+            disk.walked.ignored, disk.walked.entered, self._graph.wall_ms()
+        )
+        return changed
 
     def _forget_disks(self) -> None:
         mounts = self._disk.mounts
@@ -342,6 +366,7 @@ class FolderCycle:
             return False
         files, keys = self._scan()
         self._graph.store_inner_mounts(self.inner_mounts)  # before their files
+        self._graph.store_ignored(self._disk.ignored)
         if not files and not keys:
             return bool(self._touched)
         if not self._marker.is_current():  # the folder may have been replaced
@@ -355,7 +380,8 @@ class FolderCycle:
             self._queue(apply(pairing, files, ()))
             return True
         actions = plan(known, files, keys)
-        actions = self._renames.with_moves(actions, self._deps.neighbours)
+        if not known.is_read_only:
+            actions = self._renames.with_moves(actions, self._deps.neighbours)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():

@@ -10,9 +10,11 @@ import msgspec
 
 from crdt.ids import has_control_characters
 from crdt.replica.replica import Replica
+from crdt.store.sources.ignored_files import IgnoreRecord
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.clocks import Clocks
 from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.disk.ignored_files import OtherRecords
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import Answer, InOwner
@@ -99,10 +101,12 @@ def kept_folder(
     space: str | None,
     is_read_only: Callable[[], bool],
     neighbours: Callable[[], Mapping[str, str]] = dict,
+    ignored: tuple[IgnoreRecord, OtherRecords],
 ) -> KeptFolder:
     """Begin to keep a folder in step; `number` is its number in the store.
 
-    `space` is the id of its shared space, None for the personal one.
+    `space` is the id of its shared space, None for the personal one. `ignored` is its
+    record of ignored files, and what returns those of the other spaces.
     """
     progress = Activity()
 
@@ -112,6 +116,8 @@ def kept_folder(
 
     graph = FolderGraph(counted, get_linker, number, folder, clocks.wall_ms)
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
+    disk.ignored.record, disk.ignored.others = ignored
+    disk.ignored.is_unsaved = disk.ignored.record != IgnoreRecord()
     deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, neighbours)
     cycle = FolderCycle(disk, graph, deps)
     return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

@@ -61,12 +61,13 @@ from daemon.notes.folders.disk.errors import (
 )
 from daemon.notes.folders.disk.flush_group import FlushGroup
 from daemon.notes.folders.disk.ignore_file import IgnoreFile
+from daemon.notes.folders.disk.ignored_files import IgnoredFiles
 from daemon.notes.folders.disk.inner_mounts import InnerMounts
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp, marker_stamp
 from daemon.notes.folders.disk.modes import PERMISSIONS, first_mode
 from daemon.notes.folders.disk.settings_files import SettingsFiles
 from daemon.notes.folders.disk.subfolders import Subfolders
-from daemon.notes.folders.disk.walk import files_below, has_vanished
+from daemon.notes.folders.disk.walk import WalkedPaths, files_below, has_vanished
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.note_paths import (
     SyncKind,
@@ -111,6 +112,11 @@ class NotesDisk:
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
         self.ignore: Final = IgnoreFile(self._root, folder.shared_paths)
+        self.ignored: Final = IgnoredFiles(
+            self._root, self.ignore, is_shared=space is not None
+        )
+        self.walked = WalkedPaths()
+        """Of the last scan."""
         self.settings: Final = SettingsFiles(self._root)
         self.mounts: Final = InnerMounts(folder.path, folder.inner_mounts)
         self.folders: Final = Subfolders(self._root, self.mounts)
@@ -157,12 +163,19 @@ class NotesDisk:
         """Whether a file is excluded from sync on this device."""
         if kind_at(path) is SyncKind.EDITOR and not self.editor.has_file(path):
             return True
-        return self.ignore.rules.ignores(path)
+        return self.ignore.rules.ignores(path) or self.ignored.is_withheld(path)
 
     def classifier(self, is_wanted: Callable[[str], bool]) -> PathClassifier:
         """Return a classifier of paths, with the current ignore rules."""
         rules = self.ignore.rules
-        return PathClassifier(self._root, rules, self.editor, self.mounts, is_wanted)
+        return PathClassifier(
+            self._root,
+            rules,
+            self.editor,
+            self.mounts,
+            is_wanted,
+            self.ignored.is_withheld,
+        )
 
     def is_folding(self) -> bool:
         """Whether the file system is case-insensitive; a probe file shows that."""
@@ -556,8 +569,9 @@ class NotesDisk:
     def _files(
         self, is_wanted: Callable[[str], bool], passed: dict[str, str]
     ) -> Iterator[tuple[str, os.DirEntry[str], PathVerdict]]:
-        empty = self.folders.empty = set()
-        return files_below(self.classifier(is_wanted), passed, empty)
+        self.walked = WalkedPaths()
+        self.folders.empty = self.walked.empty
+        return files_below(self.classifier(is_wanted), passed, self.walked)
 
     def _check_mounted(self, path: str) -> None:
         if self.mounts.missing_around(path) is not None:

@@ -6,7 +6,7 @@ parts that read files are imported when there is a folder.
 
 import asyncio
 import os
-from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
 from pathlib import Path
@@ -27,10 +27,17 @@ from crdt.ids import NodeKey, has_control_characters
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Connection
+from crdt.store.sources.ignored_files import (
+    IgnoreRecord,
+    read_ignore_records,
+    write_ignore_record,
+)
 from crdt.store.sources.notes_folders import (
     NotesFolder,
     delete_notes_folder,
     read_notes_folders,
+    update_notes_folder,
+    write_agreed,
     write_notes_folder,
 )
 from daemon.attachments.in_threads import AttachmentsInThreads
@@ -47,6 +54,8 @@ from fractality_client.platform import quote
 from transport.lifetime import RunningPart
 
 if TYPE_CHECKING:
+    from daemon.notes.folders.graph.folder_graph import FolderGraph
+    from daemon.notes.folders.graph.old_copies import BasedFile
     from daemon.notes.folders.kept_folder import KeptFolder
     from daemon.notes.folders.runner import Scan
     from daemon.notes.links.linker import GetLinker
@@ -82,15 +91,16 @@ class NotesFolders(RunningPart):
     ) -> None:
         """`home` may be the directory of a shared space."""
         self._home = home_of(home)
-        self._space = None if home == self._home else home.name
+        self.space: Final = None if home == self._home else home.name
         self._owner = owner
         self._clocks = clocks
         self._files = files
         self._get_linker = get_linker
         self._used: dict[str, _Used] = {}
         self._changing = asyncio.Lock()
-        self.neighbours: Callable[[], Mapping[str, str]] = dict
-        """See `CycleDeps`; any thread may call it."""
+        self._ignored: dict[str, IgnoreRecord] = {}
+        self.other_spaces: Callable[[], Sequence[NotesFolders]] = tuple
+        """Returns the folders of the other open spaces; any thread may call it."""
         self.wants_status_note: Final = asyncio.Event()
         """Set from the first folder on that has one."""
 
@@ -99,6 +109,9 @@ class NotesFolders(RunningPart):
         self._loop = asyncio.get_running_loop()
         parts.push_async_callback(self._stop)
         stored = await self._owner.run(lambda each: each.read_store(read_notes_folders))
+        self._ignored = await self._owner.run(
+            lambda e: e.read_store(read_ignore_records)
+        )
         for number, folder in stored.items():
             self._begin(_Used(number, folder))
 
@@ -166,13 +179,14 @@ class NotesFolders(RunningPart):
         shares_existing: bool = False,
         editor: EditorChoice = NO_EDITOR_FILES,
         has_status_note: bool = False,
+        bases: "Sequence[BasedFile]" = (),
     ) -> NotesFolderReport:
         """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
         It takes the place of a restored folder that has its path, or that has its
         source and is not there. `others` are the folders of the other spaces. Inside
-        one of those it must be empty, unless it `shares_existing` files.
-        Raises `InvalidError` or `ConflictError`.
+        one of those it must be empty, unless it `shares_existing` files. `bases` is
+        the baseline with which it begins. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
         from daemon.notes.folders.sources import sampled_notes, source_of
@@ -185,7 +199,7 @@ class NotesFolders(RunningPart):
         self._check_status_note(is_wanted=has_status_note)
         known = [e.folder for e in self._used.values() if not e.folder.is_restored]
         foreign = [Path(path) for each in others for path in each.paths]
-        around = checks.OtherFolders(self._home, self._space, known, foreign)
+        around = checks.OtherFolders(self._home, self.space, known, foreign)
         found = await asyncio.to_thread(
             checks.checked_folder,
             Path(text),
@@ -215,14 +229,16 @@ class NotesFolders(RunningPart):
             plugins_since_ms=now_ms,
             has_status_note=has_status_note,
         )
-        if self._space is None:
-            return await self._store_new(folder)
+        if self.space is None:
+            return await self._store_new(folder, bases)
         async with AsyncExitStack() as halted:
             for each in others:
                 await halted.enter_async_context(each.halted_around(found.path))
-            return await self._store_marked(folder, self._space)
+            return await self._store_marked(folder, self.space, bases)
 
-    async def _store_marked(self, folder: NotesFolder, space: str) -> NotesFolderReport:
+    async def _store_marked(
+        self, folder: NotesFolder, space: str, bases: "Sequence[BasedFile]"
+    ) -> NotesFolderReport:
         """After a kill between the two steps, the vault reports the marked folder."""
         from daemon.notes.folders.folder_checks import mark_shared, unmark
 
@@ -230,7 +246,7 @@ class NotesFolders(RunningPart):
         had_marker = await asyncio.to_thread(has_marker, path)
         stamp = await asyncio.to_thread(mark_shared, path, space)
         try:
-            return await self._store_new(replace(folder, marker_stamp=stamp))
+            return await self._store_new(replace(folder, marker_stamp=stamp), bases)
         except StoreError:
             if not had_marker:
                 await asyncio.to_thread(unmark, path)
@@ -243,12 +259,11 @@ class NotesFolders(RunningPart):
 
     @asynccontextmanager
     async def halted_around(self, path: str) -> AsyncIterator[None]:
-        """Stop the folder that contains a path; afterwards it looks at all anew."""
-        parents = Path(path).parents
+        """Stop the folder at or around a path; afterwards it looks at all anew."""
         around = [
             each
             for each in self._used.values()
-            if each.kept is not None and Path(each.folder.path) in parents
+            if each.kept is not None and Path(path).is_relative_to(each.folder.path)
         ]
         try:
             for each in around:
@@ -262,15 +277,43 @@ class NotesFolders(RunningPart):
                 if each.kept is None and self._used.get(each.folder.path) is each:
                     self._begin(each)
 
-    async def _store_new(self, folder: NotesFolder) -> NotesFolderReport:
+    def number_of(self, path: str) -> int:
+        """Return the number of a folder in the store."""
+        return self._used[path].number
+
+    def graph_of(self, path: str) -> "FolderGraph":
+        """Return the graph side of a folder, for a thread. Halt the folder first."""
+        from daemon.notes.folders.graph.folder_graph import FolderGraph
+
+        used, wall_ms = self._used[path], self._clocks.wall_ms
+        return FolderGraph(
+            self.in_owner, self._get_linker, used.number, used.folder, wall_ms
+        )
+
+    async def _store_new(
+        self, folder: NotesFolder, bases: "Sequence[BasedFile]"
+    ) -> NotesFolderReport:
         async with self._changing:
             self._check_new(folder.path)  # another request may have added it meanwhile
             gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
 
             def store(connection: Connection) -> int:
+                # A restored folder at the same path leaves its baseline to this one.
+                same = (e for e in gone if e.folder.path == folder.path)
+                kept = next((e for e in same if e.folder.source == folder.source), None)
                 for each in gone:
-                    delete_notes_folder(connection, each.number)
-                return write_notes_folder(connection, folder)
+                    if each is not kept:
+                        delete_notes_folder(connection, each.number)
+                number = write_notes_folder(
+                    connection, folder, kept.number if kept else None
+                )
+                if kept is not None and self.space is not None:
+                    record = self._ignore_record(folder)
+                    record.is_outdated = True
+                    write_ignore_record(connection, folder.source, record)
+                contents = [(e.node, base) for e, base in bases if base is not None]
+                write_agreed(connection, number, (e for e, _ in bases), contents)
+                return number
 
             used = _Used(await self._owner.run(lambda e: e.write_store(store)), folder)
             for each in gone:
@@ -342,7 +385,7 @@ class NotesFolders(RunningPart):
             await _remove_status_note(used.folder)
 
     def _check_status_note(self, *, is_wanted: bool) -> None:
-        if is_wanted and self._space is not None:
+        if is_wanted and self.space is not None:
             detail = Message(
                 "notes_folder.status_in_space",
                 "must be off in a shared space: that of your vault covers it",
@@ -352,6 +395,14 @@ class NotesFolders(RunningPart):
     async def reserve(self, path: str, shared_paths: tuple[str, ...]) -> None:
         """Let a vault skip these subfolders, with or without their markers."""
         await self._restart(await self._find(path), shared_paths=shared_paths)
+
+    async def release(self, path: str, shared_path: str) -> None:
+        """End the reservation of a subfolder. The vault must be halted or paused."""
+        used = self._used[path]
+        others = tuple(e for e in used.folder.shared_paths if e != shared_path)
+        update = partial(update_notes_folder, number=used.number, shared_paths=others)
+        await self._owner.run(lambda each: each.write_store(update))
+        used.folder = replace(used.folder, shared_paths=others)
 
     async def marker_stamp(self, path: str) -> MarkerStamp | None:
         """Return the stored stamp of a shared folder's marker."""
@@ -365,7 +416,7 @@ class NotesFolders(RunningPart):
         await self._restart(used, move, path=to)
 
     def _check_editor(self, editor: EditorChoice) -> None:
-        if self._space is not None and editor != NO_EDITOR_FILES:
+        if self.space is not None and editor != NO_EDITOR_FILES:
             detail = Message(
                 "notes_folder.editor_in_space",
                 "must be off in a shared space: other members could change your editor",
@@ -431,6 +482,12 @@ class NotesFolders(RunningPart):
         if (kept := (await self._find(path)).kept) is not None:
             kept.runner.answer_erased(are_deleted=are_deleted)
 
+    async def share_withheld(self, path: str) -> None:
+        """Sync the files that were ignored before. Raises `NotFoundError`."""
+        self._owner.check_writable()
+        if (kept := (await self._find(path)).kept) is not None:
+            kept.runner.share_withheld()
+
     async def _find(self, path: str) -> _Used:
         if path not in self._used:
             path = str(await asyncio.to_thread(Path(path).resolve))
@@ -457,10 +514,30 @@ class NotesFolders(RunningPart):
             self._clocks,
             self._files,
             get_linker=self._get_linker,
-            space=self._space,
+            space=self.space,
             is_read_only=self._is_read_only,
-            neighbours=lambda: self.neighbours(),  # noqa: PLW0108  # it is set later
+            neighbours=self._neighbours,
+            ignored=(self._ignore_record(used.folder), self._other_ignore_records),
         )
+
+    def _neighbours(self) -> dict[str, str]:
+        """Return the folders of other spaces; only the personal one gets their ids."""
+        return {
+            path: "" if self.space else each.space or ""
+            for each in self.other_spaces()
+            for path in each.paths
+        }
+
+    def _ignore_record(self, folder: NotesFolder) -> IgnoreRecord:
+        return self._ignored.setdefault(folder.source, IgnoreRecord())
+
+    def ignore_records(self) -> list[tuple[str, IgnoreRecord]]:
+        """Return the path of each folder, with the record of its ignored files."""
+        folders = [each.folder for each in [*self._used.values()]]
+        return [(each.path, self._ignore_record(each)) for each in folders]
+
+    def _other_ignore_records(self) -> list[tuple[str, IgnoreRecord]]:
+        return [e for each in self.other_spaces() for e in each.ignore_records()]
 
     def _is_read_only(self) -> bool:
         return self._owner.replica.is_read_only

@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
+from posixpath import basename
+from typing import TypeGuard
 
 from msgspec.structs import replace
 
@@ -14,7 +16,7 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.note_paths import is_synced
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
-from daemon.notes.folders.reconcile.actions import FileAction, RemoveNode
+from daemon.notes.folders.reconcile.actions import FileAction, RemoveNode, WriteFile
 from daemon.notes.folders.reconcile.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, similar
 from daemon.sync.store_and_forward.disk import FolderFaultError
@@ -59,19 +61,20 @@ class RenamedFiles:
         self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
     ) -> list[FileAction]:
         """Return a plan that knows which missing files other spaces have got."""
-        if not any(isinstance(each, RemoveNode) for each in actions):
+        if not any(map(_is_of_missing_file, actions)):
             return actions
-        spaces: dict[FileMark, str] = {}
-        for path, space in neighbours().items():
+        spaces: dict[object, str] = {}
+        for root, space in neighbours().items():
             with suppress(FolderFaultError):
-                marks = disk_at(Path(path)).scan(is_synced).values()
-                spaces |= {replace(mark, touched_ns=0): space for mark in marks}
+                for path, mark in disk_at(Path(root)).scan(is_synced).items():
+                    spaces |= dict.fromkeys(_identities(path, mark), space)
 
-        def located(key: NodeKey) -> RemoveNode:
-            mark = replace(self._baseline.entries[key].file, touched_ns=0)
-            return RemoveNode(key, spaces.get(mark))
+        def located(action: RemoveNode | WriteFile) -> FileAction:
+            entry = self._baseline.entries[action.node]
+            known = (e for e in _identities(entry.path, entry.file) if e in spaces)
+            return next((RemoveNode(action.node, spaces[e]) for e in known), action)
 
-        return [located(e.node) if isinstance(e, RemoveNode) else e for e in actions]
+        return [located(e) if _is_of_missing_file(e) else e for e in actions]
 
     def _likely(
         self, gone: Mapping[NodeKey, bytes], paths: Iterable[str]
@@ -81,6 +84,17 @@ class RenamedFiles:
         before = {key: _text(content) for key, content in gone.items()}
         now = {path: _text(content) for path, content in found.items()}
         return {path: key for key, path in similar(before, now, BY_LINES).items()}
+
+
+def _is_of_missing_file(action: FileAction) -> TypeGuard[RemoveNode | WriteFile]:
+    is_rewrite = isinstance(action, WriteFile) and action.is_gone
+    return is_rewrite or isinstance(action, RemoveNode)
+
+
+def _identities(path: str, mark: FileMark) -> list[object]:
+    """A moved file is unchanged, or it is the same file under the same name."""
+    by_name = [(mark.inode, basename(path))] if mark.inode else []
+    return [replace(mark, touched_ns=0), *by_name]
 
 
 def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:

@@ -9,7 +9,7 @@ from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.home.paused_parts import paused_part
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.formats.ignore_rules import IgnoreFileError
-from daemon.notes.folders.disk.errors import ERASED
+from daemon.notes.folders.disk.errors import ERASED, WITHHELD
 from daemon.sync.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.sync.store_and_forward.scan_report import ScanReport
 from fractality_client import platform
@@ -117,8 +117,21 @@ _HAS_ERASED: Final = (
     ),
     Message(
         "notes_folder.erased.fix",
-        "To delete them permanently: 'fractality folder resume --delete-erased'. To"
-        " sync them again: 'fractality folder resume --sync-erased'.",
+        "Look at the files that 'fractality folder list' names. To sync them again:"
+        " 'fractality folder resume --sync-erased'. To delete them permanently:"
+        " 'fractality folder resume --delete-erased'.",
+    ),
+)
+_HAS_WITHHELD: Final = (
+    Message(
+        "notes_folder.was_ignored",
+        "no pattern covers some files any more that were ignored; they are not shared",
+    ),
+    Message(
+        "notes_folder.was_ignored.fix",
+        "'fractality folder list' names them. To keep them private, add them to"
+        " .fractalityignore. To let all members read them: 'fractality folder resume"
+        " --sync-ignored'.",
     ),
 )
 UNWATCHED: Final = (
@@ -166,6 +179,10 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """Subfolders that it leaves to shared spaces."""
     shared_paths: Sequence[str] = ()
     has_status_note: bool = False
+
+    @property
+    def has_question(self) -> bool:
+        return bool(self.gone or self.erased) or self.cause == _HAS_WITHHELD[0]
 
 
 def scan_report(
@@ -230,7 +247,11 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
 
 def stopping_trouble(report: NotesFolderReport) -> tuple[str, str | None] | None:
     """Return the cause and the remedy of a folder if none of its files sync."""
-    if report.cause is None or report.cause in (UNWATCHED[0], _HAS_ERASED[0]):
+    if report.cause is None or report.cause in (
+        UNWATCHED[0],
+        _HAS_ERASED[0],
+        _HAS_WITHHELD[0],
+    ):
         return None
     return report.cause, report.fix
 
@@ -276,6 +297,8 @@ def _trouble(
         )
     if question := _question(kept.runner.gone, _erased(kept)):
         return question
+    if WITHHELD in kept.runner.left_out.values():
+        return _HAS_WITHHELD
     return UNWATCHED if kept.watcher.is_refused else (None, None)
 
 

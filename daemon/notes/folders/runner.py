@@ -111,6 +111,9 @@ class CycleRunner:
         """Delete the files that may be old copies of erased ones, or sync them."""
         self._work.put(lambda: self._cycle.answer_erased(are_deleted=are_deleted))
 
+    def share_withheld(self) -> None:
+        self._work.put(self._cycle.share_withheld)
+
     def forget_disk(self, mount: str, *, are_deleted: bool) -> None:
         """Say that the disk of a subfolder is gone for good."""
         self._work.put(lambda: self._cycle.forget_disk(mount, are_deleted=are_deleted))

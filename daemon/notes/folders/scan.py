@@ -74,6 +74,8 @@ class FolderScanner(SettlingFiles):
 
     def is_wanted(self, path: str) -> bool:
         """Whether a file syncs. One that synced under earlier rules still does."""
+        if path not in self._baseline.paths and not self._disk.is_ignored(path):
+            self._disk.ignored.trace(path)
         is_kept = (
             path in self._baseline.paths
             or is_synced(path)

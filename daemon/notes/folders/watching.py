@@ -232,7 +232,11 @@ class Watcher:
                 return None
             if change is Change.added and path in self._rules.marked:
                 return None  # a full scan reports it
-            if not self._rules.ignores(path):
+            # The folder records a new file that it ignores, in case that is moved.
+            if not self._rules.ignores(path) or (
+                change is Change.added
+                and not self._rules.ignores_folder(posixpath.dirname(path))
+            ):
                 files.add(path)
         return sorted(files)
 

@@ -50,9 +50,15 @@ class TakenNote(msgspec.Struct, frozen=True):
 
     def edited_from(self, base: bytes, *, is_stale: bool) -> "TakenNote":
         """Return the same for a note whose node has changed since it was `base`."""
-        front = notes.text_of(base).front
+        return self._with(base_front=notes.text_of(base).front, is_stale=is_stale)
+
+    def as_new(self) -> "TakenNote":
+        """Return the same for a note that was created, although its node may exist."""
+        return self._with(is_new=True)
+
+    def _with(self, **changes: object) -> "TakenNote":
         commands = [
-            msgspec.structs.replace(each, base_front=front, is_stale=is_stale)
+            msgspec.structs.replace(each, **changes)
             if isinstance(each, TakeItem)
             else each
             for each in self.commands

@@ -451,7 +451,8 @@ class Mesh(RunningPart):
 
     def _receive(self, peer: DeviceId, frame: SideFrame) -> None:
         if isinstance(frame, ProgramVersion):
-            self.view.record(peer).version = frame.version
+            record = self.view.record(peer)
+            record.version = record.last_version = frame.version
         match frame:
             case Addresses():
                 self.device_addresses.receive(peer, frame)

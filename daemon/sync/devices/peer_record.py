@@ -127,6 +127,8 @@ class PeerRecord(msgspec.Struct, eq=False):
     """How far its clock was ahead of ours in its last refused offer."""
     version: str | None = None
     """Its software version, from its last session. 0.1.0 does not send one."""
+    last_version: str | None = None
+    """The same, but also from before this daemon started."""
     confirmation: Confirmation | None = None
     """Its newest confirmation that came through a relay or folder since startup."""
     confirmed_at: str | None = None
@@ -142,8 +144,9 @@ class PeerRecord(msgspec.Struct, eq=False):
     def notes(self) -> PeerNotes:
         """The fields that are stored in the database, beside the acknowledgements."""
         in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
+        relays = dict(self.unknown_relays)
         return PeerNotes(
-            in_step_at, self.through, dict(self.unknown_relays), self.held_back
+            in_step_at, self.through, relays, self.held_back, self.last_version
         )
 
     def confirm(

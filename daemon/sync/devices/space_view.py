@@ -71,6 +71,7 @@ class StartState(msgspec.Struct, frozen=True):
                 through=notes.through,
                 unknown_relays=dict(notes.unknown_relays),
                 held_back=notes.held_back,
+                last_version=notes.version,
             )
         return found
 

@@ -22,6 +22,7 @@ from daemon.notes.folders.disk.errors import (
     REFUSED_NAMES,
     TOO_LONG,
     UNOPENABLE,
+    WITHHELD,
     read_failure,
 )
 from daemon.notes.folders.disk.inner_mounts import InnerMounts
@@ -30,6 +31,7 @@ from daemon.notes.folders.editor_paths import (
     EDITOR_FOLDER,
     EditorChoice,
 )
+from daemon.notes.folders.note_paths import is_synced
 from daemon.notes.folders.skip_rules import SkipRule, rule_by_name
 from daemon.notes.moving.folder_tree import folders_of, is_within
 from fractality_client import platform
@@ -65,6 +67,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
     mounts: InnerMounts
     is_wanted: Callable[[str], bool]
     """Whether a file that is not hidden itself is to be read."""
+    is_withheld: Callable[[str], bool]
 
     def of_entry(self, path: str, kind: EntryKind) -> PathVerdict:
         """Judge something in a folder that is entered."""
@@ -162,6 +165,8 @@ class PathClassifier(msgspec.Struct, frozen=True):
         return self._of_unwanted(path)
 
     def _of_unwanted(self, path: str) -> SkipRule | PathObstacle:
+        if self.is_withheld(path) and is_synced(path):
+            return PathObstacle(path, WITHHELD)
         if foreign_files.is_conflict_copy(path):
             return PathObstacle(path, foreign_files.CONFLICT_COPY)
         if is_within(path, EDITOR_FOLDER) and not self.editor.has_file(path):

@@ -48,6 +48,9 @@ INVALID_ELSEWHERE: Final = Message(
 ERASED: Final = Message(
     "note.erased", "a file of this name was erased, and this may be an old copy of it"
 )
+WITHHELD: Final = Message(
+    "note.was_ignored", "it was ignored, and no pattern covers it any more"
+)
 CHANGED: Final = "A note was changed since it was read. It is read again."
 REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
 REFUSED: Final = "The disk does not allow the name of a note."

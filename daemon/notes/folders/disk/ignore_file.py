@@ -1,11 +1,10 @@
 """Follows the ignore file of a folder while it is edited."""
 
-import os
-import re
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
+from crdt.ids import has_control_characters
 from daemon.formats.folder_marker import has_marker
 from daemon.formats.ignore_rules import (
     IGNORE_FILE,
@@ -13,6 +12,7 @@ from daemon.formats.ignore_rules import (
     IgnoreRules,
     add_patterns,
     ignore_bytes,
+    literal,
     read_rules,
 )
 from fractality_client.messages import Message
@@ -95,20 +95,44 @@ class IgnoreFile:
 
 
 def keep_ignoring(former: Path, folder: Path) -> None:
-    """Let a renamed shared folder ignore what outer rules did by its former path.
+    """Give a renamed shared folder the outer patterns that named its former path.
 
     Raises `IgnoreFileError`, `InvalidError` or `OSError`.
     """
-    before, after = read_rules(folder), read_rules(folder)
-    for rules, path in ((before, former), (after, folder)):
-        for outer in path.parents:
-            rules.inherit(read_rules(outer), f"{path.relative_to(outer).as_posix()}/")
-    exposed: list[str] = []
-    for parent, folders, files in os.walk(folder):
-        at = "".join(f"{each}/" for each in Path(parent).relative_to(folder).parts)
-        folders[:] = [each for each in folders if not after.ignores_folder(at + each)]
-        exposed += (f"{at}{e}/" for e in folders if before.ignores_folder(at + e))
-        folders[:] = [each for each in folders if not before.ignores_folder(at + each)]
-        paths = (at + each for each in files if not each.startswith("."))
-        exposed += (e for e in paths if before.ignores(e) and not after.ignores(e))
-    add_patterns(folder, ("/" + re.sub(r"[\\*?[ ]", r"\\\g<0>", e) for e in exposed))
+    for outer in former.parents:
+        before = former.relative_to(outer).parts
+        after = folder.relative_to(outer).parts if outer in folder.parents else ()
+        lines = (_part_below(each, before, after) for each in read_rules(outer).lines)
+        add_patterns(folder, filter(None, lines))
+
+
+def _part_below(line: str, before: Sequence[str], after: Sequence[str]) -> str | None:
+    """Return the part of a pattern below a folder, unless it also fits the new path."""
+    sign, names = _sign_and_pattern(line)
+    parts = names.removeprefix("/").split("/")
+    head, rest = parts[: len(before)], "/".join(parts[len(before) :])
+    start = IgnoreRules("/" + "/".join(head))
+    if "**" in head or not rest.strip() or not start.ignores_folder("/".join(before)):
+        return None
+    is_kept = len(after) == len(before) and start.ignores_folder("/".join(after))
+    return None if is_kept else f"{sign}/{rest}"
+
+
+def ignore_in_vault(vault: Path, folder: Path) -> None:
+    """Give a vault the patterns of a folder that is unshared. Raises likewise."""
+    top = literal(folder.relative_to(vault).as_posix())
+    lines = map(_sign_and_pattern, read_rules(folder).lines)
+    add_patterns(
+        vault,
+        (
+            f"{sign}/{top}/{each.removeprefix('/')}"
+            if "/" in each.rstrip("/ ")
+            else f"{sign}/{top}/**/{each}"
+            for sign, each in lines
+            if not has_control_characters(each)
+        ),
+    )
+
+
+def _sign_and_pattern(line: str) -> tuple[str, str]:
+    return "!" * line.startswith("!"), line.removeprefix("!")

@@ -4,6 +4,8 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
+import msgspec
+
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes.folders.disk.classifier import (
     EntryKind,
@@ -12,23 +14,33 @@ from daemon.notes.folders.disk.classifier import (
     PathVerdict,
     kind_of_entry,
 )
+from daemon.notes.folders.skip_rules import SkipRule
 from daemon.notes.foreign_files import is_folder_view
 
 
+class WalkedPaths(msgspec.Struct):
+    """What a walk has met besides its files."""
+
+    entered: list[str] = []
+    empty: set[str] = set()
+    ignored: list[str] = []
+    """The files and folders that a pattern covers."""
+
+
 def files_below(
-    classifier: PathClassifier, passed: dict[str, str], empty: set[str]
+    classifier: PathClassifier, passed: dict[str, str], found: WalkedPaths
 ) -> Iterator[tuple[str, os.DirEntry[str], PathVerdict]]:
     """Yield each file in the folders that are entered, with its verdict.
 
     `passed` gets the obstacles. Nothing counts as gone because of one: each known file
-    is looked at by its path. `empty` gets the empty folders.
+    is looked at by its path. `found` gets the other results.
     """
 
     def note(verdict: PathVerdict) -> None:
         if isinstance(verdict, PathObstacle):
             passed[verdict.path] = verdict.reason
 
-    root, waiting, entered = classifier.root, [""], list[str]()
+    root, waiting, entered = classifier.root, [""], found.entered
     unlisted: dict[str, OSError] = {}
     while waiting:
         folder = waiting.pop()
@@ -47,12 +59,14 @@ def files_below(
         if folder:
             entered.append(folder)
             if all(is_folder_view(entry.name) for entry in entries):
-                empty.add(folder)
+                found.empty.add(folder)
         start = f"{folder}/" if folder else ""
         for entry in entries:
             path, kind = start + entry.name, kind_of_entry(entry)
             verdict = classifier.of_entry(path, kind)
-            if verdict is not None:
+            if verdict is SkipRule.IGNORED:
+                found.ignored.append(path)
+            elif verdict is not None:
                 note(verdict)
             if kind is EntryKind.FILE:
                 yield path, entry, verdict

@@ -3,6 +3,7 @@
 import msgspec
 
 from crdt.graph.conflict_copies import CopyCause
+from crdt.graph.records import Metadata
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.reconcile.states import FileNow, NodeNow
@@ -20,6 +21,8 @@ class ReadNote(msgspec.Struct, frozen=True):
     item: str = ""
     """The item of a new file, if it is not what its path says."""
     mode: int | None = None
+    own: Metadata = {}
+    """Metadata of the program for the node of a new file."""
 
 
 class MergedFile(msgspec.Struct, frozen=True):

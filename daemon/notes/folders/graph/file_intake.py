@@ -234,6 +234,8 @@ class FileIntake:
         is_alone = not is_stale and self._is_as_agreed(replica, agreed)
         if base is not None and not is_alone:
             taken = taken.edited_from(base, is_stale=is_stale)
+        elif agreed is None:
+            taken = taken.as_new()
         commands = [said, *taken.commands]
         if mixed is not None:
             commands += first_meetings.parting(
@@ -314,6 +316,7 @@ class FileIntake:
                 _dated(read)
                 | made
                 | self.modes.marks(replica, key, read.mode, NEW_FILE)
+                | read.own
             )
         is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
         edited = first_meetings.edit_marks(replica, read.agreed, read.mark)

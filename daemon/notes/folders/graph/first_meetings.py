@@ -18,6 +18,7 @@ from typing import Final
 import msgspec
 
 from crdt.errors import InvalidError
+from crdt.graph.ancestry import ANCESTRY
 from crdt.graph.commands import (
     DeleteNode,
     Executable,
@@ -28,6 +29,7 @@ from crdt.graph.commands import (
     TakeItem,
 )
 from crdt.graph.origin import (
+    MOVED,
     as_made,
     as_replaced,
     former_items,
@@ -41,8 +43,9 @@ from crdt.graph.origin import (
 )
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
+from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
-from crdt.read_model.past.node_past import NodeChange, changes_of
+from crdt.read_model.past.node_past import Before, NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import (
@@ -53,6 +56,7 @@ from crdt.store.sources.notes_folders import (
     read_content,
 )
 from daemon.formats.markdown import notes
+from daemon.formats.markdown.note_text import content_of, form_of
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.imports.changed_notes import TakenNote
 
@@ -66,7 +70,10 @@ def birth_marks(
     node = any_node(replica, key)
     if node is not None and node.deleted_ms is None and origin_of(node) is not None:
         return {}
-    return as_made({} if node is None else node.metadata, folder.mark, key, item)
+    before = {} if node is None else node.metadata
+    # These are about the file that the node had before.
+    cleared = dict.fromkeys(before.keys() & {MOVED, ANCESTRY}, "")
+    return as_made(before, folder.mark, key, item) | cleared
 
 
 def edit_marks(replica: Replica, agreed: BaselineEntry, mark: FileMark) -> Metadata:
@@ -193,54 +200,42 @@ def former_owners(
     return owners
 
 
-class FormerSelf(msgspec.Struct, frozen=True):
-    """What a file of an old copy was made from."""
-
-    item: str
-    """The item that its node has now."""
-    base: bytes
-    """The part of the file that its node had once; all of it if nobody edited it."""
-
-
-def former_self(
-    replica: Replica, key: NodeKey, file: ArchivedFile
-) -> FormerSelf | None:
-    """Return how a file comes from a version of a node, None if it does not."""
+def is_version_of(replica: Replica, key: NodeKey, file: ArchivedFile) -> bool:
+    """Whether a file says exactly what a note says, or once said."""
     node = any_node(replica, key)
     origin = None if node is None else origin_of(node)
     try:
         put, body = notes.parse(file).commands
     except InvalidError:
-        return None
+        return False
     if node is None or origin is None or not isinstance(put, PutNode | ImportNode):
-        return None
+        return False
     text, past = body.text if isinstance(body, PutBody) else "", _past(replica, key)
     texts = [body_text(replica, key), *(e.before.text for e in past if e.before.text)]
-    has_old_fields = any(
+    is_old = text in texts and any(
         is_same(put.metadata, shown_metadata(each.metadata))
         for each in _versions(node, past)
     )
     is_in_place = node.deleted_ms is None and origin.item == file.path
-    is_old = has_old_fields and text in texts
-    if is_old or was_replaced(node, content_digest(file.content)):
-        is_known = is_in_place or bool(text.strip() or put.metadata)
-        return FormerSelf(origin.item, file.content) if is_known else None
-    if not is_in_place or not file.content.endswith(text.encode()):
-        return None
-    front = file.content[: len(file.content) - len(text.encode())]
-    common = max((_common(each, text) for each in texts), key=len)
-    return FormerSelf(origin.item, (front if has_old_fields else b"") + common.encode())
+    return (is_old or was_replaced(node, content_digest(file.content))) and (
+        is_in_place or bool(text.strip() or put.metadata)
+    )
 
 
-def _common(version: str, text: str) -> str:
-    """Return the lines of a version that a text has as well."""
-    left = Counter(text.splitlines(keepends=True))
-    common: list[str] = []
-    for line in version.splitlines(keepends=True):
-        if left[line]:
-            left[line] -= 1
-            common.append(line)
-    return "".join(common)
+def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
+    """Yield the file of a note as it is and as it was, the newest version first."""
+    if (node := any_node(replica, key)) is None:
+        return
+    text, last = body_text(replica, key), None
+    for before in (Before(), *(each.before for each in _past(replica, key))):
+        if before.was_absent:
+            return
+        if before.fields is not None:
+            node = msgspec.structs.replace(node, metadata=before.fields.metadata)
+        text = text if before.text is None else before.text
+        form = msgspec.structs.replace(form_of(origin_of(node)), front=front_of(node))
+        if (content := content_of(form, text)) != last:
+            yield (last := content)
 
 
 def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:

@@ -7,7 +7,7 @@ devices know it, and "agreed" refers to a file's baseline entry.
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
-from typing import Final
+from typing import Final, TypeVar
 
 from msgspec.structs import replace
 
@@ -23,11 +23,14 @@ from crdt.graph.conflict_copies import original_name
 from crdt.graph.origin import became, file_time, is_erased, is_mixture, moved_to
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.origins import item_keys
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.agreed_files import convert_agreed_files
+from crdt.store.sources.ignored_files import write_ignore_record
 from crdt.store.sources.notes_folders import (
+    UNMARKED,
     BaselineEntry,
     FileMark,
     NotesFolder,
@@ -39,6 +42,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.attachments.editor_files import is_editor_key
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.ignored_files import IgnoredFiles
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp
 from daemon.notes.folders.graph import first_meetings, old_copies
 from daemon.notes.folders.graph.attached_files import adopted
@@ -62,6 +66,8 @@ from daemon.notes.links.placeholders import needed_again
 from daemon.notes.moving.obsidian import VaultSettings
 from daemon.notes.moving.places import share_settings
 
+Answer = TypeVar("Answer")
+
 
 class FolderGraph:
     """The graph side of one notes folder. All methods block."""
@@ -77,9 +83,10 @@ class FolderGraph:
         """`folder` is the number of the folder in the store."""
         self._in_owner = in_owner
         self._settings = settings
-        self._wall_ms = wall_ms
+        self.wall_ms: Final = wall_ms
         self._has_editor = settings.syncs_settings or settings.syncs_plugins
         self._source = FolderSource(get_linker, folder, settings, wall_ms)
+        self.source: Final = settings.source
         self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
         self._files = AttachmentNodes(self._source, settings, self.intake.modes)
         self.attachments: Final = AttachmentIntake(
@@ -110,19 +117,65 @@ class FolderGraph:
         """On a folder's first sync, pair old copies and exports with their nodes."""
         if not self._settings.is_joining:
             return
-        in_owner, source = self._in_owner, self._source
-        if not self.load():
-            found = old_copies.possible_nodes(
-                in_owner, source.name, disk.scan(is_synced)
-            )
-            notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
-            attachments = old_copies.old_attachments(in_owner, found, disk)
-            read = partial(disk.contents, max_bytes=MAX_NOTE_BYTES)
-            old_copies.agree_on_old_notes(in_owner, source.folder, notes, read)
-            self.save(attachments)
+        self._drop_outdated(disk, [e for e in self.load() if e.file != UNMARKED])
         if not self._is_read_only():
-            adopt_exported(in_owner, source, disk)
+            adopt_exported(self._in_owner, self._source, disk)
+        self.pair_old_copies(disk, disk.scan(is_synced))
         self._update(is_joining=False)
+
+    def _drop_outdated(self, disk: NotesDisk, entries: Sequence[BaselineEntry]) -> None:
+        """Delete the entries of a backup, except where they are still the true base.
+
+        That needs the very folder of the backup, and a note that is as it was then.
+        """
+        marks = {each.node: disk.mark(each.path) for each in entries}
+        is_same_folder = any(each.file.is_renamed(marks[each.node]) for each in entries)
+        edited = [
+            each
+            for each in entries
+            if (mark := marks[each.node]) and mark.time_ns > each.file.time_ns
+            if is_note(each.path) and (is_same_folder or mark.inode == each.file.inode)
+        ]
+        kept = {e.node for group in in_groups(edited) for e in self.unchanged(group)}
+        self.save([], gone=[key for key in marks if key not in kept])
+
+    def pair_old_copies(
+        self,
+        disk: NotesDisk,
+        paths: Iterable[str],
+        former: Callable[[str], Sequence[bytes]] = lambda _: (),
+    ) -> set[str]:
+        """Give entries to files that come from nodes; return the paths of the notes.
+
+        `former` returns the earlier contents of a note's file, the newest first.
+        """
+        entries, in_owner = self.load(), self._in_owner
+        unpaired = {*paths} - {each.path for each in entries}
+        found = old_copies.possible_nodes(in_owner, self.source, sorted(unpaired))
+        notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
+
+        def read(paths: Collection[str]) -> dict[str, list[bytes]]:
+            contents = disk.contents(paths, MAX_NOTE_BYTES)
+            return {path: [each, *former(path)] for path, each in contents.items()}
+
+        paired, keys = set[str](), {each.node for each in entries}
+        for based in old_copies.old_notes(in_owner, notes, read, keys):
+            self.save_bases(based)
+            paired.update(entry.path for entry, _ in based)
+        self.save(old_copies.old_attachments(in_owner, found, disk))
+        return paired
+
+    def save_bases(self, files: Sequence[old_copies.BasedFile]) -> None:
+        contents = [(entry.node, base) for entry, base in files if base is not None]
+        self.save([entry for entry, _ in files], contents)
+
+    def forget_below(self, folder: str) -> None:
+        """Delete the baseline entries of the files in a subfolder."""
+        below = [e.node for e in self.load() if e.path.startswith(f"{folder}/")]
+        self.save([], gone=below)
+
+    def read(self, question: Callable[[Replica], Answer]) -> Answer:
+        return self._in_owner(question)
 
     @property
     def marker_stamp(self) -> MarkerStamp | None:
@@ -137,6 +190,21 @@ class FolderGraph:
         """Store the subfolders at which disks are mounted, if they have changed."""
         if mounts != self._settings.inner_mounts:
             self._update(inner_mounts=mounts)
+
+    def store_ignored(self, ignored: IgnoredFiles) -> None:
+        """Store the record of the ignored files, if it has changed."""
+        if ignored.is_unsaved:
+            write = partial(
+                write_ignore_record, source=self.source, record=ignored.record
+            )
+            self._in_owner(lambda replica: replica.write_store(write))
+            ignored.is_unsaved = False
+
+    def unknown(self, paths: Iterable[str]) -> list[str]:
+        """Return the paths that no node of the source has, not even in the trash."""
+        read = partial(item_keys, source=self.source)
+        known = self._in_owner(lambda replica: replica.read_store(read))
+        return [path for path in paths if item_at(path) not in known]
 
     def _update(self, **changes: object) -> None:
         def update(store: Connection) -> None:
@@ -157,7 +225,7 @@ class FolderGraph:
 
     def share_settings(self, settings: VaultSettings) -> None:
         """Sync the vault's settings for where new files go to all devices."""
-        source, now_ms = self._source.name, self._wall_ms()
+        source, now_ms = self._source.name, self.wall_ms()
         self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
 
     def all_keys(self) -> list[NodeKey]:
@@ -178,7 +246,7 @@ class FolderGraph:
         """Return the state of each of these nodes that is visible or has an entry."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
-            now_ms = self._wall_ms()
+            now_ms = self.wall_ms()
             if self._source.linker(replica).settle(now_ms):
                 return None
             if not replica.is_read_only and (again := needed_again(replica, keys)):
@@ -243,7 +311,7 @@ class FolderGraph:
                     self._names(replica).relabel(agreed[key], self._source.folder)
             files = adopted(replica, self._source.name, writable)
             if files:
-                replica.apply(files, self._wall_ms())
+                replica.apply(files, self.wall_ms())
                 self._source.shown.forget_names()
             notes: list[RenderedFile] = []
             for key in keys:
@@ -306,7 +374,8 @@ class FolderGraph:
         """Move the nodes of deleted files to the trash, and delete their entries.
 
         `moved` has the `RemoveNode.moved_to` of each. Returns the nodes that have
-        changed meanwhile, which are not deleted.
+        changed meanwhile, which are not deleted. If the file of such a node is in
+        another space, the node stays with a mark, and gets a new file.
         """
 
         def remove(replica: Replica) -> set[NodeKey]:
@@ -314,11 +383,14 @@ class FolderGraph:
             commands: list[Executable] = []
             for each in notes:
                 now = self._now(replica, each.node)
-                if now is not None and now.state != each.state:
+                is_changed = now is not None and now.state != each.state
+                if is_changed and (space := moved[each.node]) is not None:
+                    commands += TrashMoved(each.node, space), RestoreNode(each.node)
+                elif is_changed:
                     changed.add(each.node)
                 elif is_editor_key(each.node):
                     commands += self._editor.deleting(
-                        replica, each.node, self._wall_ms()
+                        replica, each.node, self.wall_ms()
                     )
                 else:
                     said = SaidItem(source=self._source.name, item=each.item)
@@ -403,7 +475,7 @@ class FolderGraph:
             lambda replica: self._source.linker(replica).expected.change(*items)
         )
         while self._in_owner(
-            lambda each: self._source.linker(each).settle(self._wall_ms())
+            lambda each: self._source.linker(each).settle(self.wall_ms())
         ):
             pass
 
@@ -433,5 +505,5 @@ class FolderGraph:
 
     def _names(self, replica: Replica) -> NewNames:
         return NewNames(
-            replica, self._source.notes(replica), self._source.shown, self._wall_ms
+            replica, self._source.notes(replica), self._source.shown, self.wall_ms
         )

@@ -12,7 +12,7 @@ from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.disk.errors import NoteChangedError
-from daemon.notes.folders.graph.first_meetings import former_self
+from daemon.notes.folders.graph.first_meetings import is_version_of
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
@@ -48,5 +48,4 @@ def _is_version(replica: Replica, source: str, item: str, content: bytes) -> boo
     if not is_note(item):
         file = described_file(node)
         return file is not None and had_file(file, content)
-    found = former_self(replica, key, ArchivedFile(item, content))
-    return found is not None and found.base == content
+    return is_version_of(replica, key, ArchivedFile(item, content))

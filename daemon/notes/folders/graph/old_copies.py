@@ -1,11 +1,21 @@
 """Lets a folder join that may be an old copy: it brings nothing back that is gone."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
+from typing import TypeAlias
 
-from crdt.graph.origin import became, is_erased, item_in, item_tag, origin_of
+from crdt.graph.origin import (
+    became,
+    is_erased,
+    is_mixture,
+    item_in,
+    item_tag,
+    origin_of,
+    was_moved,
+)
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import item_key, item_keys
@@ -16,18 +26,27 @@ from crdt.store.sources.notes_folders import (
     FileMark,
     NotesFolder,
     content_digest,
-    write_agreed,
 )
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.attachments import FILE_TYPE
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX, is_note, key_of
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.disk.errors import NoteChangedError
-from daemon.notes.folders.graph.first_meetings import former_owners, former_self
+from daemon.notes.folders.graph.first_meetings import former_owners, is_version_of
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.versions import had_file
+
+BasedFile: TypeAlias = tuple[BaselineEntry, bytes | None]
+"""The baseline entry of a note with its content, which is None if that is unknown."""
+
+
+def based_file(node: Node, path: str, base: bytes | None) -> BasedFile:
+    """Pair a file with a node. The cycle then merges what differs from `base`."""
+    digest = b"" if base is None else content_digest(base)
+    item = item_in(node.metadata) or item_at(path)
+    return BaselineEntry(node.key, item, path, UNMARKED, digest, b""), base
 
 
 def possible_nodes(
@@ -47,49 +66,58 @@ def possible_nodes(
             owners[tag] += found
     present = {keys.get(item_at(path)) for path in paths}
     possible: dict[str, list[NodeKey]] = {}
-    for path in paths if owners else ():
+    for path in paths:
         own, found = keys.get(item_at(path)), owners[item_tag(item_at(path))]
-        if nodes := [e for e in found if e == own] + [
-            e for e in found if e not in present
-        ]:
+        nodes = [own] if own and (is_note(path) or own in found) else []
+        if nodes := nodes + [each for each in found if each not in present]:
             possible[path] = nodes
     return possible
 
 
-def agree_on_old_notes(
+def old_notes(
     in_owner: InOwner,
-    folder: int,
-    possible: dict[str, list[NodeKey]],
-    read: Callable[[Collection[str]], dict[str, bytes]],
-) -> None:
-    """Store that files agreed with their nodes once, as they are versions of them.
+    possible: Mapping[str, list[NodeKey]],
+    read: Callable[[Collection[str]], Mapping[str, Iterable[bytes]]],
+    paired: Collection[NodeKey],
+) -> Iterator[list[BasedFile]]:
+    """Yield entries for notes, so that each follows its node as after a long pause.
 
-    So each follows its node, as after a long pause. `read` returns what is in files.
+    `read` returns the contents that files have and had, the newest first. The first one
+    that a node had too is the base. Without any, a file belongs to the visible node
+    that has its name, and has no base.
     """
-    taken = set[NodeKey]()
+    taken = {*paired}
 
-    def agree(replica: Replica, contents: dict[str, bytes]) -> None:
-        notes: list[BaselineEntry] = []
-        bases: list[tuple[NodeKey, bytes]] = []
-        for path, content in contents.items():
-            file = ArchivedFile(item_at(path), content)
-            selves = [
-                (key, found)
-                for key in possible[path]
-                if key not in taken and (found := former_self(replica, key, file))
-            ]
-            if selves:
-                key, found = max(selves, key=lambda each: len(each[1].base))
-                digest = content_digest(found.base)
-                notes.append(
-                    BaselineEntry(key, found.item, path, UNMARKED, digest, b"")
-                )
-                bases.append((key, found.base))
-                taken.add(key)
-        replica.write_store(lambda store: write_agreed(store, folder, notes, bases))
+    def pair(
+        replica: Replica, path: str, contents: Iterable[bytes]
+    ) -> BasedFile | None:
+        keys = (key for key in possible[path] if key not in taken)
+        nodes = [
+            e for key in keys if (e := any_node(replica, key)) and not is_mixture(e)
+        ]
+        for content in contents:
+            for node in nodes:
+                if is_version_of(
+                    replica, node.key, ArchivedFile(item_at(path), content)
+                ):
+                    return based_file(node, path, content)
+        for node in nodes[:1]:
+            if node.deleted_ms is None and item_in(node.metadata) == item_at(path):
+                return based_file(node, path, None)
+        return None
+
+    def pair_all(
+        replica: Replica, files: Mapping[str, Iterable[bytes]]
+    ) -> list[BasedFile]:
+        found = []
+        for path, contents in files.items():
+            if (based := pair(replica, path, contents)) is not None:
+                found.append(based)
+                taken.add(based[0].node)
+        return found
 
     for paths in in_groups(list(possible)):
-        in_owner(partial(agree, contents=read(paths)))
+        yield in_owner(partial(pair_all, files=read(paths)))
 
 
 def old_attachments(
@@ -128,7 +156,7 @@ def may_be_erased(
     key = replica.read_store(partial(item_key, source=source, item=item))
     for each in (key,) if key else (key_of(name), key_of(f"{source}/{name}")):
         node = any_node(replica, each)
-        if node is None or not is_erased(node) or became(node):
+        if node is None or not is_erased(node) or became(node) or was_moved(node):
             continue
         origin = origin_of(node)
         if origin.source == source if origin else node.type in (NOTE_TYPE, FILE_TYPE):

@@ -1,0 +1,225 @@
+"""Keeps the baseline of each file when its folder is unshared, or shared again.
+
+Rules of this file:
+
+1. The vault gets the text that was last agreed with the space, as a note with an
+   `Ancestry`. What has happened to the file since is an ordinary change.
+2. A note that another computer has made is found by its ancestry, wherever it is now.
+   The base of the merge is the newest version that both computers had.
+3. A file without such a version has no base. Its differences become conflicts.
+4. All of it may be repeated after a kill.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from itertools import dropwhile, islice
+from typing import Final
+
+import msgspec
+
+from crdt.graph.ancestry import (
+    MAX_VERSIONS,
+    Ancestry,
+    ancestry_of,
+    version_tag,
+    with_ancestry,
+)
+from crdt.graph.origin import became, is_erased, item_tag, origin_of
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.read_model.origins import read_items
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import (
+    IGNORED,
+    BaselineEntry,
+    content_digest,
+    read_agreed,
+    read_content,
+)
+from daemon.attachments.described import described_file
+from daemon.formats.markdown.notes import is_note
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.file_contents import ReadNote
+from daemon.notes.folders.graph.first_meetings import past_contents
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.old_copies import BasedFile, based_file
+from daemon.notes.folders.in_owner import InOwner, in_groups
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.notes_disk import NotesDisk
+
+_MAX_OUTDATED: Final = 1_000
+
+
+class UnsharedFolder(msgspec.Struct, frozen=True):
+    """A folder of a space that has stopped syncing, and still has its baseline."""
+
+    in_owner: InOwner
+    number: int
+    source: str
+    space: str
+    request: str
+    """The id of the request to unshare."""
+    path: str
+    """Where it is in the vault."""
+
+
+def outdated_versions(replica: Replica, source: str) -> list[str]:
+    """Name the deleted notes of a source, and the replaced versions of attachments.
+
+    No personal note tells another computer that its files of these are outdated.
+    """
+    rows = replica.read_store(partial(read_items, source=source))
+    nodes = filter(None, (any_node(replica, key) for _, key, _ in rows))
+    newest = sorted(nodes, key=lambda each: -(each.deleted_ms or each.updated_ms))
+    tags = (tag for node in newest for tag in _outdated_versions(replica, node))
+    return [*islice(tags, _MAX_OUTDATED)]
+
+
+def _outdated_versions(replica: Replica, node: Node) -> Iterator[str]:
+    if (file := described_file(node)) is not None:
+        hashes = [file.hash] * (node.deleted_ms is not None) + [*file.before]
+        digests = [bytes.fromhex(each) for each in hashes]
+    elif node.deleted_ms is not None and became(node) is None:
+        contents = islice(past_contents(replica, node.key), MAX_VERSIONS)
+        digests = [*map(content_digest, contents)]
+    else:
+        return
+    yield from (_outdated_tag(node.key, each) for each in digests)
+
+
+def _outdated_tag(key: NodeKey, digest: bytes) -> str:
+    return item_tag(key + version_tag(digest))
+
+
+def take_over(
+    vault: FolderGraph,
+    disk: NotesDisk,
+    folder: UnsharedFolder,
+    outdated: Collection[str] | None,
+) -> None:
+    """Give a halted vault the baseline of an unshared folder in it. This blocks.
+
+    `outdated` are the `outdated_versions` of the computer that has unshared the
+    folder; None on that computer.
+    """
+    read = partial(read_agreed, folder=folder.number)
+    entries = {
+        f"{folder.path}/{each.path}": each
+        for each in folder.in_owner(lambda replica: replica.read_store(read))
+        if each.file != IGNORED
+    }
+    vault.forget_below(folder.path)
+    heirs = vault.read(partial(_heirs, source=vault.source, folder=folder))
+    for path, entry in [*entries.items()]:
+        is_outdated = _outdated_tag(entry.node, entry.digest) in (outdated or ())
+        if is_outdated and entry.node not in heirs:
+            with suppress(NoteChangedError):
+                disk.remove(path, entry.digest if is_note(path) else entry.file)
+                del entries[path]
+    notes = {path: each for path, each in entries.items() if is_note(path)}
+    versions = partial(_versions, folder)
+    inherited = [path for path, each in notes.items() if each.node in heirs]
+    written = {each.node: each for each in vault.load()}
+    for paths in in_groups(inherited):
+        based = [_based(e, *heirs[notes[e].node], versions(notes[e])) for e in paths]
+        vault.save_bases(based)
+        # A note that has left the folder has got a second file here meanwhile.
+        for second in filter(None, (written.get(each.node) for each, _ in based)):
+            with suppress(NoteChangedError):
+                disk.remove(second.path, second.digest)
+    new = {path: each for path, each in notes.items() if each.node not in heirs}
+    if outdated is not None:
+        # A computer with 0.8.0 records no ancestry, and attachments have none.
+        others = [*new, *(path for path in entries if path not in notes)]
+        paired = vault.pair_old_copies(disk, others, lambda at: versions(new[at]))
+        marks = {path: each.file for path, each in new.items()}
+        for path in paired | vault.erased(marks):
+            new.pop(path, None)
+    _add_notes(vault, folder, new, versions)
+
+
+def _heirs(
+    replica: Replica, source: str, folder: UnsharedFolder
+) -> dict[NodeKey, tuple[Node, Ancestry]]:
+    """Return the personal notes of an unshared folder, by their keys in the space."""
+    rows = replica.read_store(partial(read_items, source=source))
+    return {
+        found.key: (node, found)
+        for _, key, _ in sorted(rows, key=lambda row: row[2])  # visible ones win
+        if (node := any_node(replica, key)) and (found := ancestry_of(node))
+        if found.unshared == folder.request
+    }
+
+
+def _versions(folder: UnsharedFolder, entry: BaselineEntry) -> list[bytes]:
+    """Return the last agreed content of a file, and the contents before it."""
+
+    def find(replica: Replica) -> list[bytes]:
+        read = partial(read_content, folder=folder.number, note=entry)
+        if (agreed := replica.read_store(read)) is None:
+            return []
+        past = dropwhile(agreed.__ne__, past_contents(replica, entry.node))
+        return [*dict.fromkeys((agreed, *past))]
+
+    return folder.in_owner(find)
+
+
+def _based(
+    path: str, node: Node, ancestry: Ancestry, contents: Sequence[bytes]
+) -> BasedFile:
+    known = {version_tag(content_digest(each)): each for each in contents}
+    base = next((known[tag] for tag in ancestry.versions if tag in known), None)
+    return based_file(node, path, base)
+
+
+def _add_notes(
+    vault: FolderGraph,
+    folder: UnsharedFolder,
+    entries: Mapping[str, BaselineEntry],
+    versions: Callable[[BaselineEntry], list[bytes]],
+) -> None:
+    def read_notes(paths: Sequence[str]) -> Iterator[ReadNote]:
+        for path in paths:
+            entry = entries[path]
+            if contents := versions(entry)[:MAX_VERSIONS]:
+                tags = [version_tag(content_digest(each)) for each in contents]
+                found = Ancestry(folder.space, entry.node, folder.request, tags)
+                mode = entry.modes.file if entry.modes else None
+                own = with_ancestry(found)
+                yield ReadNote(
+                    path, entry.file, contents[0], None, item_at(path), mode, own
+                )
+
+    vault.expect(entries, ())  # else their links would lead to placeholders
+    try:
+        for paths in in_groups(sorted(entries)):
+            vault.intake.take([*read_notes(paths)], paired=())
+    finally:
+        vault.expect((), entries)
+
+
+def personal_ancestries(
+    replica: Replica, vault: int, path: str, space: str
+) -> dict[str, Ancestry]:
+    """Return the notes in a vault's subfolder that come from a space, by path."""
+    return {
+        entry.path.removeprefix(f"{path}/"): found
+        for entry in replica.read_store(partial(read_agreed, folder=vault))
+        if entry.path.startswith(f"{path}/") and entry.file != IGNORED
+        if (node := any_node(replica, entry.node)) and (found := ancestry_of(node))
+        if found.space == space
+    }
+
+
+def shared_bases(
+    replica: Replica, source: str, ancestries: Mapping[str, Ancestry]
+) -> list[BasedFile]:
+    """Return the baseline of files that are shared again, as far as it is known."""
+    return [
+        _based(path, node, each, [*past_contents(replica, each.key)])
+        for path, each in ancestries.items()
+        if (node := any_node(replica, each.key)) and not is_erased(node)
+        if (origin := origin_of(node)) and origin.source == source
+    ]
