@@ -4,7 +4,7 @@ When a folder is unshared, its notes go on separately in both spaces. The record
 each of the person's computers find the note, and the last text that both had.
 """
 
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 
@@ -24,7 +24,7 @@ class Ancestry(msgspec.Struct, frozen=True, array_like=True):
     key: NodeKey
     unshared: str
     """The id of the request to unshare."""
-    versions: list[str]
+    versions: Annotated[list[str], msgspec.Meta(min_length=1)]
     """The `version_tag` of its file then, and of the versions before, newest first."""
 
 

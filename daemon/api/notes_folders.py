@@ -20,12 +20,10 @@ from daemon.notes.folders.editor_paths import EditorChoice
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.choices import forget_folders
-from daemon.spaces.open_space import is_catching_up, wait_while
+from daemon.spaces.open_space import CATCH_UP_SECONDS, may_catch_up, wait_while
 from fractality_client.shapes import WithMessages
 
 _PLACING_SECONDS: Final = 10.0
-
-_CATCH_UP_SECONDS: Final = 20.0
 
 
 class NotesFolderDocument(WithMessages, frozen=True):
@@ -275,8 +273,7 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     folders = call.service.notes_folders
     others = await _of_other_spaces(call)
     if any(each.is_restored for each in folders.reports()):
-        # The notes that are on their way may be the very texts of the files.
-        await wait_while(partial(is_catching_up, call.service), _CATCH_UP_SECONDS)
+        await wait_while(partial(may_catch_up, call.service), CATCH_UP_SECONDS)
     report = await folders.pause(body.path, is_paused=False, others=others)
     if body.delete_erased is not None:
         await folders.answer_erased(report.path, are_deleted=body.delete_erased)

@@ -32,6 +32,7 @@ from daemon.spaces.open_space import (
     RunningSpace,
     has_caught_up,
     is_admitted,
+    may_catch_up,
     wait_while,
 )
 from daemon.spaces.person import PersonSpaces
@@ -182,7 +183,7 @@ class SpaceCoordinator(MeshListener):
             ],
             [(e.path, e.is_idle, e.is_missing, e.notes, e.marked) for e in folders],
             [  # a folder may wait for the notes that it is compared with
-                each.owner.replica.totals.digest
+                (each.owner.replica.totals.digest, may_catch_up(each))
                 for each in spaces[1:]
                 for record in person.folders
                 if record.space == each.space

@@ -6,7 +6,7 @@ from contextlib import suppress
 from functools import partial
 from itertools import filterfalse
 from pathlib import Path
-from typing import Protocol
+from typing import Final, Protocol
 
 from crdt.keys.identity import Identity
 from crdt.read_model.graph_reader import GraphReader
@@ -19,6 +19,9 @@ from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.folders.report import NotesFolderReport
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.overview import Overview
+
+CATCH_UP_SECONDS: Final = 15
+"""So long a restored folder waits for newer notes: its files may have their texts."""
 
 
 class RunningSpace(Protocol):
@@ -62,11 +65,17 @@ def has_caught_up(space: RunningSpace) -> bool:
     return bool(heard) and not is_installing and not any(e.pending_in for e in heard)
 
 
-def is_catching_up(space: RunningSpace) -> bool:
-    """Whether a connected device has changes that this one lacks."""
-    linked = (each for each in space.devices.others() if each.link is not None)
+def may_catch_up(space: RunningSpace) -> bool:
+    """Whether a restored device may soon get newer changes from somebody.
+
+    The device that made the backup is among the others, but is probably lost.
+    """
+    view = space.mesh.view
+    if space.devices.is_paused or len(view.others) < 2:
+        return False
+    sessions = filter(None, (view.record(each).pending for each in view.others))
     is_installing = space.owner.replica.installation is not None
-    return is_installing or any(e.pending_in and not e.has_fault for e in linked)
+    return is_installing or all(each.lacking_here for each in sessions)
 
 
 def own_member(space: RunningSpace) -> str:

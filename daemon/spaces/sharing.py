@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.errors import ConflictError, InvalidError
+from crdt.graph.ancestry import Ancestry
 from crdt.graph.origin import Origin, origin_of
 from crdt.ids import has_control_characters
 from crdt.read_model.conflicts import copies_with_originals, moved_with_conflicts
@@ -23,7 +24,11 @@ from daemon.access.programs import NotGrantedError
 from daemon.formats.folder_marker import is_marked_for, marked_around
 from daemon.notes.folders.crossing import VaultFiles
 from daemon.notes.folders.graph.old_copies import BasedFile
-from daemon.notes.folders.graph.unshared_files import personal_ancestries, shared_bases
+from daemon.notes.folders.graph.unshared_files import (
+    personal_ancestries,
+    shared_bases,
+    sources_of,
+)
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.other_spaces import check_apart
@@ -136,6 +141,18 @@ async def _last_agreed(
     person: PersonSpaces, folder: Path, space: RunningSpace, source: str
 ) -> list[BasedFile]:
     """Return the baseline that a folder had with a space when it was unshared."""
+    ancestries, bases = await _ancestries(person, folder, space), list[BasedFile]()
+    for paths in in_groups([*ancestries]):
+        some = {path: ancestries[path] for path in paths}
+        bases += await space.owner.run(
+            partial(shared_bases, source=source, ancestries=some)
+        )
+    return bases
+
+
+async def _ancestries(
+    person: PersonSpaces, folder: Path, space: RunningSpace
+) -> dict[str, Ancestry]:
     vault = _vault(person, folder, "path")
     find = partial(
         personal_ancestries,
@@ -143,13 +160,7 @@ async def _last_agreed(
         path=folder.relative_to(vault).as_posix(),
         space=space.space,
     )
-    ancestries, bases = await person.personal.owner.run(find), list[BasedFile]()
-    for paths in in_groups([*ancestries]):
-        some = {path: ancestries[path] for path in paths}
-        bases += await space.owner.run(
-            partial(shared_bases, source=source, ancestries=some)
-        )
-    return bases
+    return await person.personal.owner.run(find)
 
 
 async def _former_source(
@@ -172,6 +183,11 @@ async def _former_source(
     found += (source for source, path in free.items() if path == item)
     if not found and await asyncio.to_thread(is_marked_for, folder, space.space):
         found = [*free] if len(free) == 1 else []
+    if not found and free:  # it may have been renamed since it was unshared
+        ancestries = await _ancestries(person, folder, space)
+        count = partial(sources_of, ancestries=ancestries.values())
+        for source, notes in (await space.owner.run(count)).most_common(1):
+            found = [source] if source in free and 2 * notes > len(ancestries) else []
     return next(iter(found), None)
 
 

@@ -49,9 +49,10 @@ from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.left_behind import NotesLeftBehind
 from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import (
+    CATCH_UP_SECONDS,
     RunningSpace,
     is_admitted,
-    is_catching_up,
+    may_catch_up,
     vault_around,
 )
 from daemon.spaces.person import PersonSpaces
@@ -73,6 +74,8 @@ class VaultFolders:
         self._conflicts = MovedConflicts()
         self._left_behind = defaultdict[DeviceId, NotesLeftBehind](NotesLeftBehind)
         """By this device's id in each space, which changes with its store."""
+        self._catching_up: dict[str, int] = {}
+        """Since when the restored folders of each space wait for its newer notes."""
         self._refused: dict[Path, tuple[bytes, Mapping[str, FileMark]]] = {}
         """Leftovers with unknown files, and the digest that their space had then."""
 
@@ -239,8 +242,10 @@ class VaultFolders:
             return None
         if vault.is_paused or vault.is_missing or space.devices.is_paused:
             return None
-        if any(each.is_restored for each in own) and is_catching_up(space):
-            return None
+        if any(each.is_restored for each in own) and may_catch_up(space):
+            since_ms = self._catching_up.setdefault(space.space, space.wall_ms())
+            if 0 <= space.wall_ms() - since_ms < CATCH_UP_SECONDS * 1000:
+                return None
         rules = await asyncio.to_thread(read_rules, Path(vault.path))
         if IgnoreRules(rules.text).ignores_folder(record.path):
             return None

@@ -1,8 +1,10 @@
-"""Open conflicts follow their notes to another space, with all their sides."""
+"""Open conflicts follow their notes to another space, but no line that a file lacks."""
 
 from tests.support.daemons.daemons import wait_until
-from tests.support.daemons.device_groups import devices
+from tests.support.daemons.device_groups import devices, start
 from tests.support.daemons.households import (
+    codes,
+    files_of,
     household,
     run,
     save,
@@ -11,9 +13,11 @@ from tests.support.daemons.households import (
     wait_calm,
 )
 from tests.support.daemons.spaces import in_space, new_space
+from tests.support.replicas.remains import in_home
 from tests.system.test_conflicts import contradict
+from tests.system.test_sharing import two_computers
 
-DOSE = "Give {} ml of it.\n\n- Bank\n  pin:: {}\n".format
+DOSE = "Give {} ml of it.\n\n- Bank\n  The PIN is {}.\n".format
 YEAR = "---\nyear: {}\n---\nText.\n".format
 
 
@@ -90,6 +94,39 @@ def test_conflicts_cross_with_their_files():
             }
             run(ada, "conflicts", key, "--keep", "second", "--space", "family")
         assert sides(shared) == []
+
+
+def test_text_that_did_not_cross_is_listed():
+    """That is a side which the file does not show, and an edit of another computer."""
+    with household() as house:
+        files = {
+            "family/a.md": "a\n",
+            "Flight.md": "At nine.\n",
+            "Bank.md": "pin:: 1\n",
+        }
+        ada, desk = two_computers(house, files | {"Diary.md": "mine\n"})
+        space = share(ada)
+        wait_calm(ada, desk)
+        contradict(ada.api, "Bank", *(f"- Bank\n  pin:: secret{n}\n" for n in "123"))
+        wait_calm(ada, desk)
+        (hidden,) = {"secret2", "secret3"} - {*files_of(ada)["Bank.md"].split()}
+        desk.stop()
+
+        save(desk, {"Flight.md": "At seven.\n"})
+        for name in ("Bank.md", "Flight.md"):
+            (vault(ada) / name).rename(vault(ada) / "family" / name)
+        run(ada, "sync")
+        wait_calm(ada, start(desk))
+
+        listed = {"attention.conflict_not_shared", "attention.edited_while_moved"}
+        assert listed <= codes(ada)
+        assert not in_home(ada.home, hidden, "At seven", space=space)
+        run(ada, "restore-node", "Bank")
+        assert hidden in str(sides(ada.api))
+        wait_until((vault(ada) / "Bank.md").exists)
+        for name in ("Bank.md", "Flight.md"):
+            (vault(ada) / name).unlink()
+        wait_until(lambda: not listed & codes(ada))
 
 
 def test_conflicts_cross_with_a_moved_node(tmp_path):

@@ -110,36 +110,50 @@ def test_every_marker_without_a_space_is_listed(house):
     assert in_home(ada.home, "Rome", space=space)
 
 
-@pytest.mark.parametrize(
-    "has_unseen_edit", [False, pytest.param(True, marks=pytest.mark.variant)]
-)
-def test_unsharing_reaches_a_computer_that_was_off(house, has_unseen_edit):
-    """Its outdated files make no conflicts. Sharing again makes no copies."""
-    ada, desk = two_computers(house, FAMILY)
-    space = share(ada)
+def test_unsharing_reaches_a_computer_that_was_off(house):
+    """Each file keeps its identity and its last agreed text, also when shared again."""
+    lines = "{} ml\n\nof syrup\n\nat {}\n".format
+    files = FAMILY | {
+        f"family/{e}.md": f"{e}\n" for e in ("Old", "Gone", "Moved", "Done")
+    }
+    files["family/Dose.md"] = lines("2.0", "night")
+    ada, desk = two_computers(house, files)
+    space, family = share(ada), vault(ada) / "family"
     wait_calm(ada, desk)
     desk.stop()
-    unseen = {"family/Desk.md": "from the desk\n"} if has_unseen_edit else {}
-    save(desk, unseen)
+    run(ada, "erase", "--trash", "--yes")
+    (family / "Old.md").unlink()
+    save(ada, {"family/Trip.md": "Paris\n", "family/a.png": "b"})
+    run(ada, "sync")
+    unseen = {"family/Desk.md": "desk\n", "family/Dose.md": lines("2.0", "noon")}
+    (vault(desk) / "family" / "Done.md").unlink()
+    save(desk, unseen | {"family/Moved.md": "Moved\nand edited\n"})
 
-    run(ada, "space", "unshare", vault(ada) / "family")
-    later = {"family/Gift.md": "private gift\n"}
-    later |= {} if has_unseen_edit else {"family/List.md": "milk\nprivate wine\n"}
-    save(ada, later)
-    ada.api.request("POST", "/v1/sync", {"wait": True})
+    ada.stop()
+    run(start(ada), "space", "unshare", family)
+    later = {"family/Gift.md": "private gift\n", "family/List.md": "private wine\n"}
+    save(ada, later | {"family/Dose.md": lines("2.5", "night")})
+    (family / "Gone.md").unlink()
+    (family / "Moved.md").rename(vault(ada) / "Moved.md")
+    run(ada, "sync")
     wait_calm(ada, start(desk))
 
+    expected = unseen | later | {"family/Dose.md": lines("2.5", "noon")}
+    expected |= {"family/Trip.md": "Paris\n", "family/a.png": "b"}
+    expected |= {"Moved.md": "Moved\nand edited\n"}
     for each in (ada, desk):
-        assert files_of(each) == FAMILY | later | unseen
-        assert personal_items(each) == {*files_of(each)}
+        assert files_of(each) == expected
+        assert personal_items(each) == {*expected}
         assert not in_home(each.home, "private gift", "private wine", space=space)
         assert (attention(each), [*vault(each).rglob(MARKER_FILE)]) == ([], [])
 
-    run(ada, "space", "share", vault(ada) / "family", "--to", space, "--yes")
-    wait_until((vault(desk) / "family" / MARKER_FILE).exists)
+    run(desk, "space", "share", vault(desk) / "family", "--to", space, "--yes")
+    wait_until((family / MARKER_FILE).exists)
     wait_calm(ada, desk)
-    assert files_of(ada) == files_of(desk) == FAMILY | later | unseen
-    assert personal_items(desk) == set()
+    assert files_of(ada) == files_of(desk)
+    assert expected.items() <= files_of(ada).items()
+    assert personal_items(desk) == {"Moved.md"}
+    assert in_space(ada, space).get("/v1/conflicts")["items"] == []
     assert len(in_space(ada, space).get("/v1/places")["vaults"]) == 1
 
 

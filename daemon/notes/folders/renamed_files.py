@@ -10,8 +10,13 @@ from typing import TypeGuard
 from msgspec.structs import replace
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import BaselineEntry, FileMark
-from daemon.formats.markdown.notes import MAX_NOTE_BYTES
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    BaselineEntry,
+    FileMark,
+    content_digest,
+)
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.note_paths import is_synced
@@ -64,14 +69,25 @@ class RenamedFiles:
         if not any(map(_is_of_missing_file, actions)):
             return actions
         spaces: dict[object, str] = {}
+        missing = (
+            self._baseline.entries[e.node] for e in actions if _is_of_missing_file(e)
+        )
+        # After a kill, the baseline may lack the marks of the last files it wrote.
+        unmarked = {basename(each.path) for each in missing if each.file == UNMARKED}
         for root, space in neighbours().items():
             with suppress(FolderFaultError):
-                for path, mark in disk_at(Path(root)).scan(is_synced).items():
+                marks = (disk := disk_at(Path(root))).scan(is_synced)
+                for path, mark in marks.items():
                     spaces |= dict.fromkeys(_identities(path, mark), space)
+                named = [e for e in marks if is_note(e) and basename(e) in unmarked]
+                for path, content in disk.contents(named, MAX_NOTE_BYTES).items():
+                    spaces[content_digest(content), basename(path)] = space
 
         def located(action: RemoveNode | WriteFile) -> FileAction:
             entry = self._baseline.entries[action.node]
-            known = (e for e in _identities(entry.path, entry.file) if e in spaces)
+            by_content = entry.digest, basename(entry.path)
+            identities = *_identities(entry.path, entry.file), by_content
+            known = (each for each in identities if each in spaces)
             return next((RemoveNode(action.node, spaces[e]) for e in known), action)
 
         return [located(e) if _is_of_missing_file(e) else e for e in actions]

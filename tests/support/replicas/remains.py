@@ -85,6 +85,22 @@ def in_home(home, *markers, space=None):
         return {place for each in markers for place in places(store, keys, each)}
 
 
+def all_in_home(home, space=None):
+    """Return all values in the store of a home, unpacked; its daemon may run."""
+    key = open_key(home, None, environment={}).key
+    path = folder_of_space(home, space) / DATABASE_NAME
+    with closing(connect(path, key, is_read_only=True)) as store:
+        store.execute("BEGIN")
+        keys = load_secrets(store).keys
+        query = "SELECT name FROM sqlite_schema WHERE type = 'table'"
+        return [
+            value
+            for (table,) in store.execute(query).fetchall()
+            for row in store.execute(f'SELECT * FROM "{table}"').fetchall()
+            for value in unpacked([*row, *with_bases(store, row)], keys)
+        ] + [store.serialize("main")]
+
+
 def secrets_of(home, space=None):
     """Return the identity and the keys of a home, or of one of its shared spaces."""
     key = open_key(home, None, environment={}).key

@@ -174,6 +174,16 @@ class FolderGraph:
         below = [e.node for e in self.load() if e.path.startswith(f"{folder}/")]
         self.save([], gone=below)
 
+    def delete_if(self, key: NodeKey, is_wanted: Callable[[bytes], bool]) -> None:
+        """Move a visible note to the trash, if its file's content passes a test."""
+
+        def delete(replica: Replica) -> None:
+            shown = self._source.shown
+            if shown.now(replica, key) and is_wanted(shown.content(replica, key)):
+                self._source.write(replica, commands=[DeleteNode(key)])
+
+        self._in_owner(delete)
+
     def read(self, question: Callable[[Replica], Answer]) -> Answer:
         return self._in_owner(question)
 

@@ -10,7 +10,8 @@ Rules of this file:
 4. All of it may be repeated after a kill.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import dropwhile, islice
@@ -105,11 +106,8 @@ def take_over(
     folder; None on that computer.
     """
     read = partial(read_agreed, folder=folder.number)
-    entries = {
-        f"{folder.path}/{each.path}": each
-        for each in folder.in_owner(lambda replica: replica.read_store(read))
-        if each.file != IGNORED
-    }
+    baseline = folder.in_owner(lambda replica: replica.read_store(read))
+    entries = {f"{folder.path}/{e.path}": e for e in baseline if e.file != IGNORED}
     vault.forget_below(folder.path)
     heirs = vault.read(partial(_heirs, source=vault.source, folder=folder))
     for path, entry in [*entries.items()]:
@@ -129,6 +127,8 @@ def take_over(
         for second in filter(None, (written.get(each.node) for each, _ in based)):
             with suppress(NoteChangedError):
                 disk.remove(second.path, second.digest)
+    present = {each.node for each in baseline}
+    _follow_deletions(vault, folder, [heirs[e] for e in heirs.keys() - present])
     new = {path: each for path, each in notes.items() if each.node not in heirs}
     if outdated is not None:
         # A computer with 0.8.0 records no ancestry, and attachments have none.
@@ -153,6 +153,32 @@ def _heirs(
     }
 
 
+def _follow_deletions(
+    vault: FolderGraph, folder: UnsharedFolder, heirs: Sequence[tuple[Node, Ancestry]]
+) -> None:
+    """Delete the unedited notes whose ancestors this computer knows to be deleted."""
+
+    def is_deleted(replica: Replica, ancestry: Ancestry) -> bool:
+        node = any_node(replica, ancestry.key)
+        if node is None or node.deleted_ms is None or became(node) is not None:
+            return False
+        tags = map(_tag_of, past_contents(replica, node.key))
+        return is_erased(node) or ancestry.versions[0] in tags
+
+    for node, ancestry in heirs:
+        is_gone = folder.in_owner(partial(is_deleted, ancestry=ancestry))
+        if is_gone:
+            vault.delete_if(node.key, partial(_is_version, tag=ancestry.versions[0]))
+
+
+def _is_version(content: bytes, tag: str) -> bool:
+    return _tag_of(content) == tag
+
+
+def _tag_of(content: bytes) -> str:
+    return version_tag(content_digest(content))
+
+
 def _versions(folder: UnsharedFolder, entry: BaselineEntry) -> list[bytes]:
     """Return the last agreed content of a file, and the contents before it."""
 
@@ -169,7 +195,7 @@ def _versions(folder: UnsharedFolder, entry: BaselineEntry) -> list[bytes]:
 def _based(
     path: str, node: Node, ancestry: Ancestry, contents: Sequence[bytes]
 ) -> BasedFile:
-    known = {version_tag(content_digest(each)): each for each in contents}
+    known = {_tag_of(each): each for each in contents}
     base = next((known[tag] for tag in ancestry.versions if tag in known), None)
     return based_file(node, path, base)
 
@@ -184,7 +210,7 @@ def _add_notes(
         for path in paths:
             entry = entries[path]
             if contents := versions(entry)[:MAX_VERSIONS]:
-                tags = [version_tag(content_digest(each)) for each in contents]
+                tags = [_tag_of(each) for each in contents]
                 found = Ancestry(folder.space, entry.node, folder.request, tags)
                 mode = entry.modes.file if entry.modes else None
                 own = with_ancestry(found)
@@ -211,6 +237,12 @@ def personal_ancestries(
         if (node := any_node(replica, entry.node)) and (found := ancestry_of(node))
         if found.space == space
     }
+
+
+def sources_of(replica: Replica, ancestries: Iterable[Ancestry]) -> Counter[str]:
+    """Count the ancestors of some notes by their sources in the space."""
+    nodes = filter(None, (any_node(replica, each.key) for each in ancestries))
+    return Counter(each.source for each in map(origin_of, nodes) if each)
 
 
 def shared_bases(

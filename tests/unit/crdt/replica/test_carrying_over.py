@@ -99,6 +99,23 @@ def test_all_that_nobody_else_had_is_there_again(space: HostileSpace) -> None:
     assert read_body(first, "shared") == "typed two and a half three\nfour\n"
 
 
+def test_no_value_appears_that_nobody_wrote(space: HostileSpace) -> None:
+    """The letters that the former device deleted are not taken from the other text."""
+    first, _, removed = space.honest
+    space.write(first, PutBody("shared", "Give 2.0 ml 💊.\n"))
+    space.settle()
+    space.write(removed, PutBody("shared", "Give 2.5 ml.\n"))
+    space.write(first, PutBody("shared", "Give 3.0 ml 💊.\nShake it.\n"))
+    space.expel(first, removed.identity.device)
+    space.settle()
+
+    space.join_anew(removed, first)
+    space.settle()
+
+    lines = sorted(read_body(first, "shared").splitlines())
+    assert lines == ["Give 2.5 ml.", "Give 3.0 ml 💊.", "Shake it."]
+
+
 def test_what_only_this_device_had_of_a_lost_one_is_there(space: HostileSpace) -> None:
     """Nobody else can bring it any more."""
     first, lost, removed = space.honest

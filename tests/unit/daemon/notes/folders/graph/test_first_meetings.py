@@ -6,6 +6,7 @@ from collections.abc import Iterator
 import pytest
 
 from crdt.graph.commands import MergeNode, PutBody
+from crdt.read_model.conflicts import read_conflicts
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange, join, with_folders
 
@@ -151,7 +152,7 @@ def test_a_link_that_followed_renames_goes_with_its_text(
 def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
     three: list[Mirrored], seed: int
 ) -> None:
-    """What was written only in the copy is kept."""
+    """A new file in the copy is kept."""
     (laptop, phone, _), dice = three, random.Random(seed)
     laptop.is_sure = phone.is_sure = True
     for number in range(8):
@@ -173,14 +174,33 @@ def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
         laptop.settle()
     only_there = {"new.md": "Only here.\n"}
     wanted = laptop.read() | only_there
-    wanted["0.md"] = wanted["0.md"].replace("Keep", "First.\nKeep")
-    copy["0.md"] = copy["0.md"].replace("Keep", "First.\nKeep")
     for path, text in (copy | only_there).items():
         phone.write(path, text)
     give(laptop.device, phone.device)
     join(phone)
     exchange(laptop, phone)
     assert laptop.read() == wanted == phone.read()
+
+
+def test_an_edited_copy_has_no_base(three: list[Mirrored]) -> None:
+    """Both versions stay, and each difference is a conflict, also in the properties."""
+    laptop, phone, _ = three
+    text = "---\nstate: {}\n---\nGive {} ml.\n\nShake it.\n{}".format
+    laptop.write("dose.md", text("final", "2.0", ""))
+    laptop.settle()
+    phone.write("dose.md", text("draft", "2.5", "Keep it cold.\n"))
+    give(laptop.device, phone.device)
+
+    join(phone)
+    exchange(laptop, phone)
+
+    assert "Give 2.0 ml.\nGive 2.5 ml.\n" in laptop.read()["dose.md"]
+    found = laptop.replica.read_store(lambda e: [*read_conflicts(e, None, ("", ""))])
+    assert {each.sides for each in found} == {
+        ("state: final\n", "state: draft\n"),
+        ("Give 2.0 ml.\n", "Give 2.5 ml.\n"),
+        ("", "Keep it cold.\n"),
+    }
 
 
 def test_a_device_without_history_knows_an_old_copy(

@@ -1,0 +1,71 @@
+"""The model of the simulated household notices each broken law, and stories shrink."""
+
+import pytest
+
+from tests.support.household.laws import BrokenLawError, Model, View
+from tests.support.household.stories import new_story, parse, shrunk
+
+ONE, TWO, NEW = "dose1x is 2.0 ml\n", "dose2x is 2.0 ml\n", "dose1x is 2.5 ml\n"
+SHARED = {"box1/note1.md": ONE + TWO}
+OWN = {"own/note2.md": "dose3x is 2.0 ml\n"}
+CONFLICT = {
+    "path": "note1.md",
+    "kind": "edits",
+    "first": ONE,
+    "second": NEW,
+    "text": "",
+}
+
+
+def check(model, ada, bob, conflicts=()):
+    files = {"ada": ada | OWN, "bob": bob}
+    model.check({who: View(each, [*conflicts], []) for who, each in files.items()})
+
+
+@pytest.fixture
+def model():
+    """Ada has just replaced a line of a shared note."""
+    model = Model()
+    model.members["box1"] = {"ada", "bob"}
+    model.hear("ada0", {}, SHARED | OWN)
+    check(model, SHARED, SHARED)
+    model.hear("ada0", SHARED, {"box1/note1.md": NEW + TWO})
+    return model
+
+
+@pytest.mark.parametrize(
+    "text",
+    [ONE + TWO, ONE + NEW + TWO, NEW, NEW + TWO + TWO, "dose1x is 2. ml\n" + TWO],
+)
+def test_a_wrong_text_breaks_a_law(model, text):
+    """A line is lost, is back, stands twice, or was written by nobody."""
+    with pytest.raises(BrokenLawError, match=r"^text"):
+        check(model, *[{"box1/note1.md": text}] * 2)
+
+
+def test_a_private_line_in_the_files_of_a_member_breaks_a_law(model):
+    """Nobody has put it into a shared file."""
+    files = {"box1/note1.md": NEW + TWO}
+
+    with pytest.raises(BrokenLawError, match=r"^audience"):
+        check(model, files, files | OWN)
+
+
+def test_a_conflict_excuses_its_lines_until_a_person_settles_it(model):
+    """It must not vanish by itself."""
+    both = {"box1/note1.md": ONE + NEW + TWO}
+    check(model, both, both, [CONFLICT])
+
+    with pytest.raises(BrokenLawError, match=r"^truth"):
+        check(model, both, both)
+
+
+def test_a_story_shrinks_to_the_steps_that_make_it_fail():
+    """Its setting goes too, and its text reads back."""
+    story = parse(f"route=folder\n{new_story(0, 30, {'a': 5, 'b': 5})}")
+    needed = story.steps[3], story.steps[20]
+
+    short = shrunk(story, lambda part: {*needed} <= {*part.steps})
+
+    assert (short.steps, short.setting) == (needed, {})
+    assert parse(str(story)) == story
