@@ -6,10 +6,12 @@ trash. Both are listed until the person deals with them.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 from posixpath import basename
 from typing import Final
 
+from crdt.errors import StoreError
 from crdt.graph.origin import Origin, item_in, moved_to
 from crdt.ids import NodeKey
 from crdt.read_model.conflicts import moved_with_conflicts
@@ -41,6 +43,8 @@ class NotesLeftBehind:
     """Finds such notes in one space."""
 
     def __init__(self) -> None:
+        self._events = -1
+        self._hidden: list[Attention] = []
         self._sequence: int | None = None
         """Up to where the feed of changes was read."""
         self._revived: dict[NodeKey, str] = {}
@@ -50,13 +54,16 @@ class NotesLeftBehind:
     async def attention(
         self, space: RunningSpace, others: Sequence[RunningSpace]
     ) -> list[Attention]:
-        found = await space.owner.run(self._read)
         counts = [e.notes for each in others for e in each.notes_folders.reports()]
-        state = [*self._revived.values()], counts
-        if state != self._doubled[0]:
-            names = await _file_names(others) if self._revived else ()
-            self._doubled = state, [e for e in state[0] if basename(e) in names]
-        return found + [
+        with suppress(StoreError, RuntimeError):  # a space closes, and takes no work
+            if (events := space.owner.replica.totals.events) != self._events:
+                self._hidden = await space.owner.run(self._read)
+                self._events = events
+            state = [*self._revived.values()], counts
+            if state != self._doubled[0]:
+                names = await _file_names(others) if self._revived else ()
+                self._doubled = state, [e for e in state[0] if basename(e) in names]
+        return self._hidden + [
             Attention("notice", "conflict", each, _EDITED, _EDITED_FIX)
             for each in self._doubled[1]
         ]

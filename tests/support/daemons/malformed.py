@@ -133,6 +133,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "deleted": (1, "yes", []),
     "settings": (1, "yes", []),
     "delete_erased": (1, "yes", []),
+    "sync_ignored": (1, "yes", []),
     "plugins": (1, "yes", []),
     "links": (1, None, "yes"),
     "dry_run": (1, None, "yes"),

@@ -277,7 +277,10 @@ class Household:
 
     def restore(self, one):
         """Resume all in the order of the manual, and revoke the lost device."""
-        if self.model.unsteady or not one.has_backup:
+        # A shared folder that the lost home had not seen renamed would be a leftover.
+        moves = (e for e in self.model.edits if e.is_renamed and e.computer == one.name)
+        is_renamed = any(self.space_of(one, each.folders[0]) for each in moves)
+        if self.model.unsteady or is_renamed or not one.has_backup:
             self.rest()
         if not one.has_backup:
             self.back_up(one)
