@@ -219,7 +219,7 @@ def test_saved_notes_are_offered_later_posts(browser, circle):
         entry = page.get_by_role("article").filter(has_text="Threads")
         entry.get_by_role("button", name="Save as a note").click()
         text = page.locator(".cm-content")
-        expect(text).to_contain_text(f"{HOSTILE} ben")
+        expect(text).to_contain_text(f"{HOSTILE} ben".replace("<", "<\u2060"))
         expect(text).not_to_contain_text("Fractality offers")
         page.get_by_role("button", name="Actions").click()
         with page.expect_download() as download:

@@ -209,7 +209,7 @@ def test_a_reader_gets_files_and_moves_nothing(daemon, tmp_path):
 
 
 def test_what_the_vault_ignores_is_not_shared(tmp_path):
-    """No inner rule brings it back, and an edit of the vault's rules is followed."""
+    """No inner rule brings it back, and without the vault's rule the person is asked."""
     vault, family = tmp_path / "notes", tmp_path / "notes" / "family"
     write(vault / ".fractalityignore", "/family/\n/family/gifts/\n*.log\n")
     write(family / ".fractalityignore", "!*.log\n")
@@ -224,5 +224,9 @@ def test_what_the_vault_ignores_is_not_shared(tmp_path):
         assert [*report["remarks"]] == ["../.fractalityignore"]
 
         write(vault / ".fractalityignore", "*.log\n")
+        wait_until(lambda: shared.get("/v1/notes-folders")["items"][0]["left_out"])
+        assert labels(shared) == {"List"}
+        answer = {"path": str(family), "sync_ignored": True}
+        shared.request("POST", "/v1/notes-folders/resume", answer)
         wait_until(lambda: len(shared.get("/v1/nodes")["items"]) == 2)
         assert labels(shared) == {"List", "Ring"}

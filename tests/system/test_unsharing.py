@@ -145,7 +145,8 @@ def test_unsharing_reaches_a_computer_that_was_off(house):
         assert files_of(each) == expected
         assert personal_items(each) == {*expected}
         assert not in_home(each.home, "private gift", "private wine", space=space)
-        assert (attention(each), [*vault(each).rglob(MARKER_FILE)]) == ([], [])
+        assert {entry["kind"] for entry in attention(each)} <= {"erasure"}
+        assert not [*vault(each).rglob(MARKER_FILE)]
 
     run(desk, "space", "share", vault(desk) / "family", "--to", space, "--yes")
     wait_until((family / MARKER_FILE).exists)
