@@ -107,7 +107,7 @@ def _is_stale(
         return False
     undone = [e for e in _passages(note) if _is_nearer_to_old(e)]
     if traces:
-        undone = [e for e in undone if _words(e.old) - _words(e.new)]
+        undone = [e for e in undone if _has_removed_words(e)]
     if undone:
         return not all(_is_typo(each, is_usual) for each in undone)
     # Among similar lines, the differences may put a removed line at another place.
@@ -188,6 +188,12 @@ def _is_nearer_to_old(passage: _Versions) -> bool:
     kept = _KEPT_WEIGHT * _size(added - lost) + _size(removed - restored)
     is_overwritten = new_lines <= old_lines and _size(old - saved) > _size(old & saved)
     return _size(lost + restored) - kept > (_FEW_LETTERS if is_overwritten else 0)
+
+
+def _has_removed_words(passage: _Versions) -> bool:
+    """Whether the saved passage has words again that the change removed."""
+    old, new, saved = map(_words, (passage.old, passage.new, passage.saved))
+    return bool((old - new) & (saved - new))
 
 
 def _is_typo(passage: _Versions, is_usual: Callable[[str], bool]) -> bool:

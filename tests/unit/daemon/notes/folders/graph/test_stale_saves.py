@@ -69,6 +69,21 @@ def test_who_has_read_a_change_decides_what_becomes_of_it(saved: str) -> None:
     assert text_before(saved.encode(), held, [b"tea\nmilk\n"]) == held
 
 
+@pytest.mark.parametrize("own", ["", "Bring cash.\n"])
+@pytest.mark.parametrize("kept", [0, 1])
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("It costs 400 euros.\n", "It costs 450 euros.\n", "It costs 600 euros.\n"),
+        ("Friday at the lake\n", "Saturday in the hall\n", "Sunday at my place\n"),
+    ],
+)
+def test_either_side_of_a_conflict_that_arrived_can_be_kept(lines, kept, own):
+    original, *sides = (each.encode() for each in lines)
+    held = b"".join(sides)
+    assert text_before(sides[kept] + own.encode(), held, [original]) == held
+
+
 def test_several_new_lines_prove_that_the_text_was_seen():
     """Then one of them can be deleted, or a deleted one written again."""
     first, old, *new = sentences(random.Random(0), 5)
