@@ -209,7 +209,7 @@ def test_a_reader_gets_files_and_moves_nothing(daemon, tmp_path):
 
 
 def test_what_the_vault_ignores_is_not_shared(tmp_path):
-    """No inner rule brings it back, and without the vault's rule the person is asked."""
+    """No inner rule brings it back. Without the vault's rule, the person is asked."""
     vault, family = tmp_path / "notes", tmp_path / "notes" / "family"
     write(vault / ".fractalityignore", "/family/\n/family/gifts/\n*.log\n")
     write(family / ".fractalityignore", "!*.log\n")
