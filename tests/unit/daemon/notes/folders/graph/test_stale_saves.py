@@ -79,6 +79,7 @@ def test_who_has_read_a_change_decides_what_becomes_of_it(saved: str) -> None:
     ],
 )
 def test_either_side_of_a_conflict_that_arrived_can_be_kept(lines, kept, own):
+    """The kept side proves that the conflict was seen."""
     original, *sides = (each.encode() for each in lines)
     held = b"".join(sides)
     assert text_before(sides[kept] + own.encode(), held, [original]) == held
