@@ -1,4 +1,4 @@
-"""Reads a text for `merge_check`: what each line says, and below which line it stands.
+"""Reads a text for `merge_check`: the content and the parent line of each line.
 
 This is not the parser of the merge, so that the two do not share a mistake.
 """
@@ -31,7 +31,7 @@ _MAX_CHARACTERS: Final = 64 * 1024
 
 
 class LineContent(NamedTuple):
-    """What a line says."""
+    """The words, checkbox and key of a line."""
 
     words: tuple[str, ...]
     """Sorted."""
@@ -116,7 +116,7 @@ def read_lines(text: str, read: Callable[[str], LineContent]) -> list[CheckedLin
 
 
 def read_cells(text: str) -> Iterator[CheckedCell]:
-    """Yield the cells of all tables, without those of their headers."""
+    """Yield the body cells of all Markdown tables in a text."""
     lines, header = text.split("\n"), tuple[str, ...]()
     for number, line in enumerate(lines):
         if "|" not in line:

@@ -11,7 +11,7 @@ _TOP: Final = -1
 
 
 class LinePlace(NamedTuple):
-    """A line with what identifies it in all versions of its text."""
+    """A line with its original content, its id and the id of its parent line."""
 
     line: CheckedLine
     name: LineContent

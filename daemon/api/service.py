@@ -88,7 +88,7 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     """There as long as the home has no device."""
 
     def end_streams(self) -> None:
-        """End what would keep the server from stopping."""
+        """End the open streams, which would keep the server from stopping."""
 
 
 class Peering(msgspec.Struct, frozen=True):
@@ -219,6 +219,6 @@ class Service(ScopedService, kw_only=True):
         return [self] if self.is_shared else [self, *self.spaces.opened]
 
     def end_streams(self) -> None:
-        """End what would keep the server from stopping."""
+        """End the open streams, which would keep the server from stopping."""
         for each in (self, *self.spaces.opened):
             each.live_bodies.stop()

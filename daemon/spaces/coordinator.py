@@ -150,7 +150,7 @@ class SpaceCoordinator(MeshListener):
         return found
 
     async def personal_attention(self) -> list[Attention]:
-        """Return what needs attention where the vaults meet shared folders."""
+        """Return warnings of stray folders and notes left in the personal space."""
         person = self.person
         found = await stray_folders(person, person.personal)
         if any(each.notes_folders.paths for each in person.spaces.opened):

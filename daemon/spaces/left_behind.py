@@ -49,7 +49,7 @@ class NotesLeftBehind:
         """Up to where the feed of changes was read."""
         self._revived: dict[NodeKey, str] = {}
         self._doubled: tuple[object, list[str]] = None, []
-        """What was compared, and the paths of the revived notes with a namesake."""
+        """A cache key, and the revived notes whose file names another space has."""
 
     async def attention(
         self, space: RunningSpace, others: Sequence[RunningSpace]

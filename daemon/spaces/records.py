@@ -95,8 +95,8 @@ class UnshareRecord(msgspec.Struct, frozen=True):
     id: str
     """Random, so that a device acts on each request once."""
     seen: dict[str, int]
-    """What the requesting device had of the person's devices in the space. Only 0.8.0
-    reads it."""
+    """The requesting device's version vector of the space, for the person's devices.
+    Only 0.8.0 reads it."""
     preparing: str = ""
     """The requesting device, until it has made the personal notes. The others wait."""
     outdated: list[str] = []

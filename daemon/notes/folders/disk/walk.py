@@ -19,7 +19,7 @@ from daemon.notes.foreign_files import is_folder_view
 
 
 class WalkedPaths(msgspec.Struct):
-    """What a walk has met besides its files."""
+    """The entered folders, empty folders and ignored paths of a directory walk."""
 
     entered: list[str] = []
     empty: set[str] = set()

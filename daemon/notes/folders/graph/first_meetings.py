@@ -201,7 +201,7 @@ def former_owners(
 
 
 def is_version_of(replica: Replica, key: NodeKey, file: ArchivedFile) -> bool:
-    """Whether a file says exactly what a note says, or once said."""
+    """Whether a file equals the current version of a note, or one in its history."""
     node = any_node(replica, key)
     origin = None if node is None else origin_of(node)
     try:

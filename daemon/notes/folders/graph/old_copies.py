@@ -43,7 +43,7 @@ BasedFile: TypeAlias = tuple[BaselineEntry, bytes | None]
 
 
 def based_file(node: Node, path: str, base: bytes | None) -> BasedFile:
-    """Pair a file with a node. The cycle then merges what differs from `base`."""
+    """Return a baseline entry that pairs a file with a node, and its merge base."""
     digest = b"" if base is None else content_digest(base)
     item = item_in(node.metadata) or item_at(path)
     return BaselineEntry(node.key, item, path, UNMARKED, digest, b""), base
