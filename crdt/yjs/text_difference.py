@@ -10,6 +10,7 @@ Rules of this file:
 
 import re
 from bisect import bisect_left, bisect_right
+from collections import deque
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import accumulate, groupby
@@ -251,3 +252,18 @@ class _Moves:
             first = max(first, other.end)
         if first < change.end:
             yield first, change.end
+
+
+def common_lines(text: str, other: str) -> str:
+    """Return the lines of a text that another one has as well."""
+    changes = deque(difference(text, other))
+    kept: list[str] = []
+    start = 0
+    for line in text.splitlines(keepends=True):
+        end = start + len(line)
+        while changes and changes[0].end <= start:
+            changes.popleft()
+        if not changes or changes[0].start >= end:
+            kept.append(line)
+        start = end
+    return "".join(kept)

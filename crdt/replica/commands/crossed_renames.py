@@ -16,20 +16,20 @@ import apsw
 from crdt.errors import RefusedError
 from crdt.graph.commands import MergeNode
 from crdt.graph.handovers import KeyUse, NodeHandover
-from crdt.graph.items import ItemFields
 from crdt.graph.origin import became
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.rows import read_node
 from crdt.replica.commands.handover import (
+    FieldsAndText,
     former_states,
     move_base,
     note_base,
+    note_unknown_base,
     state_tag,
 )
 from crdt.replica.commands.nodes import revive
 from crdt.replica.commands.renames import merge_node
-from crdt.replica.commands.text_merging import common_lines
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.settings import read_unchecked_keys, write_unchecked_key
 from crdt.store.sources.given_items import HANDED_OVER, forget_given, given_names
@@ -90,24 +90,27 @@ def _join_branches(batch: WriteBatch, key: NodeKey) -> None:
         is_deleted = not taker or (node is not None and node.deleted_ms is not None)
         if giver != taker and batch.is_visible(giver) and not is_deleted:
             known = {*each.states} & {*other.states}
-            note_base(batch, giver, taker, _base(batch, key, known, (giver, taker)))
+            if base := _base(batch, key, known, (giver, taker)):
+                note_base(batch, giver, taker, base)
+            else:
+                note_unknown_base(batch, giver, taker)
             _merge(batch, giver, taker)
 
 
 def _base(
     batch: WriteBatch, key: NodeKey, known: set[str], both: tuple[int, int]
-) -> tuple[ItemFields, str]:
+) -> FieldsAndText | None:
     """Return the last state of a node that has one of these tags.
 
-    What two nodes have in common stands for it if it is not kept any more, or if one of
-    them has little of it. That may be another note that has got the same key.
+    None if that state is not kept any more, or if one of the two nodes has little of
+    its text: that node may be another note that has got the same key.
     """
     texts = [batch.text(number) for number in both]
     states = former_states(batch, batch.index.keys.number(key))
     state = next((each for each in states if state_tag(each) in known), None)
     if state is not None and all(_has_most(text, state[1]) for text in texts):
         return state
-    return ItemFields("", "", "", {}), common_lines(*texts)
+    return None
 
 
 def _has_most(text: str, base: str) -> bool:

@@ -34,8 +34,9 @@ from crdt.merging.text_merge import without_repeats
 from crdt.read_model.past.node_past import FieldsBefore, changes_of
 from crdt.replica.commands.text_merging import (
     checked_merge,
-    common_lines,
+    checked_versions,
     copy_given_text,
+    forget_given_text,
     move_given_text,
     read_given_text,
     write_given_text,
@@ -107,21 +108,22 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
     check_metadata(fields.metadata)
     # In the order of merged versions: the same lines may meet in other nodes, too.
     one, two = sorted(map(batch.text, (giver, taker)))
-    merged = checked_merge(_base_text(batch, giver, given), two, one)
+    base = _base_text(batch, giver, given)
+    if base is None:
+        return Joined(fields, checked_versions(two, one), is_again=True)
+    merged = checked_merge(base, two, one)
     text = without_repeats(merged.text, one, two)
     return Joined(fields, merged._replace(text=text), is_again=True)
 
 
-def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str:
-    """Return the text that a node has given. The taker forgets it if it begins anew."""
+def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str | None:
+    """Return the text that a node has given, None if it is not kept any more."""
     source = _source(batch.index.keys.key(giver))
     stored = read_given_text(batch.connection, source, given.node)
     if stored is not None:
         return stored
-    for _, text in former_states(batch, giver):
-        if text_tag(text) == given.tag:
-            return text
-    return common_lines(batch.text(giver), batch.text(given.node))
+    texts = (text for _, text in former_states(batch, giver))
+    return next((each for each in texts if text_tag(each) == given.tag), None)
 
 
 def note_handed_over(batch: WriteBatch, giver: int, taker: int) -> None:
@@ -141,6 +143,14 @@ def note_base(batch: WriteBatch, giver: int, taker: int, base: FieldsAndText) ->
     given = GivenItem(taker, text_tag(text), pack_fields(fields))
     write_given(batch.connection, (HANDED_OVER, key), given, None, None)
     write_given_text(batch.connection, _source(key), taker, text)
+
+
+def note_unknown_base(batch: WriteBatch, giver: int, taker: int) -> None:
+    """Note that the taker has an unknown state of the giver."""
+    key = batch.index.keys.key(giver)
+    given = GivenItem(taker, "", pack_fields(ItemFields("", "", "", {})))
+    write_given(batch.connection, (HANDED_OVER, key), given, None, None)
+    forget_given_text(batch.connection, taker, _source(key))
 
 
 def move_base(batch: WriteBatch, key: NodeKey, taker: int) -> None:

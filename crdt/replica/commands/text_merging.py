@@ -7,7 +7,6 @@ Rules of this file:
 """
 
 import zlib
-from collections import deque
 
 import apsw
 
@@ -19,7 +18,6 @@ from crdt.merging.text_merge import merge_texts
 from crdt.merging.unknown_base import both_versions
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
-from crdt.yjs.text_difference import difference
 from fractality_client.messages import Message
 
 
@@ -90,21 +88,6 @@ def had_text(connection: apsw.Connection, number: int, text: str) -> bool:
     return _find(connection, number, text_tag(text)) is not None
 
 
-def common_lines(text: str, other: str) -> str:
-    """Return the lines of a text that another one has as well."""
-    changes = deque(difference(text, other))
-    kept: list[str] = []
-    start = 0
-    for line in text.splitlines(keepends=True):
-        end = start + len(line)
-        while changes and changes[0].end <= start:
-            changes.popleft()
-        if not changes or changes[0].start >= end:
-            kept.append(line)
-        start = end
-    return "".join(kept)
-
-
 def note_given_text(
     connection: apsw.Connection, source: str, number: int, tag: str
 ) -> None:
@@ -156,9 +139,14 @@ def copy_given_text(
     )
 
 
-def forget_given_text(connection: apsw.Connection, number: int) -> None:
-    """Let files give a node their texts anew, as it begins without a text."""
-    connection.execute("DELETE FROM given_text WHERE node = ?", (number,))
+def forget_given_text(
+    connection: apsw.Connection, number: int, source: str | None = None
+) -> None:
+    """Forget the text that one source, or each source, gave to a node."""
+    connection.execute(
+        "DELETE FROM given_text WHERE node = ? AND source = coalesce(?, source)",
+        (number, source and source_hash(source)),
+    )
 
 
 def _find(connection: apsw.Connection, number: int, tag: str) -> str | None:

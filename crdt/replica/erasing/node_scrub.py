@@ -19,7 +19,6 @@ from crdt.read_model.past.node_past import (
     forget_changes_of,
 )
 from crdt.read_model.text_search.text_index import index_again
-from crdt.replica.commands.text_merging import common_lines
 from crdt.store.base_texts import erase_bases
 from crdt.store.bodies import compact_body, load_body
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
@@ -28,6 +27,7 @@ from crdt.store.sources.merge_bases import forget_bases
 from crdt.store.sources.notes_folders import read_notes_folders
 from crdt.store.sources.replaced_contents import forget_replaced
 from crdt.store.text_versions import forget_versions
+from crdt.yjs.text_difference import common_lines
 
 
 def scrub_node(

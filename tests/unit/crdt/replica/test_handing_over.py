@@ -23,6 +23,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.handovers import Handovers, KeyUse
 from crdt.graph.origin import shown_metadata
+from crdt.merging.conflict_records import open_conflicts, records_in
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.commands.outcome import Outcome
 from tests.support.replicas.exchanging import check_equal, give, running, settle
@@ -211,6 +212,26 @@ def test_renames_that_cross_leave_one_node_with_all_changes(
             # A key that both have made begins with the lines of both.
             is_made_twice = bool({*first} & {*second})
             assert words - ({"1"} if is_made_twice else set()) == {"one", *"2345"}
+
+
+def test_renames_that_cross_without_a_known_base_list_a_conflict() -> None:
+    """One side has rewritten most of the text, so it may be another note."""
+    with running(2) as devices:
+        one, other = devices
+        write(one, PutNode("mill", "The mill"), PutBody("mill", "Dose\n1\n2\n3\n"))
+        settle(devices)
+        write(one, RenameNode("mill", "a"), PutBody("a", "Dose\n2.5 ml\n"))
+        write(other, RenameNode("mill", "b"), PutBody("b", "Dose\n3.0 ml\n"))
+
+        settle(devices)
+
+        check_equal(devices)
+        with GraphReader(one.database, one.replica.index) as reader:
+            (node,) = reader.nodes(limit=9)
+            assert reader.body(node.key) == "Dose\n2.5 ml\n3.0 ml\n"
+            text = reader.body(node.key)
+        found = open_conflicts(records_in(node.metadata), text=text, front="")
+        assert [{*each.sides} for each in found.values()] == [{"2.5 ml\n", "3.0 ml\n"}]
 
 
 def test_a_key_that_is_used_again_has_nothing_to_do_with_its_past() -> None:

@@ -6,8 +6,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdt.replica.commands.text_merging import common_lines, merged_texts
-from crdt.yjs.text_difference import TextChange, applied, difference, rebased
+from crdt.replica.commands.text_merging import merged_texts
+from crdt.yjs.text_difference import (
+    TextChange,
+    applied,
+    common_lines,
+    difference,
+    rebased,
+)
 from tests.support.work import lines_run
 
 _texts = st.lists(
@@ -118,7 +124,7 @@ def test_long_repetitive_texts_take_linear_work(unit: str) -> None:
 
 
 def test_many_changes_on_both_sides_take_linear_work() -> None:
-    """If their base is known, and if two texts meet for the first time."""
+    """In a merge, and when an erasure cuts a base down to the common lines."""
     work = []
     for count in (400, 1_600):
         lines = [f"{number}\n" for number in range(count)]
