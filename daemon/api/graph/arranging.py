@@ -304,7 +304,11 @@ async def get_places(call: Call) -> web.Response:
             places.chosen("attachments"),
             [
                 VaultPlaces(
-                    name, each.notes, each.attachments, each.daily, each.unusable
+                    name,
+                    each.notes,
+                    each.attachments,
+                    each.daily_notes and each.daily_notes.folder,
+                    each.unusable + each.unusable_in_plugins,
                 )
                 for name, each in vaults.items()
             ],

@@ -20,7 +20,12 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.notes.moving.file_names import checked_name, inner_path
 from daemon.notes.moving.folder_tree import FolderTree
-from daemon.notes.moving.obsidian import BESIDE, VaultSettings, folder_setting
+from daemon.notes.moving.obsidian import (
+    BESIDE,
+    DailySettings,
+    VaultSettings,
+    folder_setting,
+)
 from fractality_client.messages import Message
 
 PlaceKind: TypeAlias = Literal["notes", "daily", "attachments"]
@@ -29,6 +34,8 @@ _CHOSEN: Final = "place."
 """Before a kind. The value begins with a source, or with `BESIDE`."""
 _VAULT: Final = "vault."
 """Before the hash of a source."""
+_SINCE_0_9: Final = ("daily_plugin", "unusable_in_plugins", "excluded")
+"""Each is a field of its own, because older devices replace the vault's field whole."""
 
 
 class NewFilePlaces:
@@ -50,9 +57,15 @@ class NewFilePlaces:
 
     def vault(self, source: str) -> VaultSettings:
         """Return the settings of a vault, as a device with its files last read them."""
+        name = _name(source)
+        newer = {
+            e: v
+            for e in _SINCE_0_9
+            if (v := self._fields.get(f"{name}.{e}")) is not None
+        }
         try:
-            found = msgspec.convert(self._fields.get(_name(source), {}), VaultSettings)
-        except msgspec.ValidationError:
+            found = msgspec.convert(self._fields.get(name, {}) | newer, VaultSettings)
+        except (msgspec.ValidationError, TypeError):
             return VaultSettings()
         return replace(
             found,
@@ -67,8 +80,12 @@ class NewFilePlaces:
         chosen_source, _, folder = chosen.partition("/")
         if chosen.startswith(BESIDE):
             folder = chosen
+        elif chosen_source != source and kind == "daily":
+            vault = self.vault(source)
+            named = (vault.daily_notes or DailySettings("")).folder
+            folder = vault.notes if named is None else inner_path(named) or ""
         elif chosen_source != source:
-            folder = getattr(self.vault(source), kind) or ""
+            folder = getattr(self.vault(source), kind)
         if folder.startswith(BESIDE):
             below = folder.removeprefix(BESIDE)
             return posixpath.join(posixpath.dirname(beside), below).rstrip("/")
@@ -113,9 +130,14 @@ def share_settings(
     replica: Replica, source: str, settings: VaultSettings, now_ms: int
 ) -> None:
     """Tell all devices of the settings of a vault, if they have changed."""
-    if replica.may_write and NewFilePlaces(replica).vault(source) != settings:
+    name, shared = _name(source), NewFilePlaces(replica).vault(source)
+    if settings.daily_plugin is None and shared.daily_plugin is not None:
+        kept = shared.daily_plugin if shared.daily_plugin.is_periodic else None
+        settings = replace(settings, daily_plugin=kept)
+    if replica.may_write and shared != settings:
         fields = msgspec.json.decode(msgspec.json.encode(settings))
-        change = PutUnlisted(key=LAND_KEY, metadata={_name(source): fields or None})
+        newer = {f"{name}.{each}": fields.pop(each, None) for each in _SINCE_0_9}
+        change = PutUnlisted(key=LAND_KEY, metadata={name: fields or None} | newer)
         replica.apply([change], now_ms)
 
 
