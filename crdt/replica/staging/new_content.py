@@ -17,13 +17,14 @@ from crdt.graph import digest, energy
 from crdt.graph.events import Event
 from crdt.graph.records import UNLISTED, Edge, Node
 from crdt.graph.schema import fold_edge, fold_node
-from crdt.graph.shard_content import shard_content
+from crdt.graph.shard_content import ShardContent, shard_content, split_key
 from crdt.ids import NodeKey, is_edge_id
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.rows import node_state, read_edges
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.shards import new_shard
+from crdt.yjs.profile import EDGES
 
 _NO_ACCUMULATORS: Final = ()
 
@@ -34,8 +35,10 @@ def stage_new_shards(batch: WriteBatch, wholes: Sequence[ParsedShardChange]) -> 
     batch.shards.install([shard for shard, _ in shards])
     nodes: dict[NodeKey, Node | None] = {}
     edges: list[Edge] = []
-    for shard, entries in shards:
+    for (shard, entries), whole in zip(shards, wholes, strict=True):
         content = shard_content(entries, shard.number, batch.keys.shard_secret)
+        if whole.creations is None:
+            _add_deleted(content, whole)
         counts = cache(content.edge_counts)
         for key, group in content.nodes.items():
             nodes[key] = fold_node(key, group, partial(_written, batch, key), counts)
@@ -48,6 +51,17 @@ def stage_new_shards(batch: WriteBatch, wholes: Sequence[ParsedShardChange]) -> 
     batch.ensure_numbers([key for key, node in nodes.items() if node is None])
     found = [node for node in nodes.values() if node is not None]
     stage_edges(batch, edges, _stage_nodes(batch, found))
+
+
+def _add_deleted(content: ShardContent, whole: ParsedShardChange) -> None:
+    """Add the edges whose entries were all deleted, as by an erasure.
+
+    If such an edge is made again, its entry has to be written after the deleted one.
+    """
+    places = (split_key(name, key) for name, key in whole.touched if name == EDGES)
+    for source, identity, _ in filter(None, places):
+        if identity is not None:
+            content.edges.setdefault((source, identity), {})
 
 
 def _written(batch: WriteBatch, key: NodeKey) -> int:

@@ -175,6 +175,24 @@ def test_a_checkpoint_neither_gives_nor_brings_back_erased_values():
         assert in_device(new, *MARKERS) == in_device(laptop, *MARKERS) == set()
 
 
+@pytest.mark.parametrize("order", [1, -1])
+def test_an_erased_edge_can_be_made_again_after_a_checkpoint(order):
+    """The new entry must follow the deleted one, or the larger client id decides."""
+    with running(2) as devices:
+        laptop, new = devices[::order]
+        write_secrets(laptop)
+        erase(laptop, "a")
+        new.replica.install_checkpoint_parts(checkpoint_of(laptop), new.now_ms)
+
+        do(new, PutNode("a", "Apples"))
+        do(new, PutEdge("a", "b"))
+        do(new, PutEdge("b", "a"))
+        sync(laptop, new)
+
+        assert laptop.replica.totals.edges == 2
+        check_rebuilt(new)
+
+
 @pytest.mark.parametrize("by_checkpoint", [False, True])
 def test_another_device_brings_it_back_whole(by_checkpoint):
     """Also after a second erasure; and then nobody scrubs it."""
