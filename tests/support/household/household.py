@@ -52,6 +52,8 @@ class Household:
         """The space of each folder that was ever shared, and who founded it."""
         self.repairs = []
         """What people still have to do before all can be well."""
+        self.renamed = set()
+        """Top folders, perhaps empty ones, that were renamed since the last rest."""
         self.globs = set()
         """Computers, each with a folder in which it ignores all secret notes."""
         self.focus, self.only_note = "box1/sub/note", None
@@ -165,9 +167,10 @@ class Household:
     def editing(self, one):
         """Change the files of a computer in one instant."""
         with one.daemon.standing_still():
-            before = one.files()
+            before, folders = one.files(), self.top_folders(one)
             yield
             after = one.files()
+            self.renamed.update(map(folder_of, {*folders} - {*self.top_folders(one)}))
             self.model.hear(one.name, before, after, one.left_out)
             if one.is_old:  # it may not mark a note that it moves to another space
                 moves = (e for e in self.model.edits if e.computer == one.name)
@@ -178,11 +181,17 @@ class Household:
             }
         self.is_at_rest = False
 
+    def before_deleting(self, one):
+        """No program can know of an edit that is deleted before it has been read."""
+        one.scan()
+        if not one.is_on or one.is_full:
+            self.model.unread.add(one.name)
+
     def share(self, one, name, dice):
         """Share a folder; its first space gets the partner as a member."""
         folder, partner = folder_of(name), self.partner(one)
         is_renamed = any(e.is_renamed and folder in e.folders for e in self.model.edits)
-        if folder in self.model.unsteady or self.repairs or is_renamed:
+        if folder in self.model.unsteady | self.renamed or self.repairs or is_renamed:
             self.rest()
             name = next(e for e in self.top_folders(one) if folder_of(e) == folder)
         if {e.partition("/")[0] for e in one.files() if folder_of(e) == folder} - {
@@ -338,6 +347,7 @@ class Household:
             lost = each.left_out - {*map(note_of, files)}
             require(not lost, "text", f"{each.name} lacks its ignored {lost}")
         self.model.check(views)
+        self.renamed.clear()
         self.is_at_rest = True
 
     def check_stores(self):

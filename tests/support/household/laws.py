@@ -129,6 +129,8 @@ class Model:
     """Computers, each with an unshared folder that it may still share."""
     read_only: set[tuple[str, str]] = field(default_factory=set)
     """Computers, each with the folder of a space from which it is removed just now."""
+    unread: set[str] = field(default_factory=set)
+    """Computers that have deleted files while their daemons could not read them."""
     doubled: set[str] = field(default_factory=set)
     """Notes that may rightly have two files, such as a personal and a shared one."""
 
@@ -155,6 +157,9 @@ class Model:
             self._add(Edit(computer, note, folders, *lines, is_renamed=is_renamed))
         for path, text in gone.items():
             folders, lines = (folder_of(path), None), {*lines_of(text)}
+            for each in self.edits if computer in self.unread else ():
+                if (each.computer, each.note) == (computer, note_of(path)):
+                    lines |= each.removed
             self._add(Edit(computer, note_of(path), folders, removed=lines))
 
     def _add(self, edit):
@@ -249,7 +254,7 @@ class Model:
             if len(files) > 1
         }
         self.views, self.edits, self.read_only = views, [], set()
-        self.unsteady, self.unaware = set(), set()
+        self.unsteady, self.unaware, self.unread = set(), set(), set()
 
     def check_audience(self, person, place, text):
         """`person` is None for a place that all members can read."""

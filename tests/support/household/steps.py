@@ -139,6 +139,7 @@ def _move(one, path, folder):
 
 @step(3)
 def delete_note(house, one, dice):
+    house.before_deleting(one)
     with house.editing(one):
         if path := house.pick_note(one, dice):
             (one.vault / path).unlink()
@@ -163,6 +164,7 @@ def move_folder(house, one, dice):
 
 @step(1)
 def delete_folder(house, one, dice):
+    house.before_deleting(one)
     with house.editing(one):
         if "/" in (folder := house.pick_folder(one, dice)):
             shutil.rmtree(one.vault / folder)

@@ -174,13 +174,18 @@ class FolderGraph:
         below = [e.node for e in self.load() if e.path.startswith(f"{folder}/")]
         self.save([], gone=below)
 
-    def delete_if(self, key: NodeKey, is_wanted: Callable[[bytes], bool]) -> None:
-        """Move a visible note to the trash, if its file's content passes a test."""
+    def follow_deletion(
+        self, key: NodeKey, is_unedited: Callable[[bytes], bool], *edits: Executable
+    ) -> None:
+        """Give a visible note the last edits of a deleted copy; trash it if unedited.
+
+        An edit wins over the deletion, also a later one, and then those edits count.
+        """
 
         def delete(replica: Replica) -> None:
-            shown = self._source.shown
-            if shown.now(replica, key) and is_wanted(shown.content(replica, key)):
-                self._source.write(replica, commands=[DeleteNode(key)])
+            if (shown := self._source.shown).now(replica, key):
+                deletions = [DeleteNode(key)] * is_unedited(shown.content(replica, key))
+                self._source.write(replica, commands=[*edits, *deletions])
 
         self._in_owner(delete)
 

@@ -26,6 +26,7 @@ from crdt.graph.ancestry import (
     version_tag,
     with_ancestry,
 )
+from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.origin import became, is_erased, item_tag, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -40,7 +41,7 @@ from crdt.store.sources.notes_folders import (
     read_content,
 )
 from daemon.attachments.described import described_file
-from daemon.formats.markdown.notes import is_note
+from daemon.formats.markdown.notes import is_note, text_of
 from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.first_meetings import past_contents
@@ -158,17 +159,25 @@ def _follow_deletions(
 ) -> None:
     """Delete the unedited notes whose ancestors this computer knows to be deleted."""
 
-    def is_deleted(replica: Replica, ancestry: Ancestry) -> bool:
-        node = any_node(replica, ancestry.key)
+    def last_edits(
+        replica: Replica, key: NodeKey, of: Ancestry
+    ) -> list[PutBody] | None:
+        node = any_node(replica, of.key)
         if node is None or node.deleted_ms is None or became(node) is not None:
-            return False
-        tags = map(_tag_of, past_contents(replica, node.key))
-        return is_erased(node) or ancestry.versions[0] in tags
+            return None
+        if is_erased(node):
+            return []
+        contents = [*past_contents(replica, node.key)]
+        base = next((e for e in contents if _is_version(e, of.versions[0])), None)
+        if base is None:
+            return None
+        return [PutBody(key, text_of(contents[0]).body, text_tag(text_of(base).body))]
 
     for node, ancestry in heirs:
-        is_gone = folder.in_owner(partial(is_deleted, ancestry=ancestry))
-        if is_gone:
-            vault.delete_if(node.key, partial(_is_version, tag=ancestry.versions[0]))
+        edits = folder.in_owner(partial(last_edits, key=node.key, of=ancestry))
+        if edits is not None:
+            is_unedited = partial(_is_version, tag=ancestry.versions[0])
+            vault.follow_deletion(node.key, is_unedited, *edits)
 
 
 def _is_version(content: bytes, tag: str) -> bool:
