@@ -24,7 +24,11 @@ _PIECE: Final = re.compile(
     | (?P<other>.)""",
     re.VERBOSE | re.DOTALL,
 )
-_IN_SET: Final = re.compile(rf"{_ESCAPE}|\[", re.DOTALL)
+_IN_SET: Final = re.compile(
+    rf"(?P<before>-?)(?P<class>\\[dDsSwW])(?P<after>-?)|{_ESCAPE}|\[", re.DOTALL
+)
+_WITH_CR: Final = {"$": r"(?![^\r\n])", ".": r"[^\r\n]"}
+"""JavaScript also ends a line at a carriage return."""
 _RANGES: Final = {r"\d": "0-9", r"\w": "0-9A-Za-z_"}
 _ASCII_ONLY: Final = frozenset("dDwWbB")
 _SAME: Final = frozenset("sSfnrtv") | _ASCII_ONLY
@@ -79,12 +83,17 @@ def _piece(found: re.Match[str]) -> str:
         case "set" if text in {"[]", "[^]"}:
             return "(?!)" if text == "[]" else "(?s:.)"
         case "set":
-            inner = _IN_SET.sub(
-                lambda each: _RANGES.get(each[0]) or _escape(each[0]), found["set"]
-            )
-            return f"[{inner}]"
+            return f"[{_IN_SET.sub(_in_set, found['set'])}]"
         case _:
-            return _escape(text) if text in "{}" else text
+            return _escape(text) if text in "{}" else _WITH_CR.get(text, text)
+
+
+def _in_set(found: re.Match[str]) -> str:
+    if not found["class"]:
+        return _escape(found[0])
+    # Beside a class such as `\w`, a hyphen makes no range.
+    before, after = (found[side] and r"\-" for side in ("before", "after"))
+    return before + _RANGES.get(found["class"], found["class"]) + after
 
 
 def _escape(text: str) -> str:
