@@ -218,9 +218,8 @@ def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
     number = batch.index.keys.number(key)
     before = batch.node(number)
     if before is None:
-        batch.create_node(
-            Node(key, key, key, command.metadata, DEFAULT_NETWORK, now, now, 1)
-        )
+        metadata = _patched({}, command.metadata)
+        batch.create_node(Node(key, key, key, metadata, DEFAULT_NETWORK, now, now, 1))
         return Outcome(key, is_created=True)
     metadata = _patched(before.metadata, command.metadata)
     return replace_node(batch, number, before, metadata=metadata)
