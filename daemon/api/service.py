@@ -15,6 +15,7 @@ from crdt.ids import CircleId
 from crdt.keys.identity import Identity
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
+from crdt.read_model.graph_view import GraphView
 from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
@@ -157,6 +158,8 @@ class ScopedService(ServedHome, kw_only=True):
     erasing: Erasing
     reader: GraphReader
     """For reads by key on the event loop; they take microseconds."""
+    settings_view: GraphView
+    """For the settings of vaults, on the event loop. No program's scope has them."""
     slow_reader: GraphReader
     """For all other reads, in `threads`."""
     threads: ThreadPoolExecutor

@@ -13,6 +13,7 @@ from crdt.errors import DamagedError, StoreError
 from crdt.ids import format_id
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
+from crdt.read_model.graph_view import CommittedView
 from crdt.store.database import store_errors
 from daemon.access.token_requests import TokenRequests
 from daemon.api.openapi import openapi_document
@@ -213,6 +214,7 @@ async def _open_service(
         matching=circles.matching,
         checks=circles.checkers.status,
         reader=parts.enter_context(GraphReader(database, index)),
+        settings_view=parts.enter_context(CommittedView(database, index)),
         slow_reader=store.slow_reader,
         threads=store.threads,
         events=store.events,

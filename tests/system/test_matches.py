@@ -165,6 +165,26 @@ def test_a_saved_topic_is_a_file_that_takes_later_posts(circle):
     assert len(matches(circle, "Virtual memory")) == 3
 
 
+def test_excluded_files_match_last(circle):
+    """A note that the vault excludes follows the others."""
+    root, text = vault(circle, ME), POSTED["Binary trees"]
+    (root / ".obsidian").mkdir()
+    settings = root / ".obsidian/app.json"
+
+    def order():
+        return [each["key"] for each in circle.get(ME, "matches")["items"]]
+
+    save(circle, ME, {"Binary trees": text})
+    wait_until(lambda: len(order()) > 1)
+    first = order()[0]
+    settings.write_text(json.dumps({"userIgnoreFilters": [first]}))
+    save(circle, ME, {})
+
+    wait_until(lambda: order()[-1] == first)
+    (root / "Binary trees.md").unlink()
+    settings.write_text("{}")
+
+
 def test_matches_follow_edits_and_withdrawals(circle):
     """Two people are enough."""
     save(circle, ME, {"Deadlock": "Threads wait for each other forever."})

@@ -40,7 +40,7 @@ from crdt.read_model.text_search.text_search import (
 )
 from crdt.read_model.text_search.word_forms import WordForms
 
-_LEAST_SCORE: Final = 0.001
+LEAST_SCORE: Final = 0.001
 _READ_FOR_HEADINGS: Final = 12
 
 
@@ -149,7 +149,7 @@ class Search:
                 *dict.fromkeys([e.number for e in ranked] + self._rest(page.stop))
             ]
             rest = numbers[max(page.start, len(ranked)) : page.stop]
-            shown += [(each, _LEAST_SCORE) for each in self._scored(rest)]
+            shown += [(each, LEAST_SCORE) for each in self._scored(rest)]
         complete = self._with_required([each.number for each, _ in shown])
         return [
             Hit(
@@ -262,4 +262,4 @@ class Search:
 
 
 def _score(relevance: Relevance) -> float:
-    return max(_LEAST_SCORE, (relevance.tier + min(1.0, relevance.score)) / len(Tier))
+    return max(LEAST_SCORE, (relevance.tier + min(1.0, relevance.score)) / len(Tier))

@@ -14,6 +14,7 @@ from aiohttp import web
 from crdt.ids import NodeKey
 from daemon.api.circles import match_shapes as shapes
 from daemon.api.circles.circles import circle_of
+from daemon.api.excluded_nodes import excluded_nodes
 from daemon.api.paging import page_of
 from daemon.api.post_documents import (
     chosen_circles,
@@ -60,7 +61,8 @@ async def list_circle_matches(
             by_note[match.note.key].append(match)
     posted = {each.node for each in await service.publishing.ledger.own(circle.records)}
     keys = [key for key in by_note if query.posted in (None, key in posted)]
-    keys.sort(key=lambda key: -len(by_note[key]))
+    excluded = await excluded_nodes(service)
+    keys.sort(key=lambda key: (key in excluded, -len(by_note[key])))
     page, following = page_of(keys, str, query.limit, query.cursor)
     items = [
         shapes.MatchedNoteDocument(

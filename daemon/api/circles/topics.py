@@ -14,6 +14,7 @@ from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from daemon.api.circles import match_shapes as shapes
 from daemon.api.circles.circles import circle_of
+from daemon.api.excluded_nodes import excluded_nodes
 from daemon.api.paging import page_of
 from daemon.api.post_documents import post_document
 from daemon.api.routing import Call, json_response, route
@@ -152,7 +153,8 @@ async def _save(
 async def _topics(call: Call, circle: Circle) -> "MemberTopics":
     from daemon.circles.matching.topics import member_topics
 
-    return await member_topics(call.service.matching(), call.service.bridge, circle)
+    service, excluded = call.service, await excluded_nodes(call.service)
+    return await member_topics(service.matching(), service.bridge, circle, excluded)
 
 
 async def _named(call: Call, circle: Circle) -> "MemberTopic":

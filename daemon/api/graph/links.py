@@ -3,8 +3,10 @@
 What reads notes is slow to load, so each handler loads it.
 """
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Annotated
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import islice
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from aiohttp import web
@@ -12,8 +14,10 @@ from aiohttp import web
 from crdt.graph.records import Node
 from crdt.graph.scope import EVERYTHING
 from crdt.ids import NodeKey, check_key
+from crdt.read_model.graph_reader import GraphReader
 from crdt.store.programs import Program
 from daemon.api import shapes
+from daemon.api.excluded_nodes import excluded_nodes, ranking_groups
 from daemon.api.graph.nodes import decode_cursor, documents, encode_cursor
 from daemon.api.graph.vaults import (
     foreign_files,
@@ -30,6 +34,9 @@ if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
     from daemon.notes.link_tracking.vault_links import VaultLinks
     from daemon.notes.links.names import GraphNames
+
+_MAX_PASSED_OVER: Final = 500
+"""So many excluded files may have more energy than the nodes that are suggested."""
 
 
 class MeantQuery(shapes.Request, frozen=True):
@@ -244,18 +251,21 @@ async def _shared_completions(
 
 async def _fitting(service: ScopedService, query: CompletionsQuery) -> list[Node]:
     limit, now_ms = query.limit + 1, service.wall_ms()
-    nodes = await service.search(
-        lambda reader: (
-            [
-                hit.node
-                for hit in reader.search(
-                    query.q, limit=limit, now_ms=now_ms, all_words=True, excerpts=False
-                )
-            ]
-            if query.q.strip()
-            else reader.liveliest_nodes(now_ms, limit)
-        )
-    )
+    if query.q.strip():
+        groups = await ranking_groups(service)
+
+        def find(reader: GraphReader) -> Iterator[Node]:
+            search = partial(reader.search, all_words=True, excerpts=False)
+            for scopes in groups:
+                hits = search(query.q, limit=limit, now_ms=now_ms, scopes=scopes)
+                yield from (hit.node for hit in hits)
+
+        nodes = await service.search(lambda reader: [*islice(find(reader), limit)])
+    else:
+        excluded = await excluded_nodes(service)
+        count = limit + min(len(excluded), _MAX_PASSED_OVER)
+        nodes = await service.read(lambda reader: reader.liveliest_nodes(now_ms, count))
+        nodes = sorted(nodes, key=lambda node: node.key in excluded)[:limit]
     return [node for node in nodes if node.type != "tag"]
 
 

@@ -1,27 +1,31 @@
 """Routes that search nodes, compare their meaning, and detect changes of activity."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Final, Literal, TypeAlias
 
 from aiohttp import web
+from msgspec.structs import replace
 
 from consensus.errors import EmbeddingError, NoModelError
 from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
 from crdt.errors import InvalidError
+from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
 from crdt.read_model.text_search.filters import MatchingNodes
-from crdt.read_model.text_search.hits import Hit, Similarity
+from crdt.read_model.text_search.hits import LEAST_SCORE, Hit, Similarity
 from crdt.read_model.text_search.operators import ParsedQuery, parse_query
 from crdt.read_model.text_search.plain_text import plain_text, without_pictures
 from crdt.read_model.text_search.relevance import meaning_weight
 from crdt.store.programs import Program
 from crdt.unicode_forms import normalized
 from daemon.api import shapes
+from daemon.api.excluded_nodes import ranking_groups
 from daemon.api.graph.nodes import bounds, decode_number, documents, encode_cursor
 from daemon.api.post_documents import note_matches
 from daemon.api.program_calls import check_right
@@ -37,6 +41,8 @@ VECTOR_SECONDS: Final = 60.0
 _WINDOW_MS: Final = {"h": 3_600_000, "d": 86_400_000}
 _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
+_GROUP_PLACES: Final = 100_000_000
+"""A cursor counts the places of excluded files from here."""
 _Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
 """Some hits, and whether more follow."""
 _NEAREST: Final = 60
@@ -54,7 +60,7 @@ _WEAK_MATCH: Final = 0.5
 )
 async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
     """Return the nodes that match a text by words, by meaning or by both."""
-    skip, cause = decode_number(query.cursor), None
+    group, skip = divmod(decode_number(query.cursor), _GROUP_PLACES)
     if skip > _MOST_SKIPPED:
         raise InvalidError(
             "cursor",
@@ -63,14 +69,13 @@ async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
                 "it is too far into the results; search for more words",
             ),
         )
-    page = range(skip, skip + query.limit + 1)  # one more tells whether there are more
     parsed = await _parsed(call, query)
     scopes, meaning = await _scopes(call, query, parsed), call.service.meaning
     has_text = parsed.has_plain_words or bool(parsed.text)
-    question = None
+    question = cause = None
     if query.mode == "vector" and has_text:
         question = await meaning.question(parsed.text, query.wait or VECTOR_SECONDS)
-        hits = await _by_meaning(call, query, question, scopes, page)
+        find = partial(_by_meaning, call, query, question)
     else:
         if query.mode == "hybrid" and has_text:
             try:
@@ -79,9 +84,18 @@ async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
                 )
             except EmbeddingError as error:
                 cause = str(error) if meaning.is_on else None
-        hits = await _ranked(call, query, parsed, question, scopes=scopes, page=page)
-    items, has_more = hits
-    following = encode_cursor(str(page[-1])) if has_more else None
+        find = partial(_ranked, call, query, parsed, question)
+    items: list[shapes.SearchHit] = []
+    following = None
+    for at, ranked in [*enumerate(await ranking_groups(call.service))][group:]:
+        # One more tells whether there are more.
+        page = range(skip, skip + query.limit - len(items) + 1)
+        hits, has_more = await find(scopes=[*scopes, *ranked], page=page)
+        items += (replace(each, score=LEAST_SCORE) for each in hits) if at else hits
+        if has_more:
+            following = encode_cursor(str(at * _GROUP_PLACES + page[-1]))
+            break
+        skip = 0
     remarks = [parsed.remark, _cut_short(scopes, by_meaning=question is not None)]
     remark = join_messages([each for each in remarks if each]) or None
     return json_response(shapes.SearchList(items, following, cause, remark))
@@ -98,12 +112,16 @@ async def get_resonant(call: ScopedCall, query: shapes.ResonantQuery) -> web.Res
     """Return the nodes closest in meaning to a node, the closest first."""
     if query.circle is not None:
         return json_response(await _resonant_posts(call, query))
-    found = await call.service.meaning.resonant(
-        call.path["key"],
-        query.limit,
-        query.threshold,
-        NodeScope.of(network=query.network),
-    )
+    found = list[tuple[Node, float]]()
+    for ranked in await ranking_groups(call.service):
+        if len(found) < query.limit:
+            found += await call.service.meaning.resonant(
+                call.path["key"],
+                query.limit - len(found),
+                query.threshold,
+                NodeScope.of(network=query.network),
+                *ranked,
+            )
     shown = documents(call, [node for node, _ in found])
     items = [
         shapes.Resonance(each, near)
@@ -282,7 +300,7 @@ async def _by_meaning(
     nearest = await call.service.meaning.find(question, page.stop, *scopes)
     least = _threshold(query, question)
     found = [each for each in nearest if each.resonance >= least][page.start :]
-    similar = found[: query.limit]
+    similar = found[: len(page) - 1]
     passages = await _passages(call, question, similar)
     shown = documents(call, [each.node for each in similar])
     hits = [
@@ -348,7 +366,7 @@ async def _ranked(
             similarity=similarity,
         )
     )
-    hits = {hit.node.key: hit for hit in found[: query.limit]}
+    hits = {hit.node.key: hit for hit in found[: len(page) - 1]}
     close = {
         e.node.key: e for e in nearest if e.resonance >= least and e.node.key in hits
     }

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Final
 
 import msgspec
@@ -86,9 +86,12 @@ class MemberTopics(msgspec.Struct, frozen=True):
 
 
 async def member_topics(
-    matching: Matching, bridge: Bridge, circle: Circle
+    matching: Matching, bridge: Bridge, circle: Circle, excluded: Container[NodeKey]
 ) -> MemberTopics:
-    """Return the present topics. Without the model, only posted notes are known."""
+    """Return the present topics. Without the model, only posted notes are known.
+
+    Of the own notes that match a topic, those in `excluded` come last.
+    """
     nodes = (await bridge.refresh(circle)).result.nodes
     posts, compared = await matching.posts(circle), await matching.compared(circle)
     notes, me = await matching.notes.notes(), circle.records.author
@@ -103,7 +106,8 @@ async def member_topics(
             [by_id[e] for e in node.members if e in by_id], node.representatives
         )
         keys = bridge.placement.linked(circle.id, node.key)
-        keys += (key for post in own for key in matched[post.id])
+        matching_keys = (key for post in own for key in matched[post.id])
+        keys += sorted(matching_keys, key=lambda key: key in excluded)
         topics.append(
             MemberTopic(
                 node.key,
