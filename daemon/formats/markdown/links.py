@@ -17,11 +17,11 @@ import msgspec
 
 from crdt.unicode_forms import normalized
 from daemon.formats.markdown.parse_cache import ParseCache
+from daemon.formats.markdown.parsed_text import parse
 from daemon.formats.markdown.passages import (
     HTML_TAG,
     leading_lines,
     may_have_top_headings,
-    part,
     reference_name,
 )
 
@@ -127,8 +127,8 @@ def leading_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> str:
     start = "" if _is_plain(body) else leading_lines(body)
     if not start:
         return ""
-    passages = part(start, has_indented_code=not _is_outline(body, dialect))
-    return (passages.heading or "") if passages.begins_with_heading else ""
+    parsed = parse(start, has_indented_code=has_indented_code(body, dialect))
+    return (parsed.passages.heading or "") if parsed.begins_with_title else ""
 
 
 def is_only_top_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> bool:
@@ -140,12 +140,14 @@ def _is_plain(body: str) -> bool:
     return not ("#" in body or "[" in body or "\n=" in body or "\n-" in body)
 
 
-def _is_outline(body: str, dialect: Dialect) -> bool:
-    return dialect is Dialect.LOGSEQ and _OUTLINE.search(body) is not None
+def has_indented_code(body: str, dialect: Dialect) -> bool:
+    """Whether indented lines of a text are code, not the blocks of an outline."""
+    return dialect is not Dialect.LOGSEQ or _OUTLINE.search(body) is None
 
 
 def _parse(body: str, dialect: Dialect) -> FoundLinks:
-    passages = part(body, has_indented_code=not _is_outline(body, dialect))
+    parsed = parse(body, has_indented_code=has_indented_code(body, dialect))
+    passages = parsed.passages
     links: list[MarkdownLink] = []
     tags: dict[str, None] = {}
     for text in passages.texts:
@@ -155,7 +157,7 @@ def _parse(body: str, dialect: Dialect) -> FoundLinks:
             _Search(text, passages.definitions, links, tags, dialect).run()
         elif "[[" in text:
             links += wiki_links(text, dialect)
-    has_title = passages.begins_with_heading and passages.top_headings == 1
+    has_title = parsed.begins_with_title and passages.top_headings == 1
     return FoundLinks(passages.heading, Counter(links), list(tags), has_title)
 
 

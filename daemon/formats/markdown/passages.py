@@ -3,27 +3,17 @@
 A passage is a paragraph, a heading or a cell of a table. What an editor does not show
 as text is left out: code, HTML, and formulas that take whole lines. The comments of
 Obsidian, between `%%`, are text: it finds links in them.
-
-The blocks are those of CommonMark, found by markdown-it-py. Its rule for tables stays
-off, because it would cut `[[a|b]]`.
 """
 
 import re
-from functools import cache
-from itertools import islice, pairwise
+from itertools import islice
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 
 if TYPE_CHECKING:
-    from markdown_it import MarkdownIt
-    from markdown_it.rules_block import StateBlock
     from markdown_it.token import Token
 
-_MAX_NESTING: Final = 100
-_PROSE: Final = re.compile(r"\n\n(?:[^\W\d_][^\n\r\[#$>]*+\n\n)++")
-"""Paragraphs without a link, a tag or the end of a block: most of a note. One letter
-can stand for them, and the parser takes time for each one."""
 _BLANK_LINES: Final = re.compile(r"\A(?:[ \t]*+[\r\n])++")
 _TOP_HEADING: Final = re.compile(
     r"(?:\A|[\r\n])[ \t]*+(?:#(?![^ \t\r\n])[^\r\n]*+|=++[ \t]*+(?![^\r\n]))"
@@ -51,19 +41,24 @@ class Passages(msgspec.Struct):
     """The first heading, without its marks."""
     top_headings: int = 0
     """How many headings have the first level, outside of lists and quotes."""
-    begins_with_heading: bool = False
-    """Whether one of these stands before all else."""
     definitions: dict[str, str] = {}
     """Targets of reference definitions, `[name]: target`, by their names."""
 
+    def add(self, opening: "Token", text: str) -> None:
+        """Add the text of a paragraph or heading, which a token has opened."""
+        # With several lines it is more likely a paragraph with a rule below it.
+        if opening.type != "heading_open" or "\n" in text:
+            _add_paragraph(self, text)
+        elif text:
+            _add_heading(self, opening, text)
 
-def part(body: str, *, has_indented_code: bool = True) -> Passages:
-    """Return the passages of `body`, in their order, without plain prose."""
-    found = Passages()
-    body = _PROSE.sub("\n\nx\n\n", _BLANK_LINES.sub("", body))
-    parser = _parser(has_indented_code=has_indented_code)
-    _take(found, parser.parse(body, {"found": found}))
-    return found
+    def extend(self, following: "Passages") -> None:
+        """Add the passages of the text that follows."""
+        self.texts += following.texts
+        self.heading = self.heading or following.heading
+        self.top_headings += following.top_headings
+        for name, target in following.definitions.items():
+            self.definitions.setdefault(name, target)
 
 
 def leading_lines(body: str) -> str:
@@ -82,63 +77,9 @@ def reference_name(text: str) -> str:
     return " ".join(text.split()).casefold()
 
 
-@cache
-def _parser(*, has_indented_code: bool) -> "MarkdownIt":
-    from markdown_it import MarkdownIt  # slow, and a start does not need it
-
-    parser = MarkdownIt("commonmark", {"maxNesting": _MAX_NESTING})
-    # The rule for definitions would take footnotes, `[^1]: [[a]]`, for such.
-    parser.disable(["inline", "text_join", "reference"])
-    ends = ["paragraph", "blockquote", "list"]
-    parser.block.ruler.before("fence", "formula", _formula, {"alt": ends})
-    parser.block.ruler.before("code", "between", _between, {"alt": ["blockquote"]})
-    if not has_indented_code:
-        parser.disable("code")
-    return parser
-
-
-def _between(state: "StateBlock", _line: int, _end: int, silent: bool) -> bool:  # noqa: FBT001
-    """Take the tokens before each block: a million of them would need a gigabyte.
-
-    It also ends a quote at the first line without `>`. Else each quote would look at
-    all lines up to a blank one, which takes quadratic time.
-    """
-    if not silent:
-        _take(state.env["found"], state.tokens)
-        state.tokens.clear()
-    return silent
-
-
-def _formula(state: "StateBlock", line: int, end: int, silent: bool) -> bool:  # noqa: FBT001
-    """Pass over lines between `$$`; as with a fence, the last ones may lack."""
-
-    def text(at: int) -> str:
-        return state.src[state.bMarks[at] + state.tShift[at] : state.eMarks[at]]
-
-    first = text(line)
-    if not first.startswith("$$") or "$$" in first[2:] or state.is_code_block(line):
-        return False
-    if not silent:
-        line += 1
-        while line < end and (
-            state.isEmpty(line) or state.sCount[line] >= state.blkIndent
-        ):
-            line += 1
-            if text(line - 1).rstrip().endswith("$$"):
-                break
-        state.line = line
-    return True
-
-
-def _take(found: Passages, tokens: "list[Token]") -> None:
-    for before, token in pairwise(tokens):
-        if token.type != "inline":
-            continue
-        # With several lines it is more likely a paragraph with a rule below it.
-        if before.type != "heading_open" or "\n" in token.content:
-            _add_paragraph(found, token.content)
-        elif token.content:
-            _add_heading(found, before, token.content)
+def begins_table(header: str, below: str) -> bool:
+    """Whether two lines, without their indentation, are the first ones of a table."""
+    return "|" in header and _UNDER_HEADER.match(below) is not None
 
 
 def _add_heading(found: Passages, opening: "Token", text: str) -> None:
@@ -146,7 +87,6 @@ def _add_heading(found: Passages, opening: "Token", text: str) -> None:
     found.heading = found.heading or text
     if opening.tag == "h1" and opening.level == 0:
         found.top_headings += 1
-        found.begins_with_heading |= opening.map is not None and opening.map[0] == 0
 
 
 def _add_paragraph(found: Passages, text: str) -> None:
@@ -160,7 +100,7 @@ def _add_paragraph(found: Passages, text: str) -> None:
         name = reference_name(definition[1])
         found.definitions.setdefault(name, definition[2] or definition[3])
         at += 1
-    if at + 1 < len(lines) and "|" in lines[at] and _UNDER_HEADER.match(lines[at + 1]):
+    if at + 1 < len(lines) and begins_table(lines[at], lines[at + 1]):
         while at < len(lines) and "|" in lines[at]:
             found.texts += _CELL.findall(lines[at])
             at += 1
