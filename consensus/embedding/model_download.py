@@ -7,12 +7,15 @@ Rules of this file:
 
 import errno
 import shutil
+import time
 import urllib.request
 from collections.abc import Callable, Mapping
+from contextlib import suppress
+from email.utils import mktime_tz, parsedate_tz
 from http import HTTPStatus
 from http.client import HTTPException, HTTPResponse
 from pathlib import Path
-from typing import Final
+from typing import Final, TypeAlias
 from urllib.error import HTTPError
 
 from consensus.embedding import model_folder
@@ -29,6 +32,13 @@ HUB_VARIABLE: Final = "HF_ENDPOINT"
 _CHUNK_BYTES: Final = 1024 * 1024
 _TIMEOUT_SECONDS: Final = 30
 _NOT_WRITABLE: Final = {errno.EACCES, errno.EDQUOT, errno.ENOSPC, errno.EROFS}
+_BUSY: Final = {HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE}
+_MAX_RETRIES: Final = 4
+_MAX_WAIT_SECONDS: Final = 300
+"""For all retries of one file together."""
+
+Wait: TypeAlias = Callable[[float], bool | None]
+"""Waits for so many seconds; returns True if the download was cancelled meanwhile."""
 
 
 class DownloadError(FractalityError):
@@ -40,11 +50,13 @@ def download_model(
     environment: Mapping[str, str],
     progress: Callable[[int], None],
     place: Path | None = None,
+    wait: Wait = time.sleep,
 ) -> Path:
     """Return the folder of a model, after downloading what is not there yet.
 
     `progress` is told the number of further bytes that are there. `place` is a folder
-    for models, if it is not the person's. Raises `DownloadError`.
+    for models, if it is not the person's. A busy hub is asked again after the time in
+    its `Retry-After`. Raises `DownloadError`.
     """
     hub = (environment.get(HUB_VARIABLE) or HUB).rstrip("/")
     found = published_folder(model) if place is None else place / model.name
@@ -64,7 +76,7 @@ def download_model(
         with folder.with_name(f"{model.name}.lock").open("wb") as lock:
             platform.lock(lock.fileno(), wait=True)  # a command and the daemon may ask
             if not _is_complete(folder, model):
-                _complete(folder, model, hub, progress)
+                _complete(folder, model, hub, progress, wait)
     except (OSError, HTTPException, ValueError) as error:
         message = Message(
             "model.download_failed",
@@ -82,7 +94,6 @@ def download_model(
 
 def _advice(error: Exception, folder: Path) -> str:
     if isinstance(error, HTTPError):
-        error.close()
         return Message(
             "model.download_refused", "The hub refuses it now, so try again later"
         )
@@ -100,7 +111,11 @@ def _is_complete(folder: Path, model: PublishedModel) -> bool:
 
 
 def _complete(
-    folder: Path, model: PublishedModel, hub: str, progress: Callable[[int], None]
+    folder: Path,
+    model: PublishedModel,
+    hub: str,
+    progress: Callable[[int], None],
+    wait: Wait,
 ) -> None:
     unfinished = folder.with_name(f"{folder.name}.unfinished")
     if folder.exists():
@@ -109,7 +124,7 @@ def _complete(
         _remove_damaged(unfinished, model)
     for name, file in model.files.items():
         url = f"{hub}/{model.repository}/resolve/{model.revision}/{name}"
-        _download(url, unfinished / name, file, progress)
+        _download(url, unfinished / name, file, progress, wait)
     platform.patiently(lambda: unfinished.rename(folder))
 
 
@@ -120,7 +135,11 @@ def _remove_damaged(folder: Path, model: PublishedModel) -> None:
 
 
 def _download(
-    url: str, path: Path, file: PublishedFile, progress: Callable[[int], None]
+    url: str,
+    path: Path,
+    file: PublishedFile,
+    progress: Callable[[int], None],
+    wait: Wait,
 ) -> None:
     """Download a file, or the rest of it. Raises `OSError` or `HTTPException`."""
     path.parent.mkdir(parents=True, exist_ok=True)
@@ -130,9 +149,7 @@ def _download(
         request = urllib.request.Request(  # noqa: S310  # a person named this hub
             url, headers={"Range": f"bytes={size}-"}
         )
-        with urllib.request.urlopen(  # noqa: S310  # see above
-            request, timeout=_TIMEOUT_SECONDS, context=client_context()
-        ) as response:
+        with _open_with_retries(request, wait) as response:
             _refuse_page(response)
             is_rest = response.status == HTTPStatus.PARTIAL_CONTENT
             progress(0 if is_rest else -size)
@@ -153,6 +170,46 @@ def _download(
             name=path.name,
         )
         raise OSError(message)
+
+
+def _open_with_retries(request: urllib.request.Request, wait: Wait) -> HTTPResponse:
+    retries, waited = 0, 0.0
+    while True:
+        try:
+            response: HTTPResponse = urllib.request.urlopen(  # noqa: S310  # the hub
+                request, timeout=_TIMEOUT_SECONDS, context=client_context()
+            )
+        except HTTPError as error:
+            error.close()
+            seconds = _retry_seconds(error)
+            if seconds is None:
+                raise
+            retries, waited = retries + 1, waited + seconds
+            if retries > _MAX_RETRIES or waited > _MAX_WAIT_SECONDS or wait(seconds):
+                raise
+        else:
+            return response
+
+
+def _retry_seconds(error: HTTPError) -> float | None:
+    """Return the delay in a busy hub's `Retry-After`, or None if it names none."""
+    if error.code not in _BUSY:
+        return None
+    given = error.headers.get("Retry-After", "").strip()
+    if given.isdecimal():
+        return max(float(given), 1)
+    if (then := _http_time(given)) is None:
+        return None
+    # This computer's clock may differ from the hub's.
+    now = _http_time(error.headers.get("Date", "")) or time.time()
+    return max(then - now, 1)
+
+
+def _http_time(date: str) -> int | None:
+    with suppress(ValueError, OverflowError):
+        if parts := parsedate_tz(date):
+            return mktime_tz(parts)
+    return None
 
 
 def _refuse_page(response: HTTPResponse) -> None:

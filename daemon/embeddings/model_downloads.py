@@ -50,6 +50,7 @@ class ModelDownloads:
         self._running: dict[str, asyncio.Task[None]] = {}
         self._downloaded: dict[str, int] = {}
         self._causes: dict[str, str] = {}
+        self._closed = threading.Event()
 
     def states(self) -> list[ModelState]:
         """Return the state of each published model."""
@@ -87,6 +88,7 @@ class ModelDownloads:
 
     async def close(self) -> None:
         """Wait for no download any more. A later one goes on with what has come."""
+        self._closed.set()
         tasks = list(self._running.values())
         for task in tasks:
             task.cancel()
@@ -112,7 +114,7 @@ class ModelDownloads:
             self._downloaded[model.name] += more
 
         try:
-            download_model(model, self._environment, count)
+            download_model(model, self._environment, count, wait=self._closed.wait)
         except Exception as error:  # noqa: BLE001  # raised again in `_run`
             done.set_exception(error)
         else:

@@ -1,10 +1,11 @@
 """A model comes complete and unchanged, or not at all."""
 
+import asyncio
 import hashlib
+import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from threading import Thread
 from typing import Final
 
 import pytest
@@ -12,11 +13,14 @@ import pytest
 from consensus.embedding import model_folder
 from consensus.embedding.model_download import DownloadError, download_model
 from consensus.embedding.published_models import (
+    PUBLISHED,
     TOKENIZER,
     WEIGHTS,
     PublishedFile,
     PublishedModel,
 )
+from daemon.embeddings.model_downloads import ModelDownloads
+from tests.support.daemons.daemons import wait_until
 
 CONFIG: Final = "config.json"
 CONTENT: Final = {
@@ -48,6 +52,8 @@ class Hub(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), HubHandler)
         self.asked: list[tuple[str, str | None]] = []
+        self.refusals: list[tuple[int, str]] = []
+        """The status and `Retry-After` of the next answers."""
 
     @property
     def environment(self) -> dict[str, str]:
@@ -62,6 +68,13 @@ class HubHandler(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         asked_range = self.headers["Range"]
         self.server.asked.append((self.requestline.split()[1], asked_range))
+        if self.server.refusals:
+            status, retry_after = self.server.refusals.pop(0)
+            self.send_response_only(status)
+            self.send_header("Date", "Sun, 06 Nov 1994 08:49:00 GMT")
+            self.send_header("Retry-After", retry_after)
+            self.end_headers()
+            return
         if self.server.page_status is not None:
             self.send_response(self.server.page_status)
             self.send_header("Content-Type", "text/html")
@@ -84,7 +97,7 @@ def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hub]:
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
     monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
     with Hub() as server:
-        thread = Thread(target=server.serve_forever)
+        thread = threading.Thread(target=server.serve_forever)
         thread.start()
         yield server
         server.shutdown()
@@ -175,6 +188,68 @@ def test_a_page_instead_of_the_file_spoils_nothing(hub, status, said):
 
     assert hub.asked[0][1] == "bytes=1000-"
     assert (told[0], sum(told)) == (1_000, MODEL.size)
+
+
+@pytest.mark.parametrize(
+    ("refusals", "seconds"),
+    [
+        ([(429, "7"), (503, "0")], [7, 1]),
+        ([(503, "Sun, 06 Nov 1994 08:49:37 GMT")], [37]),
+        ([(429, "Sunday, 06-Nov-94 08:50:00 GMT")], [60]),
+        ([(429, "Sun Nov  6 08:49:05 1994")], [5]),
+        ([(429, "Sat, 05 Nov 1994 08:49:37 GMT")], [1]),
+    ],
+)
+def test_a_busy_hub_is_asked_again(hub, refusals, seconds):
+    """After the time that it names, by its own clock; no byte counts twice."""
+    hub.ends_after = 1_000
+    with pytest.raises(DownloadError):
+        download_model(MODEL, hub.environment, lambda _: None)
+    hub.ends_after, hub.refusals, told, waits = None, [*refusals], [], []
+
+    folder = download_model(MODEL, hub.environment, told.append, wait=waits.append)
+
+    assert (waits, sum(told)) == (seconds, MODEL.size)
+    assert model_folder.folder_tag(folder) == MODEL.tag
+
+
+@pytest.mark.parametrize(
+    ("refusal", "seconds"),
+    [
+        ((429, "2"), [2] * 4),
+        ((429, "200"), [200]),
+        ((429, "9" * 5000), []),
+        ((429, "-1"), []),
+        ((503, "Sun, 06 Nov 99999 08:49:37 GMT"), []),
+        ((403, "2"), []),
+    ],
+)
+def test_retries_are_bounded(hub, refusal, seconds):
+    """In number and in time; other errors and unreadable delays get none."""
+    hub.refusals, waits = [refusal] * 9, []
+
+    with pytest.raises(DownloadError, match="try again later"):
+        download_model(MODEL, hub.environment, lambda _: None, wait=waits.append)
+
+    assert (waits, len(hub.asked)) == (seconds, len(seconds) + 1)
+
+
+def test_the_end_of_the_daemon_cancels_a_retry(hub, monkeypatch):
+    """The download's thread ends without asking the hub again."""
+    monkeypatch.setitem(PUBLISHED, MODEL.name, MODEL)
+    hub.refusals = [(429, "250")]
+
+    async def begin_and_close():
+        downloads = ModelDownloads(hub.environment, lambda: None, asyncio.Event().wait)
+        downloads.begin(MODEL.name)
+        await asyncio.to_thread(wait_until, lambda: hub.asked)
+        await downloads.close()
+
+    before = set(threading.enumerate())
+    asyncio.run(begin_and_close())
+
+    wait_until(lambda: set(threading.enumerate()) <= before)
+    assert len(hub.asked) == 1
 
 
 def test_the_address_of_another_hub_is_checked(hub):
