@@ -2,8 +2,12 @@
 
 import gzip
 import io
+import json
 import zipfile
 
+import pytest
+
+from daemon.api.pasting import MAX_HTML_BYTES
 from tests.support.daemons.daemons import node_path
 from tests.support.replicas.app_exports import (
     enex,
@@ -86,6 +90,46 @@ def test_a_textpack_without_a_folder_is_named_after_its_file(daemon):
     )
 
     assert daemon.api.get(node_path("text"))["label"] == "Trip"
+
+
+@pytest.mark.parametrize(
+    ("top", "info", "named"),
+    [
+        ("", '{"version": 2, "type": "net.daringfireball.markdown"}', None),
+        ("Hike.textbundle/", '{"version": 2, "net.bear": {"pinned": 1}}', "net.bear"),
+        ("", "[", "info.json"),
+    ],
+)
+def test_the_info_of_a_textpack_is_no_attachment(daemon, top, info, named):
+    """Fields of an app are named; an asset with the same name is kept."""
+    files = {"info.json": info, "text.md": "Socks", "assets/info.json": "{}"}
+    content = zipped({top + name: each for name, each in files.items()})
+
+    answer = imported(
+        daemon, content, "application/zip", format="markdown", file="Hike.textpack"
+    )
+
+    keys = [each["key"] for each in daemon.api.get("/v1/nodes", limit=1000)["items"]]
+    infos = [each for each in keys if each.endswith("info.json")]
+    assert infos
+    assert all(each.endswith("assets/info.json") for each in infos)
+    assert (f"{named} (1)" in str(answer)) == bool(named)
+    assert "version" not in str(answer)
+
+
+def test_html_is_converted_up_to_its_limit(daemon):
+    """Remarks have codes, and bytes that are not UTF-8 do no harm."""
+
+    def converted(content):
+        return daemon.api.request("POST", "/v1/html-to-markdown", content=content)
+
+    answer = json.loads(converted(b"<b>a\xff</b><img src=cid:1>").content)
+
+    assert answer["markdown"] == "**a\ufffd**"
+    assert answer["messages"]["remarks/0"]["code"] == "paste.dropped_pictures"
+    assert converted(b" " * MAX_HTML_BYTES).status == 200
+    assert converted(b" " * (MAX_HTML_BYTES + 1)).status == 413
+    assert converted(b"<br>" * 250_001).status == 422
 
 
 def test_the_answer_names_what_was_not_converted(daemon):

@@ -1,7 +1,8 @@
 """Finds out from which program the files of an import are, and converts them.
 
 The files come as a stream, in any order. Rules:
-1. Beside a Markdown note, every other file is an attachment.
+1. Beside a Markdown note, every other file is an attachment, except the `info.json` of
+   a TextBundle.
 2. Until such a note comes, files that may be notes wait in memory, and attachments are
    stored without nodes. So an import that finds no note has changed nothing.
 """
@@ -35,7 +36,7 @@ from daemon.formats.note_apps.google_keep import (
     keep_note,
 )
 from daemon.formats.note_apps.simplenote import convert_simplenote
-from daemon.formats.note_apps.titles import with_title
+from daemon.formats.note_apps.titles import path_in_bundle, with_title
 from daemon.formats.records import KeepFile, KnownNotes, RecordFailure
 from daemon.formats.tar import ArchivedFile, StreamedFile
 from fractality_client.messages import Message, message_of
@@ -45,6 +46,15 @@ ENEX: Final = ".enex"
 _PAGES: Final = (".html", ".htm", ".xhtml")
 _TEXT: Final = ".txt"
 _MAY_BE_NOTES: Final = (*_PAGES, _TEXT, ".json")
+_BUNDLE_INFO: Final = ".textbundle/info.json"
+_BUNDLE_FIELDS: Final = (
+    "version",
+    "type",
+    "transient",
+    "creatorIdentifier",
+    "creatorURL",
+)
+"""These describe the container, and say nothing about its note."""
 _TAKEOUT_INDEX: Final = b'class="service-formats'
 
 
@@ -160,7 +170,10 @@ class NoteFinder:
             file.size <= MAX_NOTE_BYTES and file.path not in self._options.synced
         )
         is_resource = self._is_resource(file.path)
-        if suffix in OTHER_SUFFIXES and may_be_note and not is_resource:
+        bundled = path_in_bundle(file.path, self._options.name)
+        if may_be_note and bundled.lower().endswith(_BUNDLE_INFO):
+            self._take_bundle_info(file)
+        elif suffix in OTHER_SUFFIXES and may_be_note and not is_resource:
             self._markdown.append(self._held(file))
         elif self._has_markdown and not is_resource:
             self._attached.add(file.path)
@@ -173,6 +186,15 @@ class NoteFinder:
             conversion.store(file.path, file.chunks)
             if not is_resource:
                 self._attached.add(file.path)
+
+    def _take_bundle_info(self, file: StreamedFile) -> None:
+        """Name the fields that an app has added to a TextBundle's `info.json`."""
+        try:
+            fields = msgspec.json.decode(b"".join(file.chunks), type=dict[str, object])
+        except (msgspec.DecodeError, UnicodeError, RecursionError):
+            self._conversion.unconverted.add("info.json")
+        else:
+            self._conversion.unconverted.add_fields(fields, _BUNDLE_FIELDS)
 
     def _is_resource(self, path: str) -> bool:
         """Whether a file is an attachment of Joplin, whatever its suffix."""

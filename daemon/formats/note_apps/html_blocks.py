@@ -10,6 +10,8 @@ _CODE_BLOCKS: Final = (
     ' div[style*=monospace]:is([style*="white-space:pre"], [style*="white-space: pre"])'
 )
 _LANGUAGE: Final = re.compile(r"(?:codeblock|syntax)Language:\s*([\w+#-]+)\s*(?:;|$)")
+_WORD_LEVEL: Final = re.compile(r"mso-list:\s*l\d+ level([1-9])")
+_WORD_NUMBER: Final = re.compile(r"(\d{1,9})[.)]")
 
 
 def fit_code(page: Document) -> None:
@@ -58,6 +60,36 @@ def fit_notion_blocks(page: Document) -> None:
         if each.tag == "ul" or _start(each) == _start(before) + count:
             counts[before] = count + len(each.select(":scope > li"))
             before.extend([*each.extract().children])
+
+
+def fit_word_lists(page: Document) -> None:
+    """Word has a paragraph for each item, which begins with its bullet or number."""
+    lists: dict[int, Element] = {}  # the open ones, by their level
+    for item in page.select('p[style*="mso-list"]'):
+        level = _WORD_LEVEL.search(item.attr("style") or "")
+        mark = item.select_one('[style*="mso-list:Ignore"]')
+        if level is None or mark is None:
+            continue
+        sign = mark.text.strip()
+        number = _WORD_NUMBER.fullmatch(sign)
+        if number or len(sign) == 1:  # Markdown has no numbers such as `a)` or `1.2`
+            mark.extract()
+        depth, tag = int(level[1]), "ol" if number else "ul"
+        if lists and previous_content(item) != lists[min(lists)]:
+            lists = {}
+        lists = {at: each for at, each in lists.items() if at <= depth}
+        if depth not in lists or lists[depth].tag != tag:
+            lists.pop(depth, None)
+            opened = Element(tag, {"start": number[1]} if number else {})
+            if lists and isinstance(parent := lists[max(lists)][-1], Element):
+                parent.append(opened)
+            else:
+                item.insert_before(opened)
+            lists[depth] = opened
+        while isinstance(blank := item.next_sibling, Text) and not blank.data.strip():
+            blank.extract()  # or each later item would pass over all of them
+        item.tag = "li"
+        lists[depth].append(item.extract())
 
 
 def _start(numbered: Element) -> int:

@@ -15,7 +15,6 @@ _CONVERTED: Final = """
     section article aside header footer main nav address figure figcaption details
     summary dialog form noscript picture source label button span font small big tt var
     cite dfn time data bdi nobr wbr abbr acronym ruby rb link meta title base en-note
-    o:p
 """
 """Markdown has the same, or their text is all that they say."""
 _COUNTED_AS_OBJECTS: Final = "canvas select option optgroup"
@@ -50,6 +49,9 @@ def fit_elements(page: Document) -> None:
     """Put into the text what only an attribute or a position says."""
     for each in page.select(", ".join(_SAME_AS)):
         each.tag = _SAME_AS[each.tag]
+    # Google Docs puts all text into this `b`, and Word ends each paragraph with `o:p`.
+    for each in page.select(r"b[id^=docs-internal-guid], o\:p"):
+        each.unwrap()
     for each in page.select("rp"):
         each.extract()
     for each in page.select("rt"):  # the reading of the characters before it

@@ -23,6 +23,7 @@ from daemon.formats.note_apps.converted_notes import ConvertedNote
 from daemon.formats.note_apps.html_blocks import (
     fit_code,
     fit_notion_blocks,
+    fit_word_lists,
     previous_content,
 )
 from daemon.formats.note_apps.html_elements import count_unconverted, fit_elements
@@ -134,11 +135,12 @@ def markdown_of(
         title = each.select_one(":scope > title")
         words = each.attr("aria-label") if title is None else title.text
         each.replace_with(Text(words or ""))
-    _link_media(page)
+    link_media(page)
     fit_elements(page)
     count_unconverted(page, conversion.unconverted)
     _resolve_addresses(page, note, conversion, resolve)
     fit_code(page)
+    fit_word_lists(page)
     fit_notion_blocks(page)
     fit_tables(page)
     for each in page.select("div, p"):
@@ -216,7 +218,7 @@ def _web_address(address: str, note: ConvertedNote) -> str:
     return "" if address.startswith("/") else address
 
 
-def _link_media(page: Document) -> None:
+def link_media(page: Document) -> None:
     """Turn players and frames into links; Markdown has nothing else for them."""
     for each in page.select("audio, video, embed, iframe, object"):
         source = each.select_one("source[src]")

@@ -17,16 +17,18 @@ UNTITLED_PATH: Final = re.compile(
 BUNDLES: Final = (".textbundle", ".textpack")
 
 
+def path_in_bundle(path: str, imported: str) -> str:
+    """Return a file's path, with a `.textbundle` folder if the whole import is one."""
+    stem, suffix = posixpath.splitext(imported.replace("\\", "/").rstrip("/"))
+    return f"{stem}.textbundle/{path}" if suffix.lower() in BUNDLES else path
+
+
 def with_title(file: ArchivedFile, imported: str = "") -> ArchivedFile:
     """Return a note with a `title`, if it would be labelled by such a file name.
 
     `imported` is the name of the whole folder or archive, which may be one TextBundle.
     """
-    stem, suffix = posixpath.splitext(imported.replace("\\", "/").rstrip("/"))
-    is_bundle = file.path == "text.md" and suffix.lower() in BUNDLES
-    found = UNTITLED_PATH.search(
-        f"{stem}.textbundle/text.md" if is_bundle else file.path
-    )
+    found = UNTITLED_PATH.search(path_in_bundle(file.path, imported))
     if found is None:
         return file
     with suppress(InvalidError, UnicodeError):  # reported when the note is read
