@@ -20,7 +20,7 @@ import viewerStyles from "../viewers/viewers.css" with { type: "text" };
 import { cursors } from "./cursors.ts";
 import { borrowHistory } from "./history/kept_histories.ts";
 import { keepPosition, returnTo } from "./history/positions.ts";
-import type { UndoHistory } from "./history/undo_history.ts";
+import { UndoHistory } from "./history/undo_history.ts";
 import { undoing } from "./history/undoing.ts";
 import htmlStyles from "./html/html.css" with { type: "text" };
 import { openKeptText } from "./kept_text.ts";
@@ -153,7 +153,8 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Omit<
       lineEnds,
       wholeCharacters,
       middleClick,
-      history ? [undoing(history), yCollab(text, null, { undoManager: false })] : yCollab(text, null),
+      undoing(history ?? new UndoHistory(Text.of(text.toString().split("\n"))), history !== undefined),
+      yCollab(text, null, { undoManager: false }),
       cursors(text, awareness, space.value?.me ?? null),
       completions(key, isDendron),
       tooltips({ tooltipSpace: spaceOf }),

@@ -35,6 +35,16 @@ export function tell(text: string, action?: Action): void {
   fade();
 }
 
+/** Shows a notice as soon as the line no longer says that the daemon is away. */
+export function tellWhenReachable(text: string): void {
+  const stop = isReachable.subscribe((isThere) => {
+    if (isThere || abilities.canWorkOffline) {
+      tell(text);
+      queueMicrotask(() => stop());
+    }
+  });
+}
+
 /** Says that a part of the web app could not be loaded, and offers a reload. */
 export function tellNotLoaded(): void {
   tell(texts.shell.notLoaded, { name: texts.shell.reload, run: () => location.reload() });

@@ -953,6 +953,8 @@ export const later: LaterTexts = {
     renewed: "Der Text der Notiz wurde inzwischen neu aufgebaut.",
     refused: "Fractality hat die Änderung abgelehnt. Vielleicht ist die Notiz zu lang.",
     tooLong: "Nichts eingefügt: Eine Notiz darf höchstens 4 MiB groß sein.",
+    pastedPlain: "Als reiner Text eingefügt, ohne Formatierung. Prüfe Potenzen, Brüche und Formeln.",
+    pastedTooLarge: "Als reiner Text eingefügt: Der formatierte Text ist größer als 4 MiB. Füge ihn in Teilen ein, um die Formatierung zu behalten.",
     done: "Erledigt",
     table: "Tabelle",
     tabLeaves: "Tab verlässt jetzt den Editor. Escape schließt die Notiz.",
@@ -2576,6 +2578,7 @@ export const messages: MessageTable = {
   "pairing_code.other_link": "Das ist ein Link, aber keiner, der Geräte verbindet.",
   "pairing_code.unknown_word": "Wort {position} steht nicht in der Wortliste; schau, ob es richtig geschrieben ist.",
   "pairing_code.unreadable_link": "Dieser Link ist nicht lesbar.",
+  "paste.dropped_pictures": "Bilder, die ausgelassen wurden: {count:,}. Kopiere jedes einzeln, und füge es ein.",
   "path.not_found": "Zwischen diesen Notizen gibt es keinen Weg, oder er kostet mehr als erlaubt.",
   "path.search_stopped": "Die Suche wurde nach {count} Notizen ohne Ergebnis beendet. Versuch es mit kleinerem max_cost oder mit Notizen, die näher beieinander liegen.",
   "path_state.editor_off.fix":

@@ -951,6 +951,8 @@ export const later = {
     renewed: "The note's text was rebuilt in the meantime.",
     refused: "Fractality rejected the change. The note may be too long.",
     tooLong: "Nothing was inserted: a note can hold at most 4 MiB.",
+    pastedPlain: "Pasted as plain text, without formatting. Check powers, fractions and formulas.",
+    pastedTooLarge: "Pasted as plain text: the formatted text is larger than 4 MiB. Paste it in parts to keep its formatting.",
     done: "Done",
     table: "Table",
     tabLeaves: "Tab now leaves the editor. Escape closes the note.",

@@ -26,6 +26,21 @@ function numbers(seed: number): (below: number) => number {
   };
 }
 
+test("an amendment is undone with its step, after the later ones", () => {
+  const history = new UndoHistory(docOf("a old z"));
+  const step = history.record(change(history, 2, 5, "103"), null);
+  history.record(change(history, 5, 5, "!"), null);
+  history.follow(change(history, 0, 0, ">"));
+  history.record(change(history, 3, 3, "("), null);
+  history.amend(step, change(history, 4, 7, "10^3"));
+  for (const text of [">a (10^3! z", ">a 10^3! z", ">a 10^3 z"]) {
+    assert.equal(history.text.toString(), text);
+    history.revert(history.done.at(-1) as Step);
+  }
+  assert.equal(history.text.toString(), ">a old z");
+  assert.equal(revertAll(history, history.undone), ">a (10^3! z");
+});
+
 test("undo takes back all own edits and none of the others'", () => {
   for (let seed = 1; seed <= 200; seed++) {
     const random = numbers(seed);

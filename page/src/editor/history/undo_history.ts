@@ -36,6 +36,21 @@ export class UndoHistory {
     return step;
   }
 
+  /** Notes an own edit that belongs to a step of `done`, though later steps may follow that one. */
+  amend(step: Step, changes: ChangeSet): void {
+    let [text, other] = [this.text, changes];
+    for (const later of this.done.slice(this.done.indexOf(step) + 1).toReversed()) {
+      const below = other.map(later.changes, true);
+      text = later.changes.apply(text);
+      later.changes = later.changes.map(other);
+      later.selection = later.selection?.map(below) ?? null;
+      other = below;
+    }
+    step.changes = other.invert(text).compose(step.changes);
+    this.text = changes.apply(this.text);
+    rebase(this.undone, changes);
+  }
+
   /** Notes somebody else's edit, which no step will take back. */
   follow(changes: ChangeSet): void {
     this.text = changes.apply(this.text);

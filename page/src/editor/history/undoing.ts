@@ -13,20 +13,29 @@ const PAUSE_MS = 500;
 
 const reverts = Annotation.define<Step>();
 
-export function undoing(history: UndoHistory): Extension {
+/** Makes an edit a part of the step of an earlier transaction. */
+export const amends = Annotation.define<Transaction>();
+
+/** For a whole note, Ctrl+Z also works while the focus is beside the text. */
+export function undoing(history: UndoHistory, isWholeNote: boolean): Extension {
+  const recorded = new WeakMap<Transaction, Step>();
   let lastEdit = Number.NEGATIVE_INFINITY;
   const note = (transaction: Transaction) => {
     const { changes, startState } = transaction;
     const step = transaction.annotation(reverts);
+    const earlier = transaction.annotation(amends);
+    const amended = earlier && recorded.get(earlier);
     if (step !== undefined) {
       history.revert(step, changes, startState.selection);
       lastEdit = Number.NEGATIVE_INFINITY;
+    } else if (amended && history.done.includes(amended)) {
+      history.amend(amended, changes);
     } else if (transaction.annotation(ySyncAnnotation)) {
       history.follow(changes);
     } else {
       const isAlone = transaction.annotation(isolateHistory) !== undefined;
       const continues = !isAlone && performance.now() - lastEdit < PAUSE_MS;
-      history.record(changes, startState.selection, continues);
+      recorded.set(transaction, history.record(changes, startState.selection, continues));
       lastEdit = isAlone ? Number.NEGATIVE_INFINITY : performance.now();
     }
   };
@@ -54,7 +63,9 @@ export function undoing(history: UndoHistory): Extension {
   return [
     ViewPlugin.define((view) => {
       const outside = () =>
-        (view.root as ShadowRoot).host.closest(".sheet:focus-within") !== null && undo(view);
+        isWholeNote &&
+        (view.root as ShadowRoot).host.closest(".sheet:focus-within") !== null &&
+        undo(view);
       undoInNote.add(outside);
       return {
         update: ({ transactions }) => transactions.filter((each) => each.docChanged).forEach(note),

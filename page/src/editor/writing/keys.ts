@@ -6,7 +6,6 @@ import { forceParsing } from "@codemirror/language";
 import { findNext, findPrevious, closeSearchPanel, openSearchPanel, search } from "@codemirror/search";
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { type Command, EditorView, ViewPlugin, keymap } from "@codemirror/view";
-import { yUndoManagerKeymap } from "y-codemirror.next";
 import { latinKey } from "../../shell/keyboard_layout.ts";
 import { tell } from "../../shell/notice.tsx";
 import { activePane, paneOf } from "../../shell/panes.ts";
@@ -95,7 +94,6 @@ export const keys = [
     { key: "Mod-g", run: findNext, shift: findPrevious, scope: PANEL, preventDefault: true },
     { key: "Escape", run: closeSearchPanel, scope: PANEL },
     { key: "Escape", run: onEscape },
-    ...yUndoManagerKeymap,
     ...defaultKeymap,
   ]),
 ];

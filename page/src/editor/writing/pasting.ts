@@ -1,20 +1,20 @@
-// What is pasted or dropped into a text: files land at the caret, and text of the web keeps its links.
+// What is pasted or dropped into a text: files land at the caret, and HTML becomes Markdown.
 
 import { pasteURLAsLink } from "@codemirror/lang-markdown";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { send } from "../../api/client.ts";
-import { tell, tellNotLoaded } from "../../shell/notice.tsx";
+import { tell } from "../../shell/notice.tsx";
 import { save } from "../../shell/saving.tsx";
 import { waysToShow } from "../../thought/file.ts";
 import { onTheirWay } from "../preview/embedded.ts";
 import { note } from "../preview/state.ts";
 import { words } from "../texts.ts";
 import { around } from "./commands.ts";
+import { hasFormatting, pasteHtml, waitingPastes } from "./pasted_html.ts";
+import { cellText } from "./pasted_text.ts";
+import { isInCell } from "./table_commands.ts";
 
-/** Editors of code give HTML too, but only for its colours. */
-const HAS_FORM = /<(?:a|h[1-6]|li|table|strong|b|em|i|pre|code|blockquote|img)[\s>]/i;
-const MOST_HTML = 2_000_000; // characters; more would hold the page up for seconds
 const LONGEST_TEXT = 4 * 1024 * 1024; // the daemon takes so many bytes, and a character has at least one
 const MOST_LETTERS = 40; // of the name of a file
 
@@ -52,21 +52,6 @@ function insertFiles(view: EditorView, files: readonly File[]): void {
   view.dispatch(view.state.replaceSelection(text), { userEvent: "input.paste", scrollIntoView: true });
 }
 
-/** The plain text is there at once, and stays if the converter cannot be fetched. */
-async function insertWebText(view: EditorView, html: string, plain: string): Promise<void> {
-  const { from } = view.state.selection.main;
-  view.dispatch(view.state.replaceSelection(plain), { userEvent: "input.paste", scrollIntoView: true });
-  const to = view.state.selection.main.head;
-  const inserted = view.state.sliceDoc(from, to);
-  const markdown = await import("./web_text.ts").then(({ markdownOf }) => markdownOf(html), tellNotLoaded).catch(() => "");
-  if (markdown && view.dom.isConnected && view.state.sliceDoc(from, to) === inserted) {
-    const [, before = "", after = ""] = /^( ?)[^]*?( ?)$/.exec(plain) ?? [];
-    const insert = before + markdown + after;
-    const selection = view.state.selection.main.head === to ? { selection: { anchor: from + insert.length } } : {};
-    view.dispatch({ changes: { from, to, insert }, ...selection, userEvent: "input.paste" });
-  }
-}
-
 const handlers = EditorView.domEventHandlers({
   paste({ clipboardData: given }, view) {
     const html = given?.getData("text/html") ?? "";
@@ -77,11 +62,15 @@ const handlers = EditorView.domEventHandlers({
       insertFiles(view, files);
       return true;
     }
-    const isWebText = html.length <= MOST_HTML && HAS_FORM.test(html) && around(view.state, /Code|Formula|^Table$/) === null;
-    if (isWebText) {
-      void insertWebText(view, html, plain);
+    const isCell = isInCell(view.state);
+    if (hasFormatting(html) && around(view.state, /Code|Formula/) === null) {
+      void pasteHtml(view, html, plain, isCell);
+      return true;
     }
-    return isWebText;
+    if (isCell && plain !== "") {
+      view.dispatch(view.state.replaceSelection(cellText(plain)), { userEvent: "input.paste", scrollIntoView: true });
+    }
+    return isCell;
   },
   drop(event, view) {
     const files = [...(event.dataTransfer?.files ?? [])];
@@ -103,4 +92,4 @@ const limit = EditorState.transactionFilter.of((transaction) => {
   return transaction;
 });
 
-export const pasting = [limit, pasteURLAsLink, handlers];
+export const pasting = [limit, pasteURLAsLink, handlers, waitingPastes];

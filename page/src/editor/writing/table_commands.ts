@@ -4,6 +4,7 @@ import { isolateHistory } from "@codemirror/commands";
 import type { ChangeSpec, EditorState, StateCommand, TransactionSpec } from "@codemirror/state";
 import { treeAtSelection } from "../parsed.ts";
 import {
+  cellSpan,
   columnAt,
   padded,
   parseRow,
@@ -56,6 +57,19 @@ function tableAt(state: EditorState): Table | null {
   const at = columnAt(own, from - line.from);
   const column = Math.max(0, Math.min(at, own.cells.length - 1, width - 1));
   return { state, first: top.number, rows, width, row, column, isBehind: at >= own.cells.length };
+}
+
+/** Whether the selection is within one cell, and not outside the bars of its row. */
+export function isInCell(state: EditorState): boolean {
+  const table = tableAt(state);
+  const row = table?.rows[table.row];
+  if (!table || !row) {
+    return false;
+  }
+  const { from, to } = state.selection.main;
+  const start = state.doc.lineAt(from).from;
+  const cell = cellSpan(row, columnAt(row, from - start));
+  return !table.isBehind && from - start >= cell.from && to - start <= cell.to;
 }
 
 function command(edit: Edit): StateCommand {
