@@ -13,6 +13,7 @@ from tests.page.mind_maps import (
     stored,
     topic,
 )
+from tests.page.test_pasting import MARKDOWN, PLAIN, POWER, held_conversions, paste
 from tests.support.daemons.browser import (
     barriers,
     keep_picture,
@@ -149,6 +150,23 @@ def test_undo_keeps_what_another_editor_wrote_in_the_branch(browser, api, vault)
         expect(topic(page, "Ferry")).to_have_attribute("aria-selected", "true")
         press(page, "Control+z")
         expect_file(file, "- Travel\n- Ferry\n\t- Cabin\n- Boots\n")
+
+
+def test_a_paste_into_the_text_of_a_topic(browser, api, vault):
+    """It is converted and undone as in the text view, however late the answer is."""
+    file = saved(api, vault / "Tank.md", "## Size\n\nHolds\n\n## Place\n")
+    with signed_in(browser, api) as page:
+        open_map(page, api, "Tank")
+        topic(page, "Size").click()
+        press(page, "Control+Enter")
+        page.get_by_role("textbox", name="Text", exact=True).click()
+        press(page, "Control+End")
+        with held_conversions(page):
+            paste(page, f" {PLAIN}", POWER)
+            expect_file(file, f"## Size\n\nHolds {PLAIN}\n\n## Place\n")
+        expect_file(file, f"## Size\n\nHolds {MARKDOWN}\n\n## Place\n")
+        press(page, "Control+z")
+        expect_file(file, "## Size\n\nHolds\n\n## Place\n")
 
 
 def test_a_new_map_is_one_file_and_a_topic_becomes_a_note(browser, api, vault):

@@ -2,7 +2,6 @@
 //
 // The daemon gets whole texts, and merges them like those of a notes folder (docs/reference/merging.md).
 
-import { simpleDiffString } from "lib0/diff";
 import { Awareness } from "y-protocols/awareness";
 import { Doc } from "yjs";
 import { ask } from "../api/client.ts";
@@ -11,6 +10,7 @@ import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { keepRefused, release } from "../shell/saving.tsx";
 import type { LiveText, Opening } from "./live_text.ts";
+import { replaceText } from "./replace_text.ts";
 
 const FROM_DAEMON = "daemon";
 
@@ -47,9 +47,8 @@ export async function openKeptText({ key, title, signal }: Opening, outbox: Outb
     const before = read === text.toString() ? edits : -1;
     const fresh = await fetchText().catch(() => read);
     if (before === edits && fresh !== read) {
-      const { index, remove, insert } = simpleDiffString(read, fresh);
       read = fresh;
-      doc.transact(() => text.applyDelta([{ retain: index }, { delete: remove }, { insert }]), FROM_DAEMON);
+      replaceText(text, fresh, FROM_DAEMON);
     }
   };
   const awareness = new Awareness(doc);

@@ -1,7 +1,6 @@
 // The editor of a topic's paragraphs. Each run of them between its children has its own.
 
 import { effect } from "@preact/signals";
-import { simpleDiffString } from "lib0/diff";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Awareness } from "y-protocols/awareness";
 import { Doc, type Text } from "yjs";
@@ -9,6 +8,7 @@ import type { NodeDocument } from "../../api/schema.ts";
 import { isDendron } from "../../editor/dendron.ts";
 import type { OpenEditor } from "../../editor/editor.ts";
 import { loadEditor } from "../../editor/loading.ts";
+import { replaceText } from "../../editor/replace_text.ts";
 import { tellNotLoaded } from "../../shell/notice.tsx";
 import { keepRefused } from "../../shell/saving.tsx";
 import type { Change } from "../editable_map.ts";
@@ -102,8 +102,7 @@ function bind(text: Text, map: NoteMap, key: string, index: number): () => void 
     passage = structure && entry ? passageOf(structure.text, entry, index) : undefined;
     const now = structure && passage ? readPassage(structure.text, passage) : "";
     if (now !== withoutBlankEnds(text.toString())) {
-      const { index: retain, remove, insert } = simpleDiffString(text.toString(), now);
-      text.doc?.transact(() => text.applyDelta([{ retain }, { delete: remove }, { insert }]), map);
+      replaceText(text, now, map);
     }
   });
 }
