@@ -32,6 +32,7 @@ from fractality_client.errors import InvalidError as InvalidError
 from fractality_client.errors import KeyUnavailableError as KeyUnavailableError
 from fractality_client.errors import RefusedError as RefusedError
 from fractality_client.errors import StoreError as StoreError
+from fractality_client.limit_messages import worded_limit
 from fractality_client.messages import Message
 
 
@@ -109,5 +110,5 @@ class DiskFullError(StoreError):
 
 
 def decoder_message(reason: object) -> Message:
-    """Return what a decoder says of its input as a message; the text is its own."""
-    return Message("value.malformed", "{reason}", reason=reason)
+    """Return a decoder's complaint as a message, with limits in ordinary words."""
+    return Message("value.malformed", "{reason}", reason=worded_limit(str(reason)))

@@ -30,7 +30,7 @@ class Outer(msgspec.Struct, forbid_unknown_fields=True):
     [
         (b"{}", "name", "missing required field `name`"),
         (b'{"name":1}', "name", "Expected `str`, got `int`"),
-        (b'{"name":"long"}', "name", "length <= 3"),
+        (b'{"name":"long"}', "name", "at most 3 characters"),
         (b'{"name":"a","colour":1}', "colour", "unknown field `colour`"),
         (b'{"name":"a","from":1}', "from", "Expected `str`"),
         (b'{"name":"a","inner":{"count":"1"}}', "inner.count", "Expected `int`"),
