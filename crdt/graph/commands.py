@@ -7,18 +7,22 @@ every command reaches it.
 
 import hashlib
 from collections.abc import Collection, Sequence
-from typing import Any, Final, Literal, TypeAlias
+from typing import Any, Final, Literal, Protocol, TypeAlias
 
 import msgspec
 
 from crdt.graph.items import LinkPlace
 from crdt.graph.origin import Origin
 from crdt.graph.program_links import ProgramLinks
-from crdt.graph.records import DEFAULT_EDGE_TYPE, DEFAULT_NETWORK, DEFAULT_NODE_TYPE
+from crdt.graph.records import (
+    DEFAULT_EDGE_TYPE,
+    DEFAULT_NETWORK,
+    DEFAULT_NODE_TYPE,
+    Node,
+)
 from crdt.graph.scope import NodeScope
 from crdt.graph.tree_edits import TreeEdit
 from crdt.ids import NodeKey
-from fractality_client.text_edits import TextEdit
 
 _TAG_CHARACTERS: Final = 32
 
@@ -47,6 +51,14 @@ class CreateNode(PutNode, frozen=True, tag="create_node"):
     """Create a node, or be refused if it exists. This command never comes from JSON."""
 
 
+class PutExpected(PutNode, frozen=True, tag="put_expected"):
+    """Replace a node that is as expected. This command never comes from JSON."""
+
+    expected: Sequence[str] = ()
+    """Tags of which the node (`node_tag`) or its text (`text_tag`) must have one.
+    Without any, the node must only exist."""
+
+
 class AddNode(Command, frozen=True, tag="add_node"):
     """Create a node, unless a visible node has this key."""
 
@@ -67,10 +79,22 @@ class PatchNode(Command, frozen=True, tag="patch_node"):
     network: str | msgspec.UnsetType = msgspec.UNSET
 
 
+class PatchExpected(PatchNode, frozen=True, tag="patch_expected"):
+    """Change a node, see `PutExpected`. This command never comes from JSON."""
+
+    expected: Sequence[str] = ()
+
+
 class DeleteNode(Command, frozen=True, tag="delete_node"):
     """Move a node to the trash for 30 days, and hide it with its edges."""
 
     key: str
+
+
+class DeleteExpected(DeleteNode, frozen=True, tag="delete_expected"):
+    """Delete a node, see `PutExpected`. This command never comes from JSON."""
+
+    expected: Sequence[str] = ()
 
 
 class DeleteMap(Command, frozen=True, tag="delete_map"):
@@ -175,11 +199,18 @@ class CreateBody(PutBody, frozen=True, tag="create_body"):
     """Write a body, or be refused if it exists. This command never comes from JSON."""
 
 
+class SmallEdits(Protocol):
+    """Edits of a text, whose meaning the daemon knows. They must be encodable."""
+
+    def applied(self, text: str) -> str:
+        """Return a text after the edits, or raise a `RefusedError`."""
+
+
 class EditText(Command, frozen=True, tag="edit_text"):
     """Apply all small edits to a body or none. This command never comes from JSON."""
 
     key: str
-    edits: Sequence[TextEdit]
+    edits: SmallEdits
     expected: Sequence[str] = ()
     """Tags (`text_tag`) of which the present text must have one, if any are given."""
 
@@ -472,6 +503,15 @@ def text_tag(text: str) -> str:
     """Return the tag by which a writer says which text it read."""
     return hashlib.sha256(text.encode()).hexdigest()[:_TAG_CHARACTERS]
 
+
+def node_tag(node: Node) -> str:
+    """Return the tag by which a writer says which state of a node it read."""
+    fields = node.label, node.type, node.network, node.metadata
+    state = node.updated_ms, node.version, *fields
+    return text_tag(msgspec.json.encode(state, order="sorted").decode())
+
+
+ExpectingCommand: TypeAlias = PutExpected | PatchExpected | DeleteExpected
 
 AnyCommand: TypeAlias = (
     PutNode

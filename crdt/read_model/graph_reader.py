@@ -72,7 +72,11 @@ from crdt.read_model.rows import (
 )
 from crdt.read_model.stream_history import Trend, read_history, read_trends
 from crdt.read_model.streams import Bucket, Point, mean_points
-from crdt.read_model.text_search.file_texts import unread_files
+from crdt.read_model.text_search.file_texts import (
+    FileText,
+    read_file_text,
+    unread_files,
+)
 from crdt.read_model.text_search.filters import Filter
 from crdt.read_model.text_search.hits import Hit, Search, Similarity
 from crdt.read_model.text_search.languages import are_english, sampled_bodies
@@ -218,7 +222,7 @@ class GraphReader(StoreReader):
             node = read_node(self._connection, self._index.keys.number(key))
             if node is not None and not is_unused(node):
                 return [node.key], []
-            if keys := keys_called(self._connection, name):
+            if keys := keys_called(self._connection, [name])[0]:
                 return [*keys[:limit]], []
             return [], similar_titles(self._connection, name, limit)
 
@@ -628,6 +632,12 @@ class GraphReader(StoreReader):
         number = self._visible(key)
         with store_errors():
             return load_body(self._connection, number, 1).text()
+
+    def file_text(self, key: str) -> FileText | None:
+        """Return the text of a visible node's file, None if none was extracted."""
+        number = self._visible(key)
+        with store_errors():
+            return read_file_text(self._connection, number)
 
     def body_updates_since(self, key: str, state_vector: bytes) -> tuple[bytes, bytes]:
         """Return the update that a Yjs document lacks of a node's body, and its state.

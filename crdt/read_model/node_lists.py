@@ -155,6 +155,17 @@ def last_changed(
     return [number for (number,) in rows]
 
 
+def has_changes_between(
+    connection: apsw.Connection, after_ms: int, until_ms: int
+) -> bool:
+    """Whether the last change of any visible node lies in a period."""
+    query = (
+        f"SELECT 1 FROM node INDEXED BY node_by_change WHERE state = {VISIBLE}"
+        " AND updated_ms > ? AND updated_ms <= ? LIMIT 1"
+    )
+    return bool(connection.execute(query, (after_ms, until_ms)).get)
+
+
 def read_liveliest(
     connection: apsw.Connection,
     index: GraphIndex,

@@ -15,6 +15,7 @@ from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
 from crdt.store.programs import Program
 from daemon.api import shapes
+from daemon.api.conditions import begin_stream, etag_header
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import decode_number, encode_cursor
 from daemon.api.paging import page_of
@@ -75,6 +76,24 @@ class FileList(msgspec.Struct, frozen=True):
 
     items: list[FileDocument]
     next: str | None
+
+
+class FileTextPage(msgspec.Struct, frozen=True):
+    """The text of one page, or of a file without pages."""
+
+    page: int | None
+    """From 1; null unless the file is a PDF."""
+    text: str
+    """Lines that begin with `¦` are comments, entries of a form, or second readings of
+    hyphenated words."""
+
+
+class FileTextDocument(msgspec.Struct, frozen=True):
+    """The text that this device has extracted from an attachment."""
+
+    pages: list[FileTextPage]
+    problem: str | None
+    """Why there is no text, or only a part."""
 
 
 class AttachedQuery(shapes.Request, frozen=True):
@@ -185,6 +204,26 @@ async def list_attached(call: ScopedCall, query: AttachedQuery) -> web.Response:
 
 
 @route(
+    "GET /v1/nodes/{key}/file-text",
+    "Read the text of a PDF or another attachment",
+    {200: FileTextDocument},
+    programs="read",
+)
+async def get_file_text(call: ScopedCall) -> web.Response:
+    """Return the text that the search has extracted from the file of a node."""
+    found = await call.service.read(lambda reader: reader.file_text(call.path["key"]))
+    if found is None:
+        problem = Message(
+            "file.no_text",
+            "No text was extracted: this is no PDF, canvas or text file, or this device"
+            " has not read it yet.",
+        )
+        return json_response(FileTextDocument([], problem))
+    pages = [FileTextPage(page, text) for page, text in found.pages.items() if text]
+    return json_response(FileTextDocument(pages, found.problem))
+
+
+@route(
     "POST /v1/nodes/{key}/files",
     "Store a file, and attach it to a note",
     {200: shapes.AttachedFile, 201: shapes.AttachedFile},
@@ -273,6 +312,7 @@ async def get_file(call: ScopedCall) -> web.StreamResponse:
         status=HTTPStatus.PARTIAL_CONTENT if is_part else HTTPStatus.OK,
         headers={
             **_SAFE_HEADERS,
+            **etag_header(described.hash),
             hdrs.CONTENT_TYPE: kind if is_shown else UNKNOWN_TYPE,
             hdrs.CONTENT_DISPOSITION: "inline" if is_shown else "attachment",
         },
@@ -285,7 +325,7 @@ async def get_file(call: ScopedCall) -> web.StreamResponse:
     parts = files.read(wanted, start, end)
     # Before the head is sent, an error can still be answered.
     part = await anext(parts, b"")
-    await response.prepare(call.request)
+    await begin_stream(call.request, response)
     while part:
         await response.write(part)
         part = await anext(parts, b"")

@@ -10,6 +10,9 @@ program's token needs; null if no program may) and `x-phone` (whether a paired p
 may). The home's own token may call all but those that are only for phones. A program
 sees only the nodes of its scope.
 
+Every `GET` also answers `HEAD`, and `If-None-Match` with 304. A write that does not
+list `If-Match` refuses it with 412.
+
 The first tag of every operation is `default`, because generators name modules after
 it. The second is its subject."""
 
@@ -25,10 +28,17 @@ IDEMPOTENCY_KEY: Final = (
     "A name for this request. For a day, a retry with it gets the same answer and"
     " changes nothing."
 )
+_OF_NODE: Final = {
+    "If-Match": "The `ETag` of the node or of its text, or `*` if it must only exist."
+    " If that does not hold, the answer is 412."
+}
 REQUEST_HEADERS: Final = {
     "put_node": {
-        "If-None-Match": "`*` only creates: if the node exists, the answer is 412."
+        "If-None-Match": "`*` only creates: if the node exists, the answer is 412.",
+        **_OF_NODE,
     },
+    "patch_node": _OF_NODE,
+    "delete_node": _OF_NODE,
     "put_body": {
         "If-Match": "The `ETag` of the text that you changed. What others wrote since"
         " then is kept; without it, it is overwritten. 409 if that text is unknown.",
@@ -41,11 +51,12 @@ REQUEST_HEADERS: Final = {
     "get_file": {"Range": "One range of bytes, such as `bytes=0-99`."},
     "get_land": {"If-None-Match": "An `ETag`. If it still holds, the answer is 304."},
     "put_contribution": {
-        "If-Match": "Required of a phone: the id of the contribution in the preview."
+        "If-Match": "The id of the contribution in the preview. A phone must send it."
     },
 }
 """Descriptions by operation id and name of the header."""
 ETAGS: Final = {
+    "get_node": "Names this state of the node. Send it as `If-Match` when you write.",
     "get_body": "Names this text. Send it as `If-Match` when you write.",
     "put_body": "Names the text that you sent. If that was merged with other edits, a"
     " write with this tag gets 409: read the text again.",

@@ -15,6 +15,7 @@ from aiohttp import hdrs, web
 
 from crdt.store.programs import Program
 from daemon.access.access import Holder
+from daemon.api.conditions import READ_METHODS
 from daemon.api.problems import ProblemError
 from daemon.api.service import Service
 from daemon.core.home.public_url import LOOPBACK_NAMES, host_name
@@ -106,7 +107,7 @@ def check_sender(
             raise _refusal(origin, public_url)
     elif origin != holder.origin:
         # Browsers send no Origin when an extension reads.
-        is_read = request.method == hdrs.METH_GET and hdrs.ORIGIN not in request.headers
+        is_read = request.method in READ_METHODS and hdrs.ORIGIN not in request.headers
         if not (is_read and holder.origin.startswith(_EXTENSIONS)):
             message = Message(
                 "program.other_origin",
@@ -137,7 +138,7 @@ def answer_preflight(request: web.Request, service: Service) -> web.Response:
     if isinstance(request.match_info.http_exception, web.HTTPNotFound):
         raise web.HTTPNotFound
     headers = {
-        "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
+        "Access-Control-Allow-Methods": "GET, HEAD, POST, PUT, PATCH, DELETE",
         # The wildcard covers all headers but this one.
         "Access-Control-Allow-Headers": (
             "Authorization, Content-Type, If-Match, If-None-Match, *"

@@ -1,9 +1,7 @@
-"""Reads a note's text and its entity tags from a request."""
+"""Reads a note's text from a request."""
 
 import json
 from http import HTTPStatus
-
-from aiohttp import hdrs, web
 
 from crdt.ids import MAX_BODY_BYTES
 from daemon.api.problems import ProblemError
@@ -51,20 +49,3 @@ def _json_string(text: str) -> str | None:
         return str(json.loads(text))
     except ValueError:
         return None
-
-
-def matched_tags(request: web.Request) -> tuple[str, ...]:
-    """Return the tags in `If-Match`; none if any text will do."""
-    listed = request.headers.get(hdrs.IF_MATCH, "").split(",")
-    tags = (each.strip().removeprefix("W/").strip('"*') for each in listed)
-    return tuple(filter(None, tags))
-
-
-def only_creates(request: web.Request) -> bool:
-    """Whether a request has `If-None-Match: *`."""
-    return request.headers.get(hdrs.IF_NONE_MATCH, "").strip() == "*"
-
-
-def etag_header(tag: str) -> dict[str, str]:
-    """Return the header for the tag of a text."""
-    return {"ETag": f'"{tag}"'}

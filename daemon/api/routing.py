@@ -1,8 +1,9 @@
 """Validates and decodes each request, calls its handler, and maps errors to responses.
 
 Every request passes these steps in this order: host and origin, URL, token, space,
-query, body, handler. If a step fails, the response is a problem document (RFC 9457) and
-no later step runs. So a handler only sees authorised, well-typed requests.
+query, body, conditions, handler. If a step fails, the response is a problem document
+(RFC 9457) and no later step runs. So a handler only sees authorised, well-typed
+requests.
 """
 
 import asyncio
@@ -23,7 +24,7 @@ from crdt.store.phones import Phone
 from crdt.store.programs import Program
 from daemon.access.access import Holder
 from daemon.access.programs import NotGrantedError, ProgramRight
-from daemon.api import origins, program_calls
+from daemon.api import conditions, origins, program_calls
 from daemon.api.credentials import check_access, check_space
 from daemon.api.page import refusal_page
 from daemon.api.problems import NAMED_SPACE, ProblemError, problem_response
@@ -94,6 +95,8 @@ class Route(msgspec.Struct, frozen=True):
 
     Other routes run in several transactions, or do something new each time.
     """
+    conditions: tuple[str, ...] = ()
+    """The conditional headers that a write evaluates. It refuses all others."""
     max_body_bytes: int = MAX_BODY_BYTES
     scope: Literal["space", "personal", "daemon"] = "space"
     """Which space the route acts on.
@@ -116,6 +119,7 @@ def route(
     programs: ProgramRight,
     phones: bool = False,
     is_idempotent: bool = False,
+    conditions: tuple[str, ...] = (),
     max_body_bytes: int = MAX_BODY_BYTES,
 ) -> Callable[[ScopedHandler], Route]: ...
 
@@ -131,6 +135,7 @@ def route(
     takes_ticket: bool = False,
     phones: bool = False,
     is_idempotent: bool = False,
+    conditions: tuple[str, ...] = (),
     max_body_bytes: int = MAX_BODY_BYTES,
 ) -> Callable[[Handler], Route]: ...
 
@@ -146,6 +151,7 @@ def route(
     programs: ProgramRight | None = None,
     phones: bool = False,
     is_idempotent: bool = False,
+    conditions: tuple[str, ...] = (),
     max_body_bytes: int = MAX_BODY_BYTES,
 ) -> Callable[[Handler], Route]:
     """Declare the decorated handler as the route for `request`, such as "GET /v1/path".
@@ -172,6 +178,7 @@ def route(
             programs=programs,
             phones=phones,
             is_idempotent=is_idempotent,
+            conditions=conditions,
             max_body_bytes=max_body_bytes,
         )
 
@@ -235,7 +242,13 @@ def aiohttp_handler(
         call = (
             Call(seen, *rest) if isinstance(seen, Service) else ScopedCall(seen, *rest)
         )
-        return await route.handler(call, **given)
+        if request.method not in conditions.READ_METHODS:
+            conditions.check_write(request, route.conditions)
+            return await route.handler(call, **given)
+        try:
+            return conditions.checked_read(request, await route.handler(call, **given))
+        except conditions.BodyNotWantedError as ended:
+            return ended.response
 
     async def handle(request: web.Request) -> web.StreamResponse:
         if not route.needs_token:

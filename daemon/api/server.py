@@ -13,6 +13,7 @@ from aiohttp.typedefs import Handler
 
 from crdt.errors import FractalityError
 from daemon.api.accepting import PROVE_SECONDS, Acceptor
+from daemon.api.conditions import READ_METHODS
 from daemon.api.origins import add_cors_headers
 from daemon.api.page import add_manual, add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
@@ -58,7 +59,8 @@ class ApiServer(RunningPart):
             # The default pattern of aiohttp would not match braces in a key.
             pattern = route.path.replace("}", ":[^/]+}")
             handler = aiohttp_handler(served, route, self._acceptor.prove)
-            application.router.add_route(route.method, pattern, handler)
+            for method in READ_METHODS if route.method == "GET" else (route.method,):
+                application.router.add_route(method, pattern, handler)
         add_page(application.router)
         add_manual(application.router)
         application.on_response_prepare.append(self._add_headers)
@@ -116,6 +118,9 @@ class ApiServer(RunningPart):
         """Add the headers for caches, proxies and other origins."""
         response.headers["X-Content-Type-Options"] = "nosniff"
         response.headers.setdefault("Cache-Control", "no-store")
+        if request.path.startswith("/v1/"):
+            # A proxy that compresses would change the ETag.
+            response.headers["Cache-Control"] += ", no-transform"
         if response.headers.get("Content-Type") == "text/event-stream":
             response.headers["X-Accel-Buffering"] = "no"  # nginx would hold events back
         add_cors_headers(request, response, cast("Service", self._service))

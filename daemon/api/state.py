@@ -23,6 +23,7 @@ from daemon.api.attention import attention_documents
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.circles.circles import circle_documents
 from daemon.api.circles.shapes import CircleDocument
+from daemon.api.conditions import begin_stream
 from daemon.api.devices.devices import DeviceDocument, NamedId, device_document
 from daemon.api.devices.folders import FolderDocument, folder_document
 from daemon.api.graph.changes import program_of
@@ -324,7 +325,7 @@ async def get_events(call: ScopedCall) -> web.StreamResponse:
     response = web.StreamResponse(
         headers={"Content-Type": "text/event-stream", "Cache-Control": "no-store"}
     )
-    await response.prepare(request)
+    await begin_stream(request, response)
     # The client learns at once that the stream is open, and where to resume it.
     await response.write(b": listening\n\nid: %d\n\n" % after)
     try:

@@ -14,6 +14,8 @@ from typing import Final, NoReturn
 
 from aiohttp import web
 
+from daemon.api.conditions import begin_stream
+
 logger = logging.getLogger(__name__)
 
 _PART_BYTES: Final = 64 * 1024
@@ -77,7 +79,8 @@ async def send_chunks(
     """
     try:
         chunk = await _next(chunks)
-        await response.prepare(request)
+        if not response.prepared:
+            await begin_stream(request, response)
         while chunk is not None:
             await _send(request, response, chunk, is_in_the_way)
             chunk = await _next(chunks)

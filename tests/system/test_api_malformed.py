@@ -108,6 +108,7 @@ def test_a_wrong_method_is_refused(api: Api, edge: str, path: str) -> None:
     """A method that a path does not take answers 405 and names those that it takes."""
     target = re.sub(r"\{\w+\}", "a", path.replace("{id}", edge))
     taken = {str(route.method) for route in ROUTES if fits(route, target)}
+    taken |= {"HEAD"} if "GET" in taken else set()
     before = state(api)
 
     for method in METHODS:

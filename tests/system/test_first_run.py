@@ -100,7 +100,7 @@ def test_words_and_passphrase_are_kept_nowhere(tmp_path: Path) -> None:
     lock = {"key_source": "passphrase", "passphrase": "correct horse"}
     with beginning(tmp_path / "home") as daemon:
         first = daemon.api.request("POST", "/v1/setup/words")
-        assert first.headers["cache-control"] == "no-store"
+        assert first.headers["cache-control"] == "no-store, no-transform"
         made, words = found(daemon.api, **lock)
 
         late = ask(daemon.api, "confirm", **answers(first.document))

@@ -6,6 +6,7 @@ is deleted in the transaction that changes the node.
 
 import json
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby
 from typing import Any, Final
 
 import apsw
@@ -24,6 +25,14 @@ class TextChunk(msgspec.Struct, frozen=True):
     first_term: int
     page: int | None
     text: str
+
+
+class FileText(msgspec.Struct, frozen=True):
+    """All the text of a file."""
+
+    pages: dict[int | None, str]
+    """By number. A file without pages has only the key None."""
+    problem: str | None
 
 
 def chunks_of(pages: Iterable[tuple[int | None, str]]) -> Iterator[TextChunk]:
@@ -58,6 +67,20 @@ def write_file_text(
         [(number, each.first_term, each.page, each.text) for each in chunks],
     )
     return True
+
+
+def read_file_text(connection: apsw.Connection, number: int) -> FileText | None:
+    """Return the text of a node's file, None if none was extracted."""
+    rows: list[Any] = connection.execute(
+        "SELECT problem, page, text FROM file_text LEFT JOIN file_chunk USING (node)"
+        " WHERE node = ? ORDER BY first_term",
+        (number,),
+    ).fetchall()
+    pages = {
+        page: "".join(text or "" for _, _, text in chunks)
+        for page, chunks in groupby(rows, key=lambda row: row[1])
+    }
+    return FileText(pages, rows[0][0]) if rows else None
 
 
 def current_file_texts(

@@ -2,13 +2,17 @@
 
 import difflib
 import unicodedata
+from collections.abc import Iterable
 from typing import Final
 
 import apsw
 
 from crdt.ids import NodeKey
 from crdt.read_model.origins import note_sources, read_item_node
+from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.read_model.text_search.names import labelled_like
+from crdt.read_model.text_search.query_words import typed_words
+from crdt.read_model.text_search.text_index import file_name
 
 _COMPARED: Final = 20_000
 """A near miss is sought among so many nodes, those that changed last."""
@@ -16,17 +20,39 @@ _LONGEST: Final = 200
 _SIMILAR: Final = 0.75
 
 
-def keys_called(connection: apsw.Connection, name: str) -> list[NodeKey]:
-    """Return the visible nodes with this title, or this path with or without `.md`."""
+def keys_called(
+    connection: apsw.Connection, names: Iterable[str]
+) -> list[list[NodeKey]]:
+    """Return the visible nodes with each title, or path with or without `.md`."""
+    sources = note_sources(connection)
+    return [_keys_called(connection, each, sources) for each in names]
+
+
+def _keys_called(
+    connection: apsw.Connection, name: str, sources: Iterable[str]
+) -> list[NodeKey]:
     wanted = _folded(name)
     labelled = labelled_like(connection, name, with_files=True)
     keys = {node.key for node in labelled if _folded(node.label) == wanted}
     path = unicodedata.normalize("NFC", name)
-    for source in note_sources(connection):
+    for source in sources:
         for item in {path, path.removeprefix(f"{source}/")}:
             nodes = (read_item_node(connection, source, item + e) for e in ("", ".md"))
             keys.update(node.key for node in nodes if node and node.deleted_ms is None)
     return sorted(keys)
+
+
+def keys_by_file_name(connection: apsw.Connection, name: str) -> list[NodeKey]:
+    """Return the visible notes in any folder whose file has a name, without `.md`."""
+    wanted = f"{name}.md"
+    terms = " ".join(term for word in typed_words(wanted) for term in word)
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state = 1"
+        " AND id IN (SELECT rowid FROM node_text WHERE node_text MATCH ?)",
+        (f'properties : ^"{terms}"',),
+    )
+    nodes = map(to_node, rows)
+    return [each.key for each in nodes if _folded(file_name(each)) == _folded(wanted)]
 
 
 def similar_titles(connection: apsw.Connection, name: str, limit: int) -> list[str]:

@@ -19,7 +19,6 @@ from crdt.graph.commands import (
 from crdt.ids import format_id
 from crdt.merging.conflict_records import as_stale, records_in
 from crdt.merging.results import SideAuthor, with_authors
-from crdt.merging.small_edits import with_edits
 from crdt.replica.commands.conflict_recording import (
     drop_settled,
     keep_conflicts,
@@ -74,7 +73,7 @@ def edit_text(batch: WriteBatch, command: EditText) -> Outcome:
     number, node = visible_node(batch, command.key)
     present = batch.text(number)
     check_unchanged(command, present)
-    text = with_edits(present, command.edits)
+    text = command.edits.applied(present)
     is_changed = put_body(batch, PutBody(node.key, text)).is_changed
     return Outcome(node.key, is_changed=is_changed, tag=text_tag(text))
 
@@ -102,7 +101,7 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
         raise ConflictError(decoder_message(error), "update") from None
     except PeerError as error:
         raise InvalidError("update", decoder_message(error)) from None
-    batch.note_edit(number)
+    batch.note_edit(number, is_typed=True)
     batch.past.note_edited_text(number, before, text, is_typed=True)
     edits = [BodyChange(node.key, update) for update in updates]
     batch.changes += edits

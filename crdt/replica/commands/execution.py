@@ -27,6 +27,7 @@ from crdt.graph.commands import (
     EditBody,
     EditText,
     EditTree,
+    ExpectingCommand,
     ImportEdge,
     ImportNode,
     KeepSubtopics,
@@ -79,7 +80,7 @@ from crdt.replica.commands.nodes import (
     visible_node,
 )
 from crdt.replica.commands.outcome import Outcome
-from crdt.replica.commands.preconditions import check_absent
+from crdt.replica.commands.preconditions import check_absent, check_expected
 from crdt.replica.commands.renames import merge_node, rename_node
 from crdt.replica.commands.tree_edits import edit_tree, move_nodes
 from crdt.replica.commands.tree_repair import repair_trees
@@ -98,6 +99,8 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
     """Stage one command, or raise a `RefusedError`."""
     if isinstance(command, CreateNode | CreateBody):
         check_absent(batch, command)
+    elif isinstance(command, ExpectingCommand):
+        check_expected(batch, command)
     match command:
         case Once():
             return _once(batch, command)

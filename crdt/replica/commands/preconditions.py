@@ -1,7 +1,15 @@
 """Checks what a writer expects to find, in the transaction of its write."""
 
 from crdt.errors import ConflictError
-from crdt.graph.commands import CreateBody, CreateNode, EditText, text_tag
+from crdt.graph.commands import (
+    CreateBody,
+    CreateNode,
+    EditText,
+    ExpectingCommand,
+    PutExpected,
+    node_tag,
+    text_tag,
+)
 from crdt.replica.commands.nodes import visible_node
 from crdt.replica.staging.write_batch import WriteBatch
 from fractality_client.messages import Message
@@ -28,6 +36,23 @@ def check_absent(batch: WriteBatch, command: CreateNode | CreateBody) -> None:
             " change there.",
         )
         raise PreconditionError(message)
+
+
+def check_expected(batch: WriteBatch, command: ExpectingCommand) -> None:
+    """Raise `PreconditionError` unless a node exists and has an expected tag."""
+    is_visible = batch.is_visible(batch.index.keys.number(command.key))
+    if is_visible or not isinstance(command, PutExpected):  # only that would create it
+        number, node = visible_node(batch, command.key)
+        if not command.expected or node_tag(node) in command.expected:
+            return
+        if text_tag(batch.text(number)) in command.expected:
+            return
+    message = Message(
+        "node.changed_since_read",
+        "The note was changed or deleted since you read it. Nothing was written. Read"
+        " it again.",
+    )
+    raise PreconditionError(message)
 
 
 def check_unchanged(command: EditText, present: str) -> None:

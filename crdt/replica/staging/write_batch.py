@@ -46,6 +46,7 @@ from crdt.graph.shard_content import AllEntries, shard_content
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.index.graph_index import GHOST, GraphIndex
 from crdt.keys.space_keys import SpaceKeys
+from crdt.read_model.node_lists import has_changes_between
 from crdt.read_model.origins import is_changed_here
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.rows import read_edge, read_node
@@ -80,7 +81,7 @@ from crdt.yjs.versions import VersionKind
 PIECE_CHARACTERS: Final = 256 * 1024
 """Longer entries are split over several updates, so that each fits into an envelope."""
 EDIT_MS = 60_000
-"""Edits of a body within this interval count as one change of its node."""
+"""Typed edits of a body within this interval count as one change of its node."""
 _TURN_MS = 1_000
 """The interval after a remote change, so that two typists do not record every key."""
 ChangeOrigin: TypeAlias = tuple[int, int]
@@ -310,16 +311,24 @@ class WriteBatch:
             self.versions.add_fields(number, before, after)
         self.set_node(number, before, after)
 
-    def note_edit(self, number: int) -> None:
+    def note_edit(self, number: int, *, is_typed: bool = False) -> None:
         """Update a node's modification time and version because its body was edited.
 
         Each update costs an entry, so it is throttled to one per minute while the user
-        types. It happens sooner if another device is recorded as the last author.
+        types. It happens sooner if another device is recorded as the last author, or if
+        a list by time would show another node first.
         """
         before = self.node(number)
-        if before is None or (age_ms := self.now_ms - before.updated_ms) < _TURN_MS:
+        if before is None or (age_ms := self.now_ms - before.updated_ms) <= 0:
             return
-        if age_ms < EDIT_MS and is_changed_here(self.connection, number):
+        if is_typed and age_ms < _TURN_MS:
+            return
+        if (
+            is_typed
+            and age_ms < EDIT_MS
+            and is_changed_here(self.connection, number)
+            and not has_changes_between(self.connection, before.updated_ms, self.now_ms)
+        ):
             return
         version = next_version(before.version)
         after = msgspec.structs.replace(

@@ -20,6 +20,7 @@ from crdt.ids import AuthorKey, check_key
 from crdt.store.phones import Phone
 from daemon.api.circles import consensus_shapes as shapes
 from daemon.api.circles.circles import circle_of
+from daemon.api.conditions import listed_tags
 from daemon.api.paging import page_of
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
@@ -89,14 +90,16 @@ async def get_preview(call: Call) -> web.Response:
     "Publish a node",
     {200: shapes.PublishedDocument, 201: shapes.PublishedDocument},
     phones=True,
+    conditions=("If-Match",),
 )
 async def put_contribution(call: Call) -> web.Response:
     """Publish a node's label to a circle."""
     circle = circle_of(call)
     node = call.service.reader.node(call.path["key"])
-    if isinstance(call.holder, Phone):  # it must have shown exactly this
+    shown = listed_tags(call.request, "If-Match")
+    if shown or isinstance(call.holder, Phone):  # a phone must have shown the text
         draft = await call.service.publishing.draft(circle.records, node)
-        if call.request.headers.get("If-Match") != draft.contribution.id.hex():
+        if draft.contribution.id.hex() not in shown:
             message = Message(
                 "circle.text_differs",
                 "This is not the text that was shown. Nothing was published.",

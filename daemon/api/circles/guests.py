@@ -17,6 +17,7 @@ from crdt.roster.circle_roster import circle_name
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.opinions import ReportQuery, records_document
 from daemon.api.circles.polis_zip import zipped_tables
+from daemon.api.conditions import begin_stream
 from daemon.api.graph.batch import NDJSON
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
@@ -179,7 +180,7 @@ async def get_guest_records(call: Call) -> web.StreamResponse:
         async for page in pages:
             if not response.prepared:  # until here, an error has an answer of its own
                 own = record_lines(msgspec.to_builtins(await records_document(circle)))
-                await response.prepare(call.request)
+                await begin_stream(call.request, response)
                 await response.write(
                     _lines([{"founding": guests.founding.hex()}, *own])
                 )

@@ -1,17 +1,21 @@
 """The route for small edits of a text, which run in the daemon."""
 
+import asyncio
+from contextlib import suppress
 from http import HTTPStatus
 from typing import Annotated, Final
 
 import msgspec
 from aiohttp import web
 
-from crdt.graph.commands import EditText
+from crdt.errors import ConflictError
+from crdt.graph.commands import EditText, SmallEdits
+from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
 from crdt.store.programs import Program
+from daemon.api.conditions import etag_header, matched_tags
 from daemon.api.graph.nodes import write
 from daemon.api.program_calls import check_right
-from daemon.api.request_texts import etag_header, matched_tags
 from daemon.api.routing import ScopedCall, route
 from daemon.api.shapes import Request
 from fractality_client.text_edits import ReplaceText, TextEdit
@@ -33,6 +37,7 @@ class TextEdits(Request, frozen=True):
     programs="write",
     phones=True,
     is_idempotent=True,
+    conditions=("If-Match",),
     max_body_bytes=MAX_BODY_BYTES,
 )
 async def edit_text(call: ScopedCall, body: TextEdits) -> web.Response:
@@ -44,8 +49,28 @@ async def edit_text(call: ScopedCall, body: TextEdits) -> web.Response:
     replaces = any(isinstance(each, ReplaceText) for each in body.edits)
     if replaces and isinstance(call.holder, Program):
         check_right(call.holder, "replace")
-    service, key = call.service, call.service.reader.node(call.path["key"]).key
+    service, node = call.service, call.service.reader.node(call.path["key"])
+    key = node.key
     former = await service.read(lambda reader: reader.body(key))
-    outcome = await write(call, EditText(key, body.edits, matched_tags(call.request)))
+    edits = await asyncio.to_thread(_prepared, node, former, body.edits)
+    outcome = await write(call, EditText(key, edits, matched_tags(call.request)))
     await service.wikilinks.link_edited(key, former, placeholders=True)
     return web.Response(status=HTTPStatus.NO_CONTENT, headers=etag_header(outcome.tag))
+
+
+def _prepared(node: Node, text: str, edits: list[TextEdit]) -> SmallEdits:
+    """Parse a text and its edited version, so that the writer finds both cached.
+
+    The writer applies the edits to the text that it finds, and alone refuses them: the
+    text may have changed by then, or the request may be a retry.
+    """
+    from daemon.formats.markdown import links, notes  # slow to load
+    from daemon.formats.markdown.small_edits import NoteEdits
+    from daemon.notes.links.names import scope_of
+
+    dialect = notes.dialect_of(scope_of(node).path or node.key, node.metadata)
+    prepared = NoteEdits(edits, dialect)
+    with suppress(ConflictError):
+        for version in (text, prepared.applied(text)):
+            links.find(version, dialect)
+    return prepared

@@ -15,6 +15,7 @@ from crdt.graph.records import Node
 from crdt.graph_layout.plan import Spot
 from crdt.ids import AuthorKey
 from crdt.vectors import covers
+from daemon.api.conditions import etag_header, listed_tags
 from daemon.api.devices.devices import device_of
 from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
@@ -41,16 +42,15 @@ _NEAR_SECONDS: Final = 1.5
 async def get_land(call: Call) -> web.Response:
     """Return the place and the light of each node as binary columns."""
     land = call.service.land
-    known = call.request.headers.get(hdrs.IF_NONE_MATCH, "")
-    if f'"{land.tag}"' in known:
+    if land.tag in listed_tags(call.request, hdrs.IF_NONE_MATCH):  # saves the picture
         return web.Response(
-            status=HTTPStatus.NOT_MODIFIED, headers={hdrs.ETAG: f'"{land.tag}"'}
+            status=HTTPStatus.NOT_MODIFIED, headers=etag_header(land.tag)
         )
     picture = await land.picture()
     return web.Response(
         body=picture.content,
         content_type="application/octet-stream",
-        headers={hdrs.ETAG: f'"{picture.tag}"'},
+        headers=etag_header(picture.tag),
     )
 
 

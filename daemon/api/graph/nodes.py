@@ -9,6 +9,7 @@ import base64
 import binascii
 import hashlib
 import re
+import zlib
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 from itertools import islice
@@ -22,15 +23,19 @@ from crdt.graph.commands import (
     AnyCommand,
     CreateBody,
     CreateNode,
+    DeleteExpected,
     DeleteNode,
     EditText,
     EditTree,
     Once,
+    PatchExpected,
     PatchNode,
     Pulse,
     PutBody,
+    PutExpected,
     PutNode,
     RestoreNode,
+    node_tag,
     text_tag,
 )
 from crdt.graph.limits import check_asked
@@ -47,9 +52,10 @@ from crdt.read_model.text_search.text_index import file_name
 from crdt.replica.commands.outcome import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes
+from daemon.api.conditions import etag_header, listed_tags, matched_tags, only_creates
 from daemon.api.graph.vaults import reached_spaces
 from daemon.api.problems import ProblemError
-from daemon.api.request_texts import etag_header, matched_tags, only_creates, read_text
+from daemon.api.request_texts import read_text
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message
@@ -176,7 +182,7 @@ def decode_number(cursor: str | None) -> int:
 )
 async def get_node(call: ScopedCall) -> web.Response:
     """Return one node that is not in the trash."""
-    return json_response(document(call, call.service.reader.node(call.path["key"])))
+    return _node_response(call, call.path["key"])
 
 
 @route(
@@ -185,16 +191,16 @@ async def get_node(call: ScopedCall) -> web.Response:
     {200: shapes.NodeDocument, 201: shapes.NodeDocument},
     programs="write",
     is_idempotent=True,
+    conditions=("If-Match", "If-None-Match"),
 )
 async def put_node(call: ScopedCall, body: shapes.NodeContent) -> web.Response:
     """Create or replace a node."""
     key = check_key(call.path["key"])
-    kind = CreateNode if only_creates(call.request) else PutNode
-    outcome = await write(
-        call,
-        kind(key, body.label, body.type, body.metadata, body.network),
-    )
-    return _written(call, outcome)
+    fields = key, body.label, body.type, body.metadata, body.network
+    command = (CreateNode if only_creates(call.request) else PutNode)(*fields)
+    if listed_tags(call.request, "If-Match"):
+        command = PutExpected(*fields, matched_tags(call.request))
+    return _written(call, await write(call, command))
 
 
 @route(
@@ -203,12 +209,13 @@ async def put_node(call: ScopedCall, body: shapes.NodeContent) -> web.Response:
     {200: shapes.NodeDocument},
     programs="write",
     is_idempotent=True,
+    conditions=("If-Match",),
 )
 async def patch_node(call: ScopedCall, body: shapes.NodePatch) -> web.Response:
     """Change the given fields of a node."""
-    command = PatchNode(
-        call.path["key"], body.label, body.type, body.metadata, body.network
-    )
+    fields = call.path["key"], body.label, body.type, body.metadata, body.network
+    tags = matched_tags(call.request)
+    command = PatchExpected(*fields, tags) if tags else PatchNode(*fields)
     return _written(call, await write(call, command))
 
 
@@ -219,10 +226,12 @@ async def patch_node(call: ScopedCall, body: shapes.NodePatch) -> web.Response:
     programs="write",
     is_idempotent=True,
     phones=True,
+    conditions=("If-Match",),
 )
 async def delete_node(call: ScopedCall) -> web.Response:
     """Move a node to the trash."""
-    await write(call, DeleteNode(call.path["key"]))
+    key, tags = call.path["key"], matched_tags(call.request)
+    await write(call, DeleteExpected(key, tags) if tags else DeleteNode(key))
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
@@ -546,6 +555,7 @@ async def get_body(call: ScopedCall) -> web.Response:
     stream="text/plain",
     programs="write",
     is_idempotent=True,
+    conditions=("If-Match", "If-None-Match"),
 )
 async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
     """Replace the body of a node; an empty one removes it.
@@ -574,6 +584,19 @@ async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
 
 
 def _written(call: ScopedCall, outcome: Outcome) -> web.Response:
-    node = call.service.reader.node(outcome.key)
     status = HTTPStatus.CREATED if outcome.is_created else HTTPStatus.OK
-    return json_response(document(call, node), status)
+    return _node_response(call, outcome.key, status)
+
+
+def _node_response(
+    call: ScopedCall, key: str, status: HTTPStatus = HTTPStatus.OK
+) -> web.Response:
+    node = call.service.reader.node(key)
+    shown = document(call, node)
+    # Energy and replication change by themselves. They count for 304, not for writes.
+    rounded = shapes.Energy(float(f"{shown.energy.atp:.2g}"))
+    steady = msgspec.structs.replace(shown, energy=rounded)
+    checksum = zlib.crc32(msgspec.json.encode(steady))
+    response = json_response(shown, status)
+    response.headers.update(etag_header(f"{node_tag(node)}-{checksum:08x}"))
+    return response

@@ -219,7 +219,7 @@ def test_an_empty_poll_does_not_grow_with_the_graph(program):
 
 
 def test_updated_since_lists_what_changed_on_this_device():
-    """Also a text whose node keeps its time, and an edit that arrives late."""
+    """Also a node whose text alone changed, and an edit that arrives late."""
     with running(2) as (here, there), reading(here, ALL) as reader:
         write(there, PutNode("late", "late"))
         write(here, *(PutNode(key, key) for key in ("text", "still")))
@@ -231,5 +231,5 @@ def test_updated_since_lists_what_changed_on_this_device():
 
         listed = reader.nodes(limit=9, updated_since_ms=moment)
         assert [each.key for each in listed] == ["late", "text"]
-        assert all(each.updated_ms < moment for each in listed)
+        assert listed[0].updated_ms < moment
         assert reader.nodes(limit=9, updated_since_ms=here.now_ms + 1) == []

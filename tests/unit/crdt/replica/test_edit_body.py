@@ -384,3 +384,23 @@ def test_an_old_node_shows_its_first_text(tmp_path: Path) -> None:
 
         row = "SELECT has_body FROM node WHERE key = 'a'"
         assert device.database.writer.execute(row).fetchone() == (1,)
+
+
+def test_a_note_whose_text_was_just_edited_is_the_latest():
+    """A whole text always sets the time. Typing does if another node has overtaken."""
+    client = YjsClient(1001)
+    with running() as device:
+
+        def time_after(command, after_ms):
+            device.replica.apply([command], START_MS + after_ms)
+            query = "SELECT updated_ms FROM node WHERE key = ?"
+            return device.database.writer.execute(query, (command.key,)).get - START_MS
+
+        def typing():
+            return EditBody(key=KEY, updates=(client.insert(0, "a"),))
+
+        assert time_after(PutBody(KEY, "saved"), 5) == 5
+        assert time_after(typing(), 2_000) == 5
+        time_after(PutNode("other", "Other"), 3_000)
+        assert time_after(typing(), 4_000) == 4_000
+        assert time_after(typing(), 6_000) == 4_000
