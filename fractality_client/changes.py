@@ -14,7 +14,8 @@ class ChangedNode(msgspec.Struct, frozen=True):
     """The key of the node."""
     change: Literal["changed", "deleted", "erased"]
     """`changed`: it is new or restored, or has other fields, text or path. `deleted`:
-    it is in the trash, or no longer in the program's scope. `erased`: it was erased."""
+    it is in the trash, or no longer in the program's scope. `erased`: it was erased,
+    or its earlier versions were. If it still exists, a later item has it."""
     node: NodeDocument | msgspec.UnsetType = msgspec.UNSET
     """The node as it is now; set only if it has `changed`."""
 

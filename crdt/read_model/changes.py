@@ -16,12 +16,12 @@ import msgspec
 
 from crdt.errors import InvalidError, RefusedError
 from crdt.graph.events import LOCAL, Event
-from crdt.graph.origin import is_erased
+from crdt.graph.origin import NOT_ERASED, is_erased
 from crdt.graph.records import Node
 from crdt.ids import format_id
 from crdt.index.graph_index import GHOST, TRASHED, VISIBLE
 from crdt.read_model.rows import read_node
-from crdt.store.change_feed import LAST_SEQUENCE
+from crdt.store.change_feed import ERASURES, LAST_SEQUENCE
 from crdt.store.devices import device_ids
 from fractality_client.messages import Message
 
@@ -33,6 +33,8 @@ _TAG_BYTES: Final = 14
 _POSITION: Final = re.compile(r"[A-Za-z0-9_-]{56}")
 _IS_SEEN: Final = "EXISTS (SELECT 1 FROM node WHERE id = changed.id)"
 """`node` is the view of a program's scope, if a program reads."""
+_ERASURE: Final = -1
+"""In place of a state: the node exists, but what it was before is erased."""
 _ENTRIES: Final = f"""
     SELECT feed_sequence, id, key, state, changed_by
     FROM main.node AS changed INDEXED BY node_by_sequence
@@ -45,6 +47,13 @@ _ENTRIES: Final = f"""
     CROSS JOIN main.node AS changed ON changed.id = scope_exit.node
     WHERE program = :program AND sequence > max(:after, :start) AND sequence <= :last
     AND NOT {_IS_SEEN}
+    UNION ALL
+    SELECT sequence, changed.id, key, {_ERASURE}, NULL
+    FROM scope_exit INDEXED BY scope_exit_by_sequence
+    CROSS JOIN main.node AS changed ON changed.id = scope_exit.node
+    WHERE program = '{ERASURES}' AND sequence > max(:after, :start)
+    AND sequence <= :last AND {_IS_SEEN}
+    AND (state = {VISIBLE} OR {NOT_ERASED})
     ORDER BY 1 LIMIT :limit
 """
 """A node that has left the scope looks like a ghost, unless it left by an erasure."""
@@ -141,6 +150,7 @@ def read_node_events(
             ),
         )
         for sequence, _, key, state, author in rows
+        if state != _ERASURE
     ]
 
 
@@ -167,6 +177,8 @@ def _rows(
 
 
 def _entry(connection: apsw.Connection, number: int, key: str, state: int) -> FeedEntry:
+    if state == _ERASURE:
+        return FeedEntry(key, "erased")
     node = None if state == GHOST else read_node(connection, number)
     if state == VISIBLE:
         return FeedEntry(key, "changed", node)

@@ -1,7 +1,8 @@
 """Keeps what the feed of changes needs beside the rows of nodes.
 
 The row of a node has the number of its last event, its *sequence*. So the feed has one
-entry per node, and no copy of anything that an erasure would have to remove.
+entry per node, and no copy of anything that an erasure would have to remove. Only the
+last erasure of a node has an entry of its own, so that later changes do not hide it.
 
 Sequences repeat if a store loses its end: a home is put back from a copy, or a power
 cut takes commits that were not flushed. So, as in PostgreSQL, a *timeline* begins with
@@ -24,6 +25,9 @@ LAST_SEQUENCE: Final = (
     "SELECT max(0, ifnull(max(feed_sequence), 0)) FROM main.node"
     " WHERE feed_sequence IS NOT NULL"
 )
+ERASURES: Final = "erasures"
+"""In `scope_exit`, in place of a program: by an erasure, all readers lose a node."""
+_ERASING: Final = frozenset({"node.erased", "history.erased"})
 _RESET: Final = """
     UPDATE node SET feed_sequence = iif(
         state IN (1, 2), id - 1 - (SELECT max(id) FROM node), NULL
@@ -40,12 +44,17 @@ class FeedStamps(msgspec.Struct, frozen=True):
     sequences: Mapping[str, int] = {}
     """By key. Other nodes keep their places."""
     now_ms: int = 0
+    erasures: Mapping[str, int] = {}
+    """The sequences of erasures, by key."""
 
     @classmethod
     def of(cls, events: Sequence[Event], first: int, now_ms: int) -> "FeedStamps":
         """Return those of some events, the first of which has the number `first`."""
-        numbered = enumerate(events, first)
-        return cls({e.key: n for n, e in numbered if e.type in NODE_EVENTS}, now_ms)
+        return cls(
+            {e.key: n for n, e in enumerate(events, first) if e.type in NODE_EVENTS},
+            now_ms,
+            {e.key: n for n, e in enumerate(events, first) if e.type in _ERASING},
+        )
 
 
 def begin_timeline(connection: apsw.Connection, last_event: int) -> None:
@@ -60,7 +69,7 @@ def begin_timeline(connection: apsw.Connection, last_event: int) -> None:
     )
     connection.execute(
         "DELETE FROM scope_exit WHERE program NOT IN (SELECT value FROM json_each(?))",
-        (json.dumps([each.id for each in read_programs(connection)]),),
+        (json.dumps([ERASURES, *(each.id for each in read_programs(connection))]),),
     )
 
 
@@ -75,6 +84,15 @@ def may_leave_scope(before: Node, after: Node) -> bool:
         before.type != after.type
         or before.network != after.network
         or before.metadata.get(ORIGIN) != after.metadata.get(ORIGIN)
+    )
+
+
+def write_erasures(connection: apsw.Connection, stamps: FeedStamps) -> None:
+    """Store the places of erasures in the feed, in the caller's transaction."""
+    connection.executemany(
+        "INSERT OR REPLACE INTO scope_exit (program, node, sequence)"
+        " SELECT ?, id, ? FROM node WHERE key = ?",
+        [(ERASURES, sequence, key) for key, sequence in stamps.erasures.items()],
     )
 
 

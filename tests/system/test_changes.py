@@ -208,3 +208,37 @@ def test_a_copy_is_right_after_kills(seed):
                 notes = all_notes(api)
             assert notes
             assert follower.notes == notes
+
+
+def test_an_erasure_of_versions_is_told_on_each_device(tmp_path):
+    """Also after a later edit and a restart, in pages of one, and only in the scope."""
+
+    def told(api, follower):
+        items = []
+        while True:
+            page = follower.step(api, 1)
+            items += [each["change"] for each in page["items"]]
+            if not page["more"]:
+                return items
+
+    with devices(tmp_path, "laptop", "desk") as (laptop, desk):
+        laptop.api.put_node("mill")
+        put_text(laptop.api, "mill", "password")
+        wait_in_step(laptop, desk)
+        token = add_program(laptop.api, "tasks", types=["task"])
+        followers = Follower(), Follower(), Follower()
+        apis = laptop.api, desk.api, Api(laptop.api.port, token)
+        for api, follower in zip(apis, followers, strict=True):
+            follower.catch_up(api)
+
+        put_text(laptop.api, "mill", "one")
+        ask(laptop.api, "POST", "/v1/erasures", {"keys": ["mill"], "versions": True})
+        put_text(laptop.api, "mill", "two")
+        wait_in_step(laptop, desk)
+        laptop.restart().api.put_node("weir")
+
+        assert told(laptop.api, followers[0]) == ["erased", "changed", "changed"]
+        assert told(desk.api, followers[1])[:2] == ["erased", "changed"]
+        assert told(Api(laptop.api.port, token), followers[2]) == []
+        assert followers[0].notes == all_notes(laptop.api)
+        assert told(laptop.api, Follower()) == ["changed", "changed"]

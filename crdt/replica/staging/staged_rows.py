@@ -40,7 +40,7 @@ from crdt.read_model.rows import (
 )
 from crdt.read_model.text_search.text_index import queue_bodies, replace_texts
 from crdt.store.bodies import load_body
-from crdt.store.change_feed import FeedStamps, write_scope_exits
+from crdt.store.change_feed import FeedStamps, write_erasures, write_scope_exits
 from crdt.store.devices import OWN_DEVICE, device_number
 
 
@@ -111,6 +111,8 @@ class StagedRows(msgspec.Struct, eq=False):
             if index.states[number] in {VISIBLE, TRASHED}
         ]:
             write_scope_exits(connection, rescoped, stamps)
+        if stamps.erasures:
+            write_erasures(connection, stamps)
         if self.changed_edges:
             self._write_edges(connection, index)
         indexed = self.texts | self.properties

@@ -35,6 +35,8 @@ class FeedQuery(shapes.Request, frozen=True):
 async def list_changed_nodes(call: ScopedCall, query: FeedQuery) -> web.Response:
     """Return each node once, in the order of their last changes on this device.
 
+    A node whose earlier versions were erased comes twice: as `erased`, then as it is.
+
     Status 410 with the code `changes.position_too_old` means: ask again without
     `since`, and drop the nodes that are not listed.
     """
