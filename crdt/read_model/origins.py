@@ -10,7 +10,7 @@ from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
 from crdt.graph.origin import MOVED, Origin, moved_to, origin_of
 from crdt.graph.records import LAND_KEY, MINOR_TYPES, Node
-from crdt.ids import NodeKey
+from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.devices import OWN_DEVICE
@@ -191,6 +191,20 @@ def read_empty_folders(connection: apsw.Connection) -> list[str]:
         e for land in map(to_node, rows) for e in decode_empty_folders(land.metadata)
     ]
     return sorted({*made, *(e.source for e in read_notes_folders(connection).values())})
+
+
+def has_folder(connection: apsw.Connection, path: str) -> bool:
+    """Whether a folder exists. Its path is a source, or begins with one."""
+    source, _, folder = path.partition("/")
+    bounds = (f"{folder}/", f"{folder}0") if folder else ("", KEY_END)
+    has_file = connection.execute(
+        f"SELECT 1 FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ?"
+        f" AND {_ITEM} > ? AND {_ITEM} < ? AND state = 1 LIMIT 1",
+        (source, *bounds),
+    ).get
+    return bool(has_file) or any(
+        f"{each}/".startswith(f"{path}/") for each in read_empty_folders(connection)
+    )
 
 
 def keys_below(connection: apsw.Connection, source: str, folder: str) -> list[NodeKey]:

@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Iterator
 from typing import Final
 
 from crdt.graph.origin import item_in
+from daemon.api.access.program_folders import lost_folders
 from daemon.api.service import ScopedService
 from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
@@ -38,7 +39,10 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
 
 
 async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
-    """Yield the erasures, and what would keep a backup from helping."""
+    """Yield the erasures, the lost folders of programs, and the faults of backups."""
+    for program in service.access.programs.all():
+        for notice in await lost_folders(service, program):
+            yield notice
     if count := await service.read(lambda reader: reader.pending_erasures()):
         cause = Message(
             "attention.erasures",

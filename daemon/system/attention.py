@@ -20,6 +20,7 @@ AttentionKind: TypeAlias = Literal[
     "backup",
     "recovery_phrase",
     "upgrade",
+    "program",
 ]
 
 

@@ -15,6 +15,7 @@ from crdt.confidential import Confidential
 from crdt.errors import InvalidError, StoreError
 from crdt.graph.scope import NodeScope
 from crdt.store.programs import Program, ProgramUse, read_uses
+from daemon.api.access.program_folders import lost_folders, shared_folders
 from daemon.api.graph.vaults import tree_path
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
@@ -74,6 +75,8 @@ class ProgramDocument(msgspec.Struct, frozen=True):
     matches: bool
     origin: str | None
     """The only web origin from which its token works; null if it is bound to none."""
+    warnings: list[str]
+    """Which of its folders do not exist, or have moved to a shared space."""
 
 
 class AssistantCommand(msgspec.Struct, frozen=True):
@@ -199,7 +202,6 @@ async def post_program(call: Call, body: ProgramContent) -> web.Response:
 async def granted_folders(call: Call, paths: Sequence[str]) -> tuple[str, ...]:
     """Return folders as the tree names them; see `ProgramContent.folders`."""
     service = call.service
-    records = () if service.is_shared else service.coordinator.person.folders
     named = [tree_path(service, each) for each in paths]
 
     def find(names: "GraphNames") -> tuple[str, ...]:
@@ -211,7 +213,7 @@ async def granted_folders(call: Call, paths: Sequence[str]) -> tuple[str, ...]:
         detail = Message("place.not_a_folder", "must be a folder in a notes folder")
         raise InvalidError("folders", detail)
     found = await service.link_reader.read(find) if paths else ()
-    shared = NodeScope(folders=tuple(f"{e.vault}/{e.path}" for e in records))
+    shared = NodeScope(folders=tuple(shared_folders(service)))
     if shared.folders and any(map(shared.covers, found)):
         detail = Message(
             "program.folder_of_space",
@@ -300,6 +302,7 @@ async def _document(call: Call, program: Program) -> ProgramDocument:
         program.can_replace,
         program.sees_matches,
         program.origin,
+        [each.cause for each in await lost_folders(call.service, program)],
     )
 
 

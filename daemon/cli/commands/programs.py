@@ -109,6 +109,7 @@ def add(
         print_json({**answer["program"], "token_file": str(path)})
         return
     click.echo(f"{name} may now {rights(answer['program'])}. Its token is in {path}")
+    _warn(answer["program"])
     hint(f"For an MCP assistant: fractality mcp {name}")
 
 
@@ -124,6 +125,8 @@ def list_programs(session: Session) -> None:
         click.echo(pasteable(_NONE))
         return
     print_table(_COLUMNS, [_row(each) for each in items(answer)])
+    for each in items(answer):
+        _warn(each)
 
 
 @programs.command("remove", short_help="Revoke a program's token.")
@@ -213,6 +216,11 @@ def _find(client: Client, name: str) -> Document:
             return each
     message = f"There is no program {name!r}. 'fractality programs list' shows them."
     raise NotFoundError(message)
+
+
+def _warn(program: Document) -> None:
+    for warning in program.get("warnings", ()):
+        click.echo(safe_line(f"{program['name']}: {warning}"))
 
 
 def _row(program: Document) -> tuple[str, ...]:
