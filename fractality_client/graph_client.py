@@ -325,6 +325,20 @@ class GraphClient:
         )
         return self._ask(shapes.NodeDocument, "PATCH", node_path(key), content)
 
+    def add_property(self, key: str, name: str, value: Any) -> bool:
+        """Set a property of a node unless it has a value; return whether it is set.
+
+        If the node is changed at the same moment, the error has the status 412.
+        """
+        with self._admitted():
+            read, tag = self._client.read_text(node_path(key))
+            node = msgspec.json.decode(read, type=shapes.NodeDocument)
+            if (present := node.metadata.get(name)) is not None:
+                return bool(present == value)
+            content = msgspec.json.encode({"metadata": {name: value}})
+            self._client.send("PATCH", node_path(key), content, read_tag=tag)
+        return True
+
     def remove(self, key: str) -> None:
         """Move a node to the trash; the person can restore it for 30 days."""
         self._send("DELETE", node_path(key))
@@ -458,7 +472,8 @@ class GraphClient:
         except TokenError as error:
             message = (
                 "The daemon does not accept the token of this program: it was taken"
-                " away, or replaced. 'fractality programs list' shows who has one."
+                " away or replaced, or the home was restored from a backup."
+                " 'fractality programs list' shows who has one."
             )
             raise TokenRefusedError(message) from error
 

@@ -1,14 +1,20 @@
 """Finds the note or folder that an assistant names as a person would."""
 
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Mapping, Sequence
 from http import HTTPStatus
-from typing import Any
+from typing import Any, Final
 
 from crdt.errors import FractalityError
 from fractality_client.connection import ProblemError
 from fractality_client.graph_client import GraphClient
 from fractality_client.shapes import NodeDocument
+
+KEY_PREFIX: Final = "key:"
+"""Says that a name is a key. A key is often a former path, which another note may have
+taken as its path or title."""
+_KEY_FIELDS: Final = ("key", "from", "to")
+_CHOICES: Final = 20
+_NAMES_AT_ONCE: Final = 500
 
 
 class ChoiceNeededError(FractalityError):
@@ -20,30 +26,61 @@ class ChoiceNeededError(FractalityError):
 
 
 def node_called(graph: GraphClient, name: str) -> NodeDocument:
-    """Return the node with this key, or else the only one with this path or title."""
-    try:
-        return graph.node(name)
-    except ProblemError as error:
-        if error.status != HTTPStatus.NOT_FOUND or not name.strip():
-            raise
-        absence = error
-    found = graph.find(name)
-    # The key of a deleted note may be the path of a new one.
-    keys = graph.find(f"{name}.md").keys if found.keys == [name] else found.keys
-    nodes = []
+    """Return the only node that has a name as its key, path or title."""
+    (titled,) = _titled(graph, [name])
+    keys = dict.fromkeys([name, name.removeprefix(KEY_PREFIX), *titled])
+    nodes, absences = [], []
     for key in keys:
-        with suppress(ProblemError):  # deleted meanwhile
+        try:
             nodes.append(graph.node(key))
+        except ProblemError as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+            absences.append(error)
     if len(nodes) == 1:
         return nodes[0]
     if nodes:
+        notes = [{"key": each.key, "path": path_of(each)} for each in nodes[:_CHOICES]]
         raise ChoiceNeededError(
             "Several notes have this name. Give the key or path of one.",
-            {"notes": [{"key": each.key, "path": path_of(each)} for each in nodes]},
+            {"notes": with_clear_keys(graph, notes)},
         )
-    if found.similar:
-        raise ChoiceNeededError(str(absence), {"similar_titles": found.similar})
-    raise absence
+    if name.strip() and (similar := graph.find(name).similar):
+        raise ChoiceNeededError(str(absences[0]), {"similar_titles": similar})
+    raise absences[0]
+
+
+def with_clear_keys(
+    graph: GraphClient, items: Sequence[Mapping[str, Any]]
+) -> list[dict[str, Any]]:
+    """Return copies of items whose keys cannot be taken for the name of another node.
+
+    Such a key gets `KEY_PREFIX`. Keys are the values of `key`, `from` and `to`.
+    """
+    keys = [*{key for item in items for e in _KEY_FIELDS if (key := item.get(e))}]
+    unclear = {
+        key
+        for key, titled in zip(keys, _titled(graph, keys), strict=True)
+        if set(titled) - {key} or key.startswith(KEY_PREFIX)
+    }
+    return [
+        {
+            field: KEY_PREFIX + each
+            if field in _KEY_FIELDS and each in unclear
+            else each
+            for field, each in item.items()
+        }
+        for item in items
+    ]
+
+
+def _titled(graph: GraphClient, names: Sequence[str]) -> list[list[str]]:
+    """Return for each name the keys of the nodes with that title or path."""
+    found: list[list[str]] = []
+    for start in range(0, len(names), _NAMES_AT_ONCE):
+        asked = {"names": names[start : start + _NAMES_AT_ONCE]}
+        found += graph.call("POST", "/v1/titles", asked)["keys"]
+    return found
 
 
 def path_of(node: NodeDocument) -> str | None:
@@ -52,9 +89,24 @@ def path_of(node: NodeDocument) -> str | None:
 
 
 def folder_called(graph: GraphClient, name: str, *, may_be_new: bool = False) -> str:
-    """Return the whole path of a folder, which may be named without its source."""
-    name, folders = name.strip("/"), graph.folders()
+    """Return the whole path of a folder, which may be named without its source.
+
+    With `may_be_new`, only its beginning need exist. That is spelled as in the tree.
+    """
+    parts, folders = name.strip("/").split("/"), graph.folders()
     sources = [each for each in folders if "/" not in each]
+    for end in range(len(parts), 0 if may_be_new else len(parts) - 1, -1):
+        if found := _existing_folder("/".join(parts[:end]), folders, sources):
+            return "/".join([found, *parts[end:]])
+    if may_be_new and len(sources) == 1:
+        return "/".join([*sources, *parts])
+    text = "There is no such folder. A whole path begins with one of the top folders."
+    raise ChoiceNeededError(text, {"top_folders": sources})
+
+
+def _existing_folder(
+    name: str, folders: Sequence[str], sources: Sequence[str]
+) -> str | None:
     inside = [f"{source}/{name}" for source in sources]
     for fold in (str, str.casefold):
         for paths in ([name], inside):
@@ -65,9 +117,4 @@ def folder_called(graph: GraphClient, name: str, *, may_be_new: bool = False) ->
             if found:
                 text = "Several folders have this name. Give the whole path."
                 raise ChoiceNeededError(text, {"folders": found})
-    if may_be_new and name.partition("/")[0] in sources:
-        return name
-    if may_be_new and len(inside) == 1:
-        return inside[0]
-    text = "There is no such folder. A whole path begins with one of the top folders."
-    raise ChoiceNeededError(text, {"top_folders": sources})
+    return None

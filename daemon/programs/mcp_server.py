@@ -4,16 +4,17 @@ Specification: modelcontextprotocol.io. Rules of this file:
 
 1. Texts of the graph go to the assistant inside JSON, below a notice that they are
    data. So no text can pretend to be an instruction of the person or of this program.
-2. The daemon limits what the assistant may do. Nothing here is needed for that.
+2. The daemon limits what the assistant may do. Only `set_property` asks for more than
+   its route does.
 3. The daemon is looked for at each call, because it may be started later.
-4. Only `replace_text` changes what is there, and its annotations say so. The other
-   tools only add.
-5. A tool that gives only a part says where to go on.
+4. Only `replace_text` and `set_property` change what is there, and their annotations
+   say so. The other tools only add.
+5. A result is at most one page. A tool that gives only a part says where to go on.
 """
 
 import asyncio
 import html
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date
 from itertools import chain, islice
@@ -31,11 +32,14 @@ from crdt.properties import front_matter
 from daemon.programs.daily_template import open_daily_note
 from daemon.programs.kept_votes import votes_note
 from daemon.programs.lookup import (
+    KEY_PREFIX,
     ChoiceNeededError,
     folder_called,
     node_called,
     path_of,
+    with_clear_keys,
 )
+from daemon.programs.pages import PAGE_BYTES, json_size, list_page, text_page
 from fractality_client.connection import ProblemError, node_path
 from fractality_client.graph_client import GrantedAccess, GraphClient
 from fractality_client.shapes import EdgeDocument, NodeDocument, SearchHit
@@ -51,12 +55,9 @@ _INSTRUCTIONS: Final = (
     " notes: Markdown files in folders, which link by [[Title]] and have #tags. Search"
     " before you add one, and link it with those that it belongs to. "
 ) + NOTICE.replace("The JSON below", "What the tools return")
-_TEXT_CHARACTERS: Final = 50_000
-"""A longer text is given in parts."""
-_LINKS: Final = 500
-"""More links are given in parts."""
-_ENTRIES: Final = 500
-"""A longer folder is given in parts."""
+_MOST_ENTRIES: Final = PAGE_BYTES // 20
+"""More links or files than fit a page."""
+_Start = Annotated[int, Field(ge=0, description="Where an earlier call said to go on")]
 _READS: Final = ToolAnnotations(read_only_hint=True, open_world_hint=False)
 _WRITES: Final = ToolAnnotations(
     read_only_hint=False, destructive_hint=False, open_world_hint=False
@@ -100,63 +101,70 @@ class GraphTools:
                 " match-case:, as in Obsidian"
             ),
         ] = "words",
-        offset: Annotated[int, Field(ge=0, le=50, description="Hits to skip")] = 0,
+        offset: Annotated[int, Field(ge=0, le=950, description="Hits to skip")] = 0,
     ) -> str:
-        """Find thoughts by words, by meaning or by both, the best first."""
+        """Find thoughts by words, by meaning or by both, the best first.
+
+        If not all fit, the last one has `hits_go_on_at`, the next `offset`.
+        """
         mode = _MODES[by]
         with self._graph() as graph:
             found = graph.search_results(
                 text, mode=mode, limit=offset + limit, syntax=syntax
             )
-        hits = [
-            {
-                **_short(hit.node),
-                "found_by": hit.found_by,
-                "passage": hit.passage.text if hit.passage else _excerpt(hit),
-                "page": hit.location and hit.location.page,
-            }
-            for hit in found.items[offset:]
-        ]
+            hits = [
+                {
+                    **_short(hit.node),
+                    "found_by": hit.found_by,
+                    "passage": hit.passage.text if hit.passage else _excerpt(hit),
+                    "page": hit.location and hit.location.page,
+                }
+                for hit in found.items[offset:]
+            ]
+            hits = with_clear_keys(graph, hits)
         # On the line of the notice, so that the JSON stays the second line.
         remark = f"Only words were searched. {found.cause} " if found.cause else ""
         if found.remark:
             remark += f"{' '.join(found.remark.split())} "
-        return remark + _data(hits)
+        return remark + _list_data(hits, offset, "hits_go_on_at")
 
     def read_thought(
         self,
         key: _Key,
-        start: Annotated[
-            int, Field(ge=0, description="Where to go on in a very long text")
-        ] = 0,
+        start: _Start = 0,
+        part: Annotated[
+            Literal["text", "metadata"],
+            Field(description="`metadata` only if an earlier call asks for it"),
+        ] = "text",
     ) -> str:
-        """Read a note or thought with its text and its properties (`metadata`)."""
+        """Read a note or thought with its text and its properties (`metadata`).
+
+        For a PDF or another attachment, this gives the text of the file.
+        """
         with self._graph() as graph:
             node = node_called(graph, key)
-            text = graph.text(node.key) if node.body else ""
-        end, note = start + _TEXT_CHARACTERS, votes_note(node.type, node.metadata)
-        return _data(
-            {
-                **_short(node),
-                "metadata": node.metadata,
-                **({"metadata_note": note} if note else {}),
-                "created_at": node.created_at,
-                "updated_at": node.updated_at,
-                "text": text[start:end],
-                "text_goes_on_at": end if end < len(text) else None,
-            }
-        )
+            found = _described(graph, node)
+            if part == "metadata":
+                text = msgspec.json.encode(node.metadata).decode()
+            elif node.type == "file" and not node.body:
+                text, found["text_note"] = _file_text(graph, node.key)
+            else:
+                text = graph.text(node.key) if node.body else ""
+        found |= {"created_at": node.created_at, "updated_at": node.updated_at}
+        note = votes_note(node.type, node.metadata)
+        if json_size(node.metadata) <= PAGE_BYTES // 4:
+            found["metadata"] = node.metadata
+        else:
+            note = f"{note or ''} It is long: read it with part='metadata'.".strip()
+        if note:
+            found["metadata_note"] = note
+        page, end = text_page(text, start, PAGE_BYTES - json_size(found))
+        return _data({**found, "text": page, "text_goes_on_at": end})
 
-    def links(
-        self,
-        key: _Key,
-        start: Annotated[
-            int, Field(ge=0, description="Where to go on in very many links")
-        ] = 0,
-    ) -> str:
+    def links(self, key: _Key, start: _Start = 0) -> str:
         """List the links of a thought in both directions, with the other thoughts.
 
-        If there are more than 500, the last one has `links_go_on_at`, the next `start`.
+        If not all fit, the last one has `links_go_on_at`, the next `start`.
         """
         with self._graph() as graph:
             key = node_called(graph, key).key
@@ -165,54 +173,55 @@ class GraphTools:
                 each for each in graph.all_edges(target=key) if each.source != key
             )
             every = chain(graph.all_edges(source=key), inward)
-            edges = list(islice(every, start, start + _LINKS + 1))
-            near = graph.neighbours(key, limit=2 * _LINKS)
+            edges = list(islice(every, start, start + _MOST_ENTRIES))
+            near = graph.neighbours(key, limit=1000)
             labels = {each.node.key: each.node.label for each in near}
-            found = []
-            for edge in edges[:_LINKS]:
-                other = edge.target if edge.source == key else edge.source
-                if other not in labels:
-                    labels[other] = graph.node(other).label
-                found.append({**_link(edge), "label_of_other": labels[other]})
-        if len(edges) > _LINKS:
-            found[-1]["links_go_on_at"] = start + _LINKS
-        return _data(found)
 
-    def recent_thoughts(self, limit: Annotated[int, Field(ge=1, le=50)] = 10) -> str:
-        """List the thoughts that were changed last."""
+            def label(edge: EdgeDocument) -> str:
+                other = edge.target if edge.source == key else edge.source
+                return labels.get(other) or graph.node(other).label
+
+            links = with_clear_keys(graph, [_link(each) for each in edges])
+            found = (
+                {**link, "label_of_other": label(edge)}
+                for link, edge in zip(links, edges, strict=True)
+            )
+            return _list_data(found, start, "links_go_on_at")
+
+    def recent_thoughts(
+        self, limit: Annotated[int, Field(ge=1, le=50)] = 10, start: _Start = 0
+    ) -> str:
+        """List the thoughts that were changed last.
+
+        If not all fit, the last one has `list_goes_on_at`, the next `start`.
+        """
         with self._graph() as graph:
-            nodes = [
-                _short(node)
-                for node, _ in zip(
-                    graph.nodes(order="updated"), range(limit), strict=False
-                )
-            ]
-        return _data(nodes)
+            nodes = islice(graph.nodes(order="updated"), start, start + limit)
+            found = with_clear_keys(graph, [_short(each) for each in nodes])
+        return _list_data(found, start, "list_goes_on_at")
 
     def list_folder(
         self,
         folder: Annotated[str, Field(description="Its path; empty for the top")] = "",
-        start: Annotated[
-            int, Field(ge=0, description="Where to go on in a very long list")
-        ] = 0,
+        start: _Start = 0,
     ) -> str:
         """List the folders, notes and other files in a folder."""
-        end = start + _ENTRIES
         with self._graph() as graph:
             path = folder_called(graph, folder) if folder.strip("/") else ""
-            entries = list(islice(graph.folder(path), start, end + 1))
-        shown = entries[:_ENTRIES]
+            entries = [
+                {"path": e.path, **({"key": e.key} if e.key else {"notes": e.count})}
+                for e in islice(graph.folder(path), start, start + _MOST_ENTRIES)
+            ]
+            shown, end = list_page(with_clear_keys(graph, entries), start)
         return _data(
             {
-                "folders": [
-                    {"path": e.path, "notes": e.count} for e in shown if not e.key
-                ],
-                "files": [{"path": e.path, "key": e.key} for e in shown if e.key],
-                "list_goes_on_at": end if len(entries) > _ENTRIES else None,
+                "folders": [each for each in shown if "key" not in each],
+                "files": [each for each in shown if "key" in each],
+                "list_goes_on_at": end,
             }
         )
 
-    def circle_matches(self, key: _Key) -> str:
+    def circle_matches(self, key: _Key, start: _Start = 0) -> str:
         """List what other people in the person's circles posted on a note's subject.
 
         `pending` counts texts that are not compared yet; `cause` says why none can be.
@@ -220,10 +229,10 @@ class GraphTools:
         with self._graph() as graph:
             found = graph.call("GET", node_path(node_called(graph, key).key, "matches"))
         fields = ("circle_name", "alias", "title", "excerpt")
-        posts = [{name: e["post"][name] for name in fields} for e in found["items"]]
-        return _data(
-            {"posts": posts, "pending": found["pending"], "cause": found["cause"]}
-        )
+        every = [{name: e["post"][name] for name in fields} for e in found["items"]]
+        posts, end = list_page(every[start:], start)
+        state = {"pending": found["pending"], "cause": found["cause"]}
+        return _data({"posts": posts, **state, "posts_go_on_at": end})
 
     def daily_note(
         self,
@@ -235,7 +244,7 @@ class GraphTools:
         """Read the daily note of a day. If it is missing, it is created."""
         with self._graph() as graph:
             key = open_daily_note(graph, day, name).key
-        return self.read_thought(key)
+        return self.read_thought(KEY_PREFIX + key)
 
     def create_note(
         self,
@@ -262,7 +271,7 @@ class GraphTools:
                 else None,
                 metadata=front_matter.decode(front or ""),
             )
-        return _data(_short(node))
+            return _data(_described(graph, node))
 
     def add_thought(
         self,
@@ -288,7 +297,7 @@ class GraphTools:
             graph.call("PUT", f"{node_path(node.key, 'body')}?links={links}", text)
             if link_to is not None:
                 graph.link(link_to, node.key)
-        return _data(_short(node))
+            return _data(_described(graph, node))
 
     def link_thoughts(
         self,
@@ -307,7 +316,7 @@ class GraphTools:
             there = graph.all_edges(source=source, target=target, edge_type=relation)
             edge = next((each for each in there if each.type == relation), None)
             edge = edge or graph.link(source, target, edge_type=relation)
-        return _data(_link(edge))
+            return _data(with_clear_keys(graph, [_link(edge)])[0])
 
     def append_text(
         self,
@@ -326,7 +335,7 @@ class GraphTools:
             node = node_called(graph, key)
             if text.strip():
                 graph.edit(node.key, AppendText(text, heading or None))
-        return _data({**_short(node), "appended": True})
+            return _data({**_described(graph, node), "appended": True})
 
     def replace_text(
         self,
@@ -343,7 +352,39 @@ class GraphTools:
         with self._graph() as graph:
             node = node_called(graph, key)
             graph.edit(node.key, ReplaceText(old, new))
-        return _data({**_short(node), "replaced": True})
+            return _data({**_described(graph, node), "replaced": True})
+
+    def set_property(
+        self,
+        key: _Key,
+        name: Annotated[str, Field(min_length=1, description="Such as `status`")],
+        # A list has its own parameter, or the SDK would parse "[[2026]]" as JSON.
+        value: Annotated[
+            str | int | float | bool | None,
+            Field(description="A text, number, truth value, date or `[[link]]`"),
+        ] = None,
+        items: Annotated[
+            list[str] | None, Field(description="The whole list, in place of `value`")
+        ] = None,
+        *,
+        remove: bool = False,
+    ) -> str:
+        """Set or remove one property in the front matter; the rest stays as it is."""
+        if (value is not None) + (items is not None) + remove != 1:
+            text = "Give exactly one of value, items and remove. Nothing was changed."
+            raise ToolError(text)
+        new = value if items is None else items
+        with self._graph() as graph:
+            node = node_called(graph, key)
+            if graph.access().replace:
+                graph.change(node.key, metadata={name: new})
+            elif remove or not graph.add_property(node.key, name, new):
+                text = (
+                    "This program may add properties, but not change or remove any."
+                    " That needs 'fractality programs add --replace'."
+                )
+                raise ToolError(text)
+            return _data({**_described(graph, node), "changed": True})
 
     @contextmanager
     def _graph(self) -> Iterator[GraphClient]:
@@ -381,6 +422,7 @@ def _is_granted(tool: str, access: GrantedAccess) -> bool:
         "add_thought": access.write and not access.folders,  # it is in no folder
         "link_thoughts": access.write,
         "append_text": access.write,
+        "set_property": access.write,
         "replace_text": access.write and access.replace,
     }.get(tool, True)
 
@@ -413,13 +455,32 @@ def make_server(open_client: Callable[[], GraphClient], version: str) -> MCPServ
         tools.daily_note,
     ):
         server.add_tool(write, annotations=_WRITES, structured_output=False)
-    server.add_tool(tools.replace_text, annotations=_REPLACES, structured_output=False)
+    for replace in (tools.replace_text, tools.set_property):
+        server.add_tool(replace, annotations=_REPLACES, structured_output=False)
     return server
 
 
 def _data(found: Any) -> str:
     """Return what was found as JSON, marked as data."""
     return f"{NOTICE}\n{msgspec.json.encode(found).decode()}"
+
+
+def _list_data(items: Iterable[dict[str, Any]], start: int, marker: str) -> str:
+    """Return one page of a list as data. Its last item has the next offset, if any."""
+    page, end = list_page(items, start)
+    if end is not None:
+        page[-1][marker] = end
+    return _data(page)
+
+
+def _file_text(graph: GraphClient, key: str) -> tuple[str, str | None]:
+    """Return the text of an attachment, and why it is missing or incomplete."""
+    found = graph.call("GET", node_path(key, "file-text"))
+    pages = (
+        f"[Page {each['page']}]\n{each['text']}" if each["page"] else each["text"]
+        for each in found["pages"]
+    )
+    return "\n\n".join(pages), found["problem"]
 
 
 def _excerpt(hit: SearchHit) -> str | None:
@@ -436,6 +497,10 @@ def _short(node: NodeDocument) -> dict[str, Any]:
         "type": node.type,
         "network": node.network,
     }
+
+
+def _described(graph: GraphClient, node: NodeDocument) -> dict[str, Any]:
+    return with_clear_keys(graph, [_short(node)])[0]
 
 
 def _link(edge: EdgeDocument) -> dict[str, Any]:

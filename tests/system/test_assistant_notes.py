@@ -1,6 +1,7 @@
 """An assistant keeps a vault by MCP."""
 
 import json
+import re
 from datetime import date
 
 import pytest
@@ -8,8 +9,11 @@ from mcp import Client, StdioServerParameters
 from mcp.server.mcpserver.exceptions import ToolError
 
 from daemon.programs.mcp_server import GraphTools, make_server
+from daemon.programs.pages import PAGE_BYTES
 from fractality_client import GraphClient
+from fractality_client.connection import ProblemError
 from tests.support.daemons.daemons import PROGRAM, environment, node_path, wait_until
+from tests.support.daemons.pdfs import pdf
 from tests.support.replicas.moved_vaults import save_files
 
 MILL = (
@@ -96,7 +100,7 @@ async def test_the_tool_list_follows_the_rights(daemon, vault):
 
     assert reading >= {"search", "read_thought", "list_folder", "daily_note"}
     writing = {"add_thought", "link_thoughts", "append_text", "create_note"}
-    assert adding - reading == writing
+    assert adding - reading == {*writing, "set_property"}
     assert everything - adding == {"replace_text", "circle_matches"}
 
 
@@ -166,3 +170,130 @@ def test_the_daily_note_follows_the_vault(daemon, vault):
     assert written(vault / "Days/05.03.2026.md").endswith(made["text"])
     tools.append_text(made["path"], "Rain.")
     assert data(reader.daily_note(day))["text"] == made["text"] + "Rain.\n"
+
+
+def add_files(daemon, vault, files):
+    save_files(vault, files)
+    asked = {"names": [f"notes/{path}" for path in files]}
+    wait_until(
+        lambda: all(daemon.api.request("POST", "/v1/titles", asked).document["keys"])
+    )
+
+
+@pytest.mark.parametrize(
+    ("name", "path", "text"),
+    [("Inbox", "Inbox.md", "New\n"), ("Tray", "Desk/Tray.md", "# To sort\n")],
+)
+def test_a_title_never_means_a_note_that_had_it_before(daemon, vault, name, path, text):
+    """The name is refused, and each key that a tool returns leads to its own note."""
+    tools = GraphTools(opener(daemon, name.lower(), write=True))
+    old = f"{name} 2025.md"
+    add_files(daemon, vault, {f"{name}.md": f"zzq{name} one\ntwo\nthree\n"})
+    moving = {"paths": [f"notes/{name}.md"], "name": f"{name} 2025"}
+    daemon.api.request("POST", "/v1/tree/move", moving)
+    wait_until(lambda: (vault / old).exists() and not (vault / f"{name}.md").exists())
+    assert data(tools.read_thought(name))["key"] == name
+    add_files(daemon, vault, {path: text})
+
+    with pytest.raises(ToolError, match="Several notes") as refused:
+        tools.append_text(name, "Lost")
+
+    (hit,) = data(tools.search(f"zzq{name}", by="words"))
+    assert data(tools.append_text(hit["key"], "Found"))["path"] == f"notes/{old}"
+    choices = data(str(refused.value))["notes"]
+    listed = data(tools.list_folder("notes"))["files"]
+    for each in (*choices, *listed, *data(tools.recent_thoughts(5))):
+        assert data(tools.read_thought(each["key"]))["path"] == each["path"]
+    assert written(vault / path) == text
+
+
+def test_a_new_folder_is_made_in_one_that_is_spelled_otherwise(daemon, vault):
+    """The existing part of the path keeps its case."""
+    tools = GraphTools(opener(daemon, "speller", write=True))
+
+    for path in ("garden/New/x.md", "Notes/GARDEN/new/Deep/y.md"):
+        assert data(tools.create_note(path))["path"].startswith("notes/Garden/New/")
+
+
+def test_a_property_changes_only_its_lines(daemon, api, vault):
+    """With `write` a program adds properties; changing one needs `replace`."""
+    front = "---\r\n# mine\r\nstatus:   open\r\nsize: [1,  2]\r\n"
+    add_files(daemon, vault, {"Shed.md": f"{front}---\r\nText"})
+    adding = GraphTools(opener(daemon, "adder", write=True))
+    keeping = GraphTools(opener(daemon, "setter", replace=True))
+
+    def has(lines):
+        wait_until(lambda: (vault / "Shed.md").read_bytes() == f"{lines}Text".encode())
+
+    for _ in range(2):
+        adding.set_property("Shed", "rooms", 2)
+    for change in ({"value": "done"}, {"remove": True}):
+        with pytest.raises(ToolError, match="--replace"):
+            adding.set_property("Shed", "status", **change)
+    with pytest.raises(ToolError, match="exactly one"):
+        keeping.set_property("Shed", "status")
+    with pytest.raises(ToolError):
+        keeping.set_property("Shed", ".fractality/origin", remove=True)
+    has(f"{front}rooms: 2\r\n---\r\n")
+    keeping.set_property("Shed", "status", "done")
+    keeping.set_property("Shed", "rooms", remove=True)
+    has(front.replace("open", "done") + "---\r\n")
+    keeping.set_property("Shed", "tags", items=["wood"])
+    keeping.set_property("Shed", "near", "[[Beans]]")
+    wait_until(lambda: targets(api, "Shed") == {"tag:wood", "Garden/Beans"})
+
+
+def test_the_text_of_a_pdf_is_read_within_the_scope(daemon, vault):
+    """Its pages are marked. A file without a text says why."""
+    (vault / "Private/bill.pdf").write_bytes(pdf(2, word="slate"))
+    (vault / "Private/torn.pdf").write_bytes(b"%PDF-1.4 and no more")
+    tools = GraphTools(opener(daemon, "clerk"))
+    wait_until(lambda: daemon.api.get("/v1/named", name="bill.pdf")["keys"])
+    wait_until(lambda: daemon.api.get("/v1/named", name="torn.pdf")["keys"])
+
+    wait_until(lambda: data(tools.read_thought("bill.pdf"))["text"])
+
+    read = data(tools.read_thought("bill.pdf"))
+    assert re.fullmatch(r"(?s)\[Page 1].*slate 1.*\[Page 2].*slate 2.*", read["text"])
+    wait_until(lambda: data(tools.read_thought("torn.pdf"))["text_note"] == "damaged")
+    outsider = opener(daemon, "outsider", folders=["notes/Garden"])()
+    with pytest.raises(ProblemError, match="There is no note"):
+        outsider.call("GET", node_path(read["key"], "/file-text"))
+
+
+def test_pages_are_limited_by_bytes_and_leave_nothing_out(daemon, api, vault):
+    """Three bytes for a character count, and six for an escape."""
+    tools = GraphTools(opener(daemon, "pager"))
+    text, metadata = '水车"\x01' * 20_000, {"long": "水" * 20_000}
+    api.put_node("long", metadata=metadata)
+    api.request("PUT", node_path("long", "/body"), content=text.encode())
+    names = [f"Many/{'水' * 60} {each}.md" for each in range(150)]
+    add_files(daemon, vault, dict.fromkeys(names, "x"))
+    for each in range(30):
+        api.put_node(f"wide{each}", "zzqwide " + "水" * 1300)
+        api.put_edge("long", f"wide{each}")
+
+    def pages(tool, marker):
+        start = 0
+        while start is not None:
+            told = tool(start)
+            assert len(told.encode()) < PAGE_BYTES + 500
+            yield (page := data(told))
+            start = (page[-1] if isinstance(page, list) else page).get(marker)
+
+    def read(part):
+        every = pages(
+            lambda at: tools.read_thought("long", at, part), "text_goes_on_at"
+        )
+        return "".join(each["text"] for each in every)
+
+    assert (read("text"), json.loads(read("metadata"))) == (text, metadata)
+    listed = pages(lambda at: tools.list_folder("Many", at), "list_goes_on_at")
+    paths = [each["path"] for page in listed for each in page["files"]]
+    assert paths == [f"notes/{each}" for each in names]
+    for tool, marker in (
+        (lambda at: tools.links("long", at), "links_go_on_at"),
+        (lambda at: tools.search("zzqwide", "words", 30, offset=at), "hits_go_on_at"),
+        (lambda at: tools.recent_thoughts(30 - at, at), "list_goes_on_at"),
+    ):
+        assert sum(map(len, pages(tool, marker))) == 30

@@ -24,6 +24,7 @@ EXAMPLES: Final[dict[str, tuple[str, Any]]] = {
     "/v1/path": ("?from=mill&to=weir", None),
     "/v1/search": ("?q=water&mode=text", None),
     "/v1/named": ("?name=private+water", None),
+    "/v1/titles": ("", {"names": ["private water"]}),
     "/v1/tree/move": ("", {}),
     "GET /v1/edges": ("", None),
     "GET /v1/nodes": ("?order=updated", None),

@@ -8,6 +8,8 @@ from aiohttp import web
 
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.text_search.titles import keys_by_file_name, keys_called
+from crdt.store.database import Connection
 from daemon.api.graph.vaults import tree_path
 from daemon.api.request_texts import read_text
 from daemon.api.routing import Call, ScopedCall, json_response, route
@@ -96,6 +98,43 @@ async def get_named(call: ScopedCall, query: TitleQuery) -> web.Response:
     )
     call.shown.update(keys)
     return json_response(TitleMatches(keys, similar))
+
+
+class NamesContent(Request, frozen=True):
+    """Titles or paths."""
+
+    names: Annotated[
+        list[Annotated[str, msgspec.Meta(max_length=4096)]],
+        msgspec.Meta(max_length=_MOST),
+    ]
+
+
+class KeysOfNames(msgspec.Struct, frozen=True):
+    """The nodes with some titles or paths."""
+
+    keys: list[list[str]]
+    """For each name, in their order."""
+
+
+@route(
+    "POST /v1/titles",
+    "Find nodes by many titles or paths",
+    {200: KeysOfNames},
+    programs="read",
+)
+async def post_titles(call: ScopedCall, body: NamesContent) -> web.Response:
+    """Return the nodes with each title, file name or path. No name counts as a key."""
+    names = [tree_path(call.service, each) for each in body.names]
+
+    def find(store: Connection) -> list[list[str]]:
+        return [
+            sorted({*keys, *keys_by_file_name(store, name)})
+            for name, keys in zip(names, keys_called(store, names), strict=True)
+        ]
+
+    found = await call.service.read(lambda reader: reader.in_snapshot(find))
+    call.shown.update(*found)
+    return json_response(KeysOfNames(found))
 
 
 async def _named(call: Call, key: str | None) -> web.Response:
