@@ -4,7 +4,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.node_lists import ChosenNodes
 from crdt.read_model.origins import source_names
 from daemon.api.service import ScopedService
-from daemon.notes.excluded_files import excluded_keys, has_filters, vault_filters
+from daemon.notes.moving.excluded_files import excluded_keys, has_filters, vault_filters
 
 
 async def excluded_nodes(service: ScopedService) -> set[NodeKey]:

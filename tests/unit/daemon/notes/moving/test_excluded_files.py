@@ -2,8 +2,8 @@
 
 import pytest
 
-from daemon.notes import excluded_files
-from daemon.notes.excluded_files import excluded_keys
+from daemon.notes.moving import excluded_files
+from daemon.notes.moving.excluded_files import excluded_keys
 
 ITEMS = [
     "Archive/a.md",
