@@ -33,6 +33,11 @@ _SIMPLE: Final = re.compile(
 """A field with a text or a list, or an item of a list: lines without any doubt."""
 
 
+def may_have_front(text: str) -> bool:
+    """Whether a text begins like front matter; this does not read the rest."""
+    return text.startswith(("---", "\ufeff---"))
+
+
 def split(text: str) -> tuple[str | None, str]:
     """Return (front matter or None, body) of a note's text."""
     match = _NOTE.match(text)

@@ -1,36 +1,38 @@
-"""Makes the note of a day, in the folder for daily notes or beside the last one."""
+"""Finds and makes the note of a day: in a vault, the file that Obsidian would open."""
 
 import posixpath
 import re
-from collections.abc import Callable, Container
-from datetime import date
+from collections.abc import Callable, Container, Sequence
+from datetime import datetime
 from functools import partial
 from heapq import nlargest
 from typing import Final
 
 import msgspec
 
-from crdt.errors import RefusedError
-from crdt.graph.commands import Executable, PutBody, PutNode, SetOrigin
+from crdt.graph.commands import Executable
 from crdt.graph.origin import Origin, former_items, item_tag, origin_of, with_origin
 from crdt.graph.pins import decode_pins
-from crdt.graph.records import LAND_KEY, Metadata, Node
+from crdt.graph.records import LAND_KEY, Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.days import read_last_note, read_likely_template, read_note_of
 from crdt.read_model.graph_view import GraphView, any_node, visible_node
 from crdt.read_model.origins import read_files, read_source_nodes
-from crdt.replica.replica import Replica
-from daemon.core.date_formats import ISO_DAY, numeric_date
+from daemon.core.date_formats import ISO_DAY, date_locale, formatted
 from daemon.formats.markdown.note_names import folded
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.notes.free_keys import free_key
-from daemon.notes.moving.file_names import inner_path, name_fault
-from daemon.notes.moving.obsidian import VaultSettings
+from daemon.notes.moving.file_names import inner_path, name_fault, without_suffix
+from daemon.notes.moving.given_texts import GivenNote
+from daemon.notes.moving.obsidian import DailySettings
 from daemon.notes.moving.places import NewFilePlaces, known_sources
+from daemon.notes.templates import TemplateValues
 
 _SAMPLE: Final = 30
 _YEAR: Final = re.compile(r"20\d\d")
+_WITHOUT_FILE: Final = "daily"
+"""Stands for the source in the key of a daily note that has no file."""
 
 
 class DailyPlace(msgspec.Struct, frozen=True):
@@ -38,16 +40,20 @@ class DailyPlace(msgspec.Struct, frozen=True):
 
     source: str
     folder: str
-    settings: VaultSettings
+    settings: DailySettings
+    is_vault: bool
 
 
 def daily_place(graph: GraphView) -> DailyPlace | None:
-    """Return the place of daily notes, None if nobody has named one."""
+    """Return the place of daily notes, None without a choice and without a vault."""
     places, sources = NewFilePlaces(graph), known_sources(graph)
     chosen = [each for each in sources if each == places.chosen_source("daily")]
-    with_settings = [each for each in sources if places.vault(each).daily is not None]
-    for source in (*chosen, *with_settings):
-        return DailyPlace(source, places.folder("daily", source), places.vault(source))
+    vaults = {e: found for e in sources if (found := places.vault(e).daily_notes)}
+    # A vault that has settings for daily notes comes before one with the defaults.
+    for source in chosen or sorted(vaults, key=lambda e: vaults[e] == DailySettings()):
+        settings = vaults.get(source, DailySettings())
+        folder = places.folder("daily", source)
+        return DailyPlace(source, folder, settings, is_vault=source in vaults)
     return None
 
 
@@ -59,99 +65,104 @@ def sample_names(
     files = graph.read_store(partial(read_files, prefix=prefix))
     if scope != EVERYTHING:
         files = [e for e in files if (n := any_node(graph, e[1])) and scope.has(n)]
-    depth = place.settings.daily_format.count("/")
+    depth = place.settings.format.count("/")
     names = (p[len(prefix) : -len(SUFFIX)] for p, _ in files if p.endswith(SUFFIX))
     fitting = (each for each in names if each.count("/") == depth)
     return nlargest(_SAMPLE, fitting, key=lambda e: (_YEAR.findall(e)[:1], e))
 
 
-def chosen_template(graph: GraphView) -> Node | None:
-    """Return the template that the person has chosen."""
-    land = any_node(graph, LAND_KEY)
-    hashed = decode_pins(land.metadata).template if land else None
-    keys = graph.index.keys
-    numbers = () if hashed is None else keys.numbers(hashed)
-    return next(filter(None, (visible_node(graph, keys.key(e)) for e in numbers)), None)
+def daily_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
+    """Return the template that the person has chosen, or else that of the vault.
 
-
-def default_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
-    """Return the template that the vault names, or else a note that is called so."""
-    if place and place.settings.daily_template:
-        path = place.settings.daily_template + SUFFIX
-        found = _note_at(graph, place.source, path, anywhere=True)
-        if found := found or _moved_from(graph, place.source, path):
-            return found
-    return graph.read_store(read_likely_template)
-
-
-class WantedDay(msgspec.Struct, frozen=True):
-    """A day, and what its note has if it is created now."""
-
-    day: date
-    text: str = ""
-    metadata: Metadata = {}
-    name: str | None = None
-    """The day in the format of the vault. It is ignored if no file can have it."""
-
-
-def find_or_create(
-    replica: Replica,
-    wanted: WantedDay,
-    *,
-    synced: Container[str],
-    now_ms: int,
-    request: bytes,
-    scope: NodeScope = EVERYTHING,
-    check_creation: Callable[[bool], None] = lambda _: None,
-) -> tuple[NodeKey, bool]:
-    """Return the key of a day's note, and whether it was created now.
-
-    `synced` names the sources that have a notes folder on this device. `check_creation`
-    may refuse a new note; it is told whether the note gets the name that the vault's
-    format asks for.
+    Outside a vault, a note that is called like such a template counts.
     """
-    day, place = wanted.day.isoformat(), daily_place(replica)
-    form = place.settings.daily_format if place else ""
-    asked = inner_path(wanted.name) or numeric_date(form or ISO_DAY, wanted.day)
-    name = day if not asked or any(map(name_fault, asked.split("/"))) else asked
-    origin = _origin(replica, day, name, synced)
-    at_place = origin and _note_at(replica, origin.source, origin.item)
-    found = at_place or replica.read_store(partial(read_note_of, day=day))
-    if found and scope.has(found):
-        return found.key, False
-    check_creation(asked is not None)
-    network = scope.usual_network
-    if at_place or not scope.includes(NOTE_TYPE, network, with_origin({}, origin)):
-        raise scope.refusal()
-    # The key follows from the day, so devices that are apart make the same note.
-    source, path = (
-        (origin.source, origin.item[: -len(SUFFIX)]) if origin else ("daily", day)
-    )
-    key = free_key(source, path, partial(_is_free, replica))
-    commands: list[Executable] = [
-        PutNode(key, posixpath.basename(path), NOTE_TYPE, wanted.metadata, network),
-        PutBody(key, wanted.text),
-    ]
-    if origin is not None:
-        commands.append(SetOrigin(key=key, origin=origin))
-    for outcome in replica.apply(commands, now_ms, request):
-        if isinstance(outcome, RefusedError):
-            raise outcome
-    return key, True
-
-
-def _origin(
-    replica: Replica, day: str, name: str, synced: Container[str]
-) -> Origin | None:
-    """Return where the note of a day has its file, None if it gets none."""
-    if place := daily_place(replica):
-        return Origin(place.source, posixpath.join(place.folder, name + SUFFIX))
-    last = replica.read_store(read_last_note)
-    origin = None if last is None else origin_of(last)
-    if origin is None or origin.source not in synced:
+    land, keys = any_node(graph, LAND_KEY), graph.index.keys
+    hashed = decode_pins(land.metadata).template if land else None
+    for number in () if hashed is None else keys.numbers(hashed):
+        if chosen := visible_node(graph, keys.key(number)):
+            return chosen
+    if not (place and place.is_vault):
+        return graph.read_store(read_likely_template)
+    if not place.settings.template:
         return None
-    folder = posixpath.dirname(origin.item)
-    return Origin(origin.source, posixpath.join(folder, day + SUFFIX))
+    path = place.settings.template + SUFFIX
+    found = _note_at(graph, place.source, path, anywhere=True)
+    return found or _moved_from(graph, place.source, path)
+
+
+class DailyNote:
+    """The note of one day, which may not exist yet."""
+
+    def __init__(
+        self,
+        graph: GraphView,
+        time: datetime,
+        languages: Sequence[str],
+        name: str | None = None,
+    ) -> None:
+        """`name` replaces the day in the vault's format, if a file can have it."""
+        self._graph, self._day = graph, time.date().isoformat()
+        self._place = place = daily_place(graph)
+        settings = place.settings if place else DailySettings()
+        # Without a format, the day's own name rules out locales with other digits.
+        form = settings.format or ISO_DAY
+        names = sample_names(graph, place) if place and settings.format else [self._day]
+        locale = date_locale(languages, form, names)
+        name = without_suffix(inner_path(name or formatted(form, time, locale)) or "")
+        self._name = self._day if any(map(name_fault, name.split("/"))) else name
+        if settings.is_periodic:
+            self._values = TemplateValues(
+                self._name, time, locale, form, is_periodic=True
+            )
+        else:
+            self._values = TemplateValues(posixpath.basename(self._name), time, locale)
+
+    def find(self) -> Node | None:
+        if (place := self._place) is None:
+            return self._graph.read_store(partial(read_note_of, day=self._day))
+        item = posixpath.join(place.folder, self._name + SUFFIX)
+        if found := _note_at(self._graph, place.source, item):
+            return found
+        # It may have been made before there was a vault.
+        key = free_key(_WITHOUT_FILE, self._day, lambda _: True)
+        node = visible_node(self._graph, key)
+        return node if node and origin_of(node) is None else None
+
+    def from_template(self, text_of: Callable[[Node], str]) -> GivenNote:
+        """Return the filled template; `text_of` returns the whole text of a note."""
+        template = daily_template(self._graph, self._place)
+        return GivenNote(self._values.filled(text_of(template) if template else ""), {})
+
+    def creating(
+        self, given: GivenNote, synced: Container[str], scope: NodeScope
+    ) -> tuple[NodeKey, Sequence[Executable]]:
+        """Return the key and the commands for the note, unless `scope` refuses them.
+
+        `synced` names the sources that have a notes folder on this device.
+        """
+        origin, network = self._origin(synced), scope.usual_network
+        is_taken = origin and _note_at(self._graph, origin.source, origin.item)
+        if is_taken or not scope.includes(NOTE_TYPE, network, with_origin({}, origin)):
+            raise scope.refusal()
+        at = origin or Origin(_WITHOUT_FILE, self._day + SUFFIX)
+        # The key follows from the day, so devices that are apart make the same note.
+        is_free = partial(_is_free, self._graph)
+        key = free_key(at.source, at.item[: -len(SUFFIX)], is_free)
+        commands = given.creating(self._graph, key, f"{at.source}/{at.item}", network)
+        return key, commands if origin else commands[:-1]
+
+    def _origin(self, synced: Container[str]) -> Origin | None:
+        """Return where the note gets its file, None if it gets none."""
+        if place := self._place:
+            return Origin(
+                place.source, posixpath.join(place.folder, self._name + SUFFIX)
+            )
+        last = self._graph.read_store(read_last_note)
+        origin = None if last is None else origin_of(last)
+        if origin is None or origin.source not in synced:
+            return None
+        folder = posixpath.dirname(origin.item)
+        return Origin(origin.source, posixpath.join(folder, self._day + SUFFIX))
 
 
 def _note_at(
@@ -182,7 +193,7 @@ def _moved_from(graph: GraphView, source: str, item: str) -> Node | None:
     return min(moved, key=lambda each: each.key, default=None)
 
 
-def _is_free(replica: Replica, key: NodeKey) -> bool:
+def _is_free(graph: GraphView, key: NodeKey) -> bool:
     """Whether nothing is lost by using a key; what is in the trash stays there."""
-    node = any_node(replica, key)
+    node = any_node(graph, key)
     return node is None or (node.type == "placeholder" and not node.has_body)

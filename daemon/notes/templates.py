@@ -1,5 +1,8 @@
-"""Finds the notes that can be inserted into others as templates."""
+"""Finds the notes that are templates, and fills their variables as Obsidian does."""
 
+import re
+from calendar import monthrange
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Final
 
@@ -7,12 +10,60 @@ import msgspec
 
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import read_files
+from daemon.core.date_formats import ISO_DAY, DateLocale, formatted
 from daemon.formats.markdown.note_names import folded
 from daemon.formats.markdown.notes import SUFFIX
 from daemon.notes.moving.obsidian import VaultSettings
 from daemon.notes.moving.places import NewFilePlaces, known_sources
 
 USUAL_FOLDER: Final = "Templates"
+_VARIABLE: Final = re.compile(
+    r"\{\{\s*+(?P<name>title|date|time|yesterday|tomorrow)\s*+"
+    r"(?:(?P<count>[+-]\d{1,6})(?P<unit>[yqmwdhs])\s*+)?(?::(?P<form>[^{}]{0,200}))?\}\}",
+    re.IGNORECASE,
+)
+_DAYS_AWAY: Final = {"yesterday": -1, "tomorrow": 1}
+_MONTHS: Final = {"y": 12, "Y": 12, "Q": 3, "M": 1}
+_SECONDS: Final = {"w": 7 * 86_400, "d": 86_400, "h": 3600, "m": 60, "s": 1}
+
+
+class TemplateValues(msgspec.Struct, frozen=True):
+    """The values for the variables of a template."""
+
+    title: str
+    time: datetime
+    locale: DateLocale
+    date_format: str = ""
+    time_format: str = ""
+    is_periodic: bool = False
+    """Whether the variables of Periodic Notes count too, such as `{{date+1d}}`."""
+
+    def filled(self, template: str) -> str:
+        """Return the whole text of a template with its known variables replaced."""
+        return _VARIABLE.sub(self._value, template)
+
+    def _value(self, variable: re.Match[str]) -> str:
+        name, form = variable["name"].lower(), (variable["form"] or "").strip()
+        if (variable["count"] or name in _DAYS_AWAY) and not self.is_periodic:
+            return variable[0]
+        if name == "title":
+            return self.title
+        if name == "time" and not variable["count"]:
+            form = form or self.time_format or "HH:mm"
+        count = int(variable["count"] or _DAYS_AWAY.get(name, 0))
+        try:
+            time = _shifted(self.time, count, variable["unit"] or "d")
+            return formatted(form or self.date_format or ISO_DAY, time, self.locale)
+        except (ValueError, OverflowError):  # beyond the calendar
+            return variable[0]
+
+
+def _shifted(time: datetime, count: int, unit: str) -> datetime:
+    if unit not in _MONTHS:
+        return time + timedelta(seconds=count * _SECONDS.get(unit.lower(), 0))
+    year, month = divmod(12 * time.year + time.month - 1 + count * _MONTHS[unit], 12)
+    day = min(time.day, monthrange(year, month + 1)[1])
+    return time.replace(year, month + 1, day)
 
 
 class Templates(msgspec.Struct, frozen=True):

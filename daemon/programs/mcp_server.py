@@ -16,7 +16,7 @@ import asyncio
 import html
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from datetime import date
+from datetime import date, datetime
 from itertools import chain, islice
 from typing import Annotated, Any, Final, Literal
 
@@ -28,8 +28,6 @@ from pydantic import Field
 
 from crdt.errors import FractalityError
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE
-from crdt.properties import front_matter
-from daemon.programs.daily_template import open_daily_note
 from daemon.programs.kept_votes import votes_note
 from daemon.programs.lookup import (
     KEY_PREFIX,
@@ -57,6 +55,7 @@ _INSTRUCTIONS: Final = (
 ) + NOTICE.replace("The JSON below", "What the tools return")
 _MOST_ENTRIES: Final = PAGE_BYTES // 20
 """More links or files than fit a page."""
+_Day = Annotated[date | None, Field(description="By default today")]
 _Start = Annotated[int, Field(ge=0, description="Where an earlier call said to go on")]
 _READS: Final = ToolAnnotations(read_only_hint=True, open_world_hint=False)
 _WRITES: Final = ToolAnnotations(
@@ -234,16 +233,27 @@ class GraphTools:
         state = {"pending": found["pending"], "cause": found["cause"]}
         return _data({"posts": posts, **state, "posts_go_on_at": end})
 
+    def read_daily_note(self, day: _Day = None) -> str:
+        """Read the daily note of a day, if it has one. Nothing is created."""
+        with self._graph() as graph:
+            found = graph.call("GET", f"/v1/daily-notes?day={day or _today()}")
+        return self.read_thought(KEY_PREFIX + found["key"])
+
     def daily_note(
         self,
-        day: Annotated[date | None, Field(description="By default today")] = None,
+        day: _Day = None,
         name: Annotated[
-            str | None, Field(description="Only if an earlier call asks for it")
+            str | None, Field(description="Leave it out: the vault names the note")
         ] = None,
     ) -> str:
-        """Read the daily note of a day. If it is missing, it is created."""
+        """Open a day's note in order to write in it; a missing one is created.
+
+        To only read a day, use `read_daily_note`.
+        """
         with self._graph() as graph:
-            key = open_daily_note(graph, day, name).key
+            if not graph.access().write:
+                return self.read_daily_note(day)
+            key = graph.daily_note(day or _today(), name=name).key
         return self.read_thought(KEY_PREFIX + key)
 
     def create_note(
@@ -261,16 +271,9 @@ class GraphTools:
     ) -> str:
         """Create a note with its file. An existing note is never overwritten."""
         folder, _, name = path.rpartition("/")
-        front, body = front_matter.split(text)
         with self._graph() as graph:
-            node = graph.create_note(
-                name,
-                body,
-                folder=folder_called(graph, folder, may_be_new=True)
-                if folder
-                else None,
-                metadata=front_matter.decode(front or ""),
-            )
+            whole = folder_called(graph, folder, may_be_new=True) if folder else None
+            node = graph.create_note(name, text, folder=whole)
             return _data(_described(graph, node))
 
     def add_thought(
@@ -445,6 +448,7 @@ def make_server(open_client: Callable[[], GraphClient], version: str) -> MCPServ
         tools.recent_thoughts,
         tools.list_folder,
         tools.circle_matches,
+        tools.read_daily_note,
     ):
         server.add_tool(read, annotations=_READS, structured_output=False)
     for write in (
@@ -458,6 +462,10 @@ def make_server(open_client: Callable[[], GraphClient], version: str) -> MCPServ
     for replace in (tools.replace_text, tools.set_property):
         server.add_tool(replace, annotations=_REPLACES, structured_output=False)
     return server
+
+
+def _today() -> date:
+    return datetime.now().astimezone().date()
 
 
 def _data(found: Any) -> str:

@@ -160,8 +160,9 @@ def test_the_daily_note_follows_the_vault(daemon, vault):
     """It gets the vault's name and template once. A reader opens it, but makes none."""
     tools = GraphTools(opener(daemon, "diarist", write=True))
     reader, day = GraphTools(opener(daemon, "guest")), date(2026, 3, 5)
-    with pytest.raises(ToolError, match="may only read"):
-        reader.daily_note(day)
+    for read in (reader.daily_note, tools.read_daily_note):
+        with pytest.raises(ToolError, match="no daily note"):
+            read(day)
 
     made = data(tools.daily_note(day))
 

@@ -4,6 +4,7 @@ A route that is opened to programs needs a line in `WRITES`, or in `QUERIES` if 
 reads and needs a query.
 """
 
+import json
 import random
 from hashlib import sha256
 from itertools import count
@@ -58,7 +59,8 @@ class Writer:
         return self.keys[-1]
 
     def text(self):
-        return " ".join(self.dice.sample(LURES, 3))
+        front = f"---\nup: {json.dumps(self.dice.choice(LURES))}\n---\n"
+        return self.dice.choice(("", front)) + " ".join(self.dice.sample(LURES, 3))
 
     def fields(self):
         metadata = self.dice.choice(

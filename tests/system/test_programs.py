@@ -40,8 +40,8 @@ EXAMPLES: Final[dict[str, tuple[str, Any]]] = {
 PLAN: Final = b"a plan"
 SECRET: Final = b"a picture in a diary"
 NEEDS_MODEL: Final = "/v1/nodes/{key}/resonant"
-NEED_NOTES: Final = ("/v1/tree/notes", "/v1/daily-notes")
-"""`test_program_notes.py` has these."""
+NEED_NOTES: Final = ("/v1/tree/notes", "/v1/daily-notes", "/v1/nodes/{key}/markdown")
+"""`test_program_notes.py` and `test_given_texts.py` have these."""
 
 
 @pytest.fixture(autouse=True)

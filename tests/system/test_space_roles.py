@@ -55,8 +55,11 @@ QUESTIONS = {
     "POST /v1/nodes/read",
     "POST /v1/near",
     "POST /v1/named",
+    "POST /v1/titles",
     "POST /v1/nodes/{key}/named",
     "POST /v1/import/paths",
+    "POST /v1/html-to-markdown",
+    "POST /v1/templates/{key}",
 }
 OF_THE_ROSTER = {
     "PATCH /v1/devices/{id}",

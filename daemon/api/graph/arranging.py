@@ -3,6 +3,7 @@
 What reads notes is slow to load, so each handler loads it.
 """
 
+import asyncio
 import secrets
 from collections.abc import Sequence
 from http import HTTPStatus
@@ -12,7 +13,6 @@ import msgspec
 from aiohttp import web
 
 from crdt.errors import ConflictError
-from crdt.graph.commands import PutBody, PutNode
 from crdt.graph.limits import check_metadata
 from crdt.ids import MAX_BODY_BYTES, NodeKey
 from crdt.replica.replica import Replica
@@ -103,9 +103,9 @@ class NewNote(shapes.Request, frozen=True):
     folder: TreePath | None = None
     """By default the folder for new notes, or else the first of a program's scope."""
     body: str = ""
-    """Its text, in Markdown."""
+    """The text of its file, which may begin with front matter."""
     metadata: dict[str, Any] = msgspec.field(default_factory=dict)
-    """Its properties."""
+    """Properties to add to the front matter."""
 
 
 class VaultPlaces(msgspec.Struct, frozen=True):
@@ -254,18 +254,17 @@ async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
 )
 async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     """Make a note with its file, links and tags, unless its name is taken."""
+    from daemon.notes.moving.given_texts import GivenNote  # slow to load
+
     call.service.owner.check_writable()
     check_metadata(body.metadata)
+    given = await asyncio.to_thread(GivenNote, body.body, body.metadata)
     step, shared = secrets.token_bytes(REQUEST_BYTES), _shared_folders(call)
 
     def change(request: "LinkRequest") -> str:
         from daemon.notes.moving.folder_tree import FolderTree
         from daemon.notes.moving.moving import apply_whole
-        from daemon.notes.moving.new_notes import (
-            checked_note_path,
-            placing,
-            usual_folder,
-        )
+        from daemon.notes.moving.new_notes import checked_note_path, usual_folder
 
         replica, scope = request.linker.replica, request.scope
         if not scope.admits("note", scope.usual_network):
@@ -274,9 +273,8 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
         label, path = checked_note_path(FolderTree(replica, scope), folder, body.name)
         _check_personal(shared, path)
         key = new_thought_key(label, secrets.token_bytes(END_BYTES))
-        node = PutNode(key, label, "note", body.metadata, scope.usual_network)
-        text = [PutBody(key, body.body)] if body.body else []
-        apply_whole(replica, [node, *text, placing(key, path)], request.now_ms, step)
+        commands = given.creating(replica, key, path, scope.usual_network)
+        apply_whole(replica, commands, request.now_ms, step)
         request.link_created(NodeKey(key))
         return key
 
@@ -307,7 +305,7 @@ async def get_places(call: Call) -> web.Response:
                     name,
                     each.notes,
                     each.attachments,
-                    each.daily_notes and each.daily_notes.folder,
+                    each.daily_notes.folder if each.daily_notes else None,
                     each.unusable + each.unusable_in_plugins,
                 )
                 for name, each in vaults.items()

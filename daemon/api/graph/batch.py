@@ -3,20 +3,21 @@
 import asyncio
 import secrets
 import zlib
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
+from functools import partial
 from http import HTTPStatus
 from itertools import takewhile
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import msgspec
 from aiohttp import web
 
 from crdt.errors import FractalityError
+from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from daemon.api import shapes
 from daemon.api.problems import Problem, ProblemError, problem_of
 from daemon.api.routing import Call, route
-from daemon.api.service import Service
 from daemon.core.writer.bulk import (
     GROUP_BYTES,
     LONE_GROUP_BYTES,
@@ -28,6 +29,9 @@ from daemon.core.writer.bulk import (
 )
 from daemon.core.writer.owner import Owner
 from fractality_client.messages import Message, message_enc_hook
+
+if TYPE_CHECKING:
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 NDJSON: Final = "application/x-ndjson"
 _EARLY_BYTES: Final = 64 * 1024
@@ -124,11 +128,14 @@ async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse
         async for lines in _groups(call.request, call.service.owner):
             if not call.request.content.at_eof():
                 await answer.start()  # the client may wait for answers to these lines
-            result, problems = await _apply(call.service, lines, line, request)
-            if query.links is not None:
-                await _link(
-                    call.service, lines, request, placeholders=query.links == "all"
+            apply = partial(_apply, lines, line, call.service.wall_ms, request)
+            if query.links is None:
+                result, problems = await call.service.owner.run(apply)
+            else:
+                linked = partial(
+                    _linked, apply, lines, placeholders=query.links == "all"
                 )
+                result, problems = await call.service.wikilinks.run(linked, request)
             line += len(lines)
             applied += result.count
             failed += len(result.refusals)
@@ -139,32 +146,40 @@ async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse
     return await answer.end(Done(done=True, applied=applied, failed=failed))
 
 
-async def _apply(
-    service: Service, lines: list[bytes], first: int, request: bytes
+def _apply(
+    lines: list[bytes],
+    first: int,
+    wall_ms: Callable[[], int],
+    request: bytes,
+    replica: Replica,
 ) -> tuple[Applied, bytes]:
     """Execute lines; return the result, and an answer line for each failure."""
-
-    def apply(replica: Replica) -> tuple[Applied, bytes]:
-        now_ms = service.wall_ms()
-        applied = apply_lines(replica, lines, first, now_ms, request)
-        # Encoded in this thread: there may be too many for the event loop.
-        problems = b"".join(
-            encode_line(LineProblem(refusal.line, problem_of(refusal.error)))
-            for refusal in applied.refusals
-        )
-        return applied, problems
-
-    return await service.owner.run(apply)
-
-
-async def _link(
-    service: Service, lines: list[bytes], request: bytes, *, placeholders: bool
-) -> None:
-    """Give the nodes that some lines have written the edges of their texts."""
-    await service.wikilinks.run(
-        lambda each: each.derive(written_keys(lines), placeholders=placeholders),
-        request,
+    applied = apply_lines(replica, lines, first, wall_ms(), request)
+    # Encoded in this thread: there may be too many for the event loop.
+    problems = b"".join(
+        encode_line(LineProblem(refusal.line, problem_of(refusal.error)))
+        for refusal in applied.refusals
     )
+    return applied, problems
+
+
+def _linked(
+    apply: Callable[[Replica], tuple[Applied, bytes]],
+    lines: list[bytes],
+    request: "LinkRequest",
+    *,
+    placeholders: bool,
+) -> tuple[Applied, bytes]:
+    """Execute lines, and give their nodes the properties and edges of their texts."""
+    replica, keys = request.linker.replica, written_keys(lines)
+    former = {
+        key: body_text(replica, key) for key, has_front in keys.items() if has_front
+    }
+    applied = apply(replica)
+    for key, text in former.items():
+        request.lift_front(key, text)
+    request.derive(keys, placeholders=placeholders)
+    return applied
 
 
 async def _groups(request: web.Request, owner: Owner) -> AsyncIterator[list[bytes]]:

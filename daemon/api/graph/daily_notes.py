@@ -1,47 +1,84 @@
 """Routes of the note of a day, and of templates."""
 
+import asyncio
+import os
 import secrets
-from datetime import date
+from datetime import UTC, date, datetime, timedelta, timezone
+from functools import partial
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Annotated, Any
 
 import msgspec
 from aiohttp import web
 
-from crdt.errors import InvalidError
+from crdt.errors import NotFoundError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.limits import check_metadata
+from crdt.graph.origin import shown_metadata
 from crdt.graph.pins import encode_template
-from crdt.graph.records import LAND_KEY
-from crdt.ids import NodeKey
+from crdt.graph.records import LAND_KEY, Node
+from crdt.ids import MAX_BODY_BYTES, NodeKey
+from crdt.properties.property_lines import shown_fields, with_fields
+from crdt.read_model.graph_view import body_text
+from crdt.replica.replica import Replica
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
 from daemon.api.program_calls import check_right
 from daemon.api.routing import Call, ScopedCall, json_response, route
+from daemon.core.home.config import system_language
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
 
+_Language = Annotated[str, msgspec.Meta(max_length=50)]
 
-class DailyNoteContent(shapes.Request, frozen=True):
+
+class Whereabouts(shapes.Request, frozen=True, kw_only=True):
+    """The clock and the languages of the person, for the dates in a template."""
+
+    utc_offset: Annotated[int, msgspec.Meta(gt=-1440, lt=1440)] | None = None
+    """In minutes east of Greenwich; by default that of the daemon."""
+    languages: Annotated[tuple[_Language, ...], msgspec.Meta(max_length=50)] = ()
+    """Such as `de-AT`, the preferred one first; by default that of the daemon."""
+
+
+class DailyNoteContent(Whereabouts, frozen=True):
     """A day, and what its note has if it is made now."""
 
     day: date
     body: str = ""
+    """The text of its file. Without it and `metadata`, it gets the filled template."""
     metadata: dict[str, Any] = msgspec.field(default_factory=dict)
     name: Annotated[str, msgspec.Meta(max_length=1000, pattern=r"\S")] | None = None
-    """The day in the `format` of `GET /v1/daily-notes/template`. It is needed
-    only if that has more than the numbers of year, month and day."""
+    """By default the day in the vault's format."""
+
+
+class DayQuery(shapes.Request, frozen=True):
+    """The day of a daily note."""
+
+    day: date
+
+
+class TemplateUse(Whereabouts, frozen=True):
+    """The note into which a template is inserted."""
+
+    title: Annotated[str, msgspec.Meta(max_length=10_000)]
+
+
+class InsertedText(shapes.Request, frozen=True):
+    """A text to insert into a note."""
+
+    text: str
 
 
 class DailyTemplate(shapes.Request, frozen=True):
     """The thought whose text and properties a new daily note gets."""
 
     key: str | None
-    """Null for none. Then a note `templates/daily…` is taken, if there is one."""
+    """Null for the vault's own; outside a vault, for a note `templates/daily…`."""
 
 
 class DailyTemplateDocument(DailyTemplate, frozen=True, omit_defaults=True):
@@ -82,44 +119,61 @@ class TemplateList(msgspec.Struct, frozen=True):
 async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Response:
     """Return the note of a day. One that exists is not changed.
 
-    To create it, a program needs the right to write.
+    To create it, a program needs the right to write. The template need not be in its
+    scope.
     """
+    # They are slow to load.
+    from daemon.notes.daily_notes import DailyNote
+    from daemon.notes.moving.given_texts import GivenNote
+    from daemon.notes.moving.moving import apply_whole
+
     check_metadata(body.metadata)
     service, step = call.service, secrets.token_bytes(REQUEST_BYTES)
     synced = {each.source for each in service.notes_folders.reports()}
-
-    def check_creation(is_named: bool) -> None:  # noqa: FBT001
-        if not isinstance(call.holder, Program):
-            return
-        check_right(call.holder, "write")
-        if not is_named:
-            detail = Message(
-                "daily.name_needed",
-                "is needed, because the vault names its daily notes with words or"
-                " weeks. Or open the note in the web app first",
-            )
-            raise InvalidError("name", detail)
+    time = _time(call, body, body.day)
 
     def find(request: "LinkRequest") -> tuple[NodeKey, bool]:
-        from daemon.notes.daily_notes import WantedDay, find_or_create  # slow to load
-
-        key, is_created = find_or_create(
-            request.linker.replica,
-            WantedDay(body.day, body.body, body.metadata, body.name),
-            synced=synced,
-            now_ms=request.now_ms,
-            request=step,
-            scope=request.scope,
-            check_creation=check_creation,
-        )
-        if is_created:
-            request.link_created(key)
-        return key, is_created
+        replica, scope = request.linker.replica, request.scope
+        note = DailyNote(replica, time, _languages(body), body.name)
+        if (found := note.find()) and scope.has(found):
+            return found.key, False
+        if isinstance(call.holder, Program):
+            check_right(call.holder, "write")
+        if body.body or body.metadata:
+            given = GivenNote(body.body, body.metadata)
+        else:
+            given = note.from_template(partial(_template_text, replica))
+        key, commands = note.creating(given, synced, scope)
+        apply_whole(replica, commands, request.now_ms, step)
+        request.link_created(key)
+        return key, True
 
     key, is_created = await service.wikilinks.run(find, step)
     node = service.reader.node(key)
     status = HTTPStatus.CREATED if is_created else HTTPStatus.OK
     return json_response(document(call, node), status)
+
+
+@route(
+    "GET /v1/daily-notes",
+    "Get the note of a day",
+    {200: shapes.NodeDocument},
+    programs="read",
+)
+async def get_daily_note(call: ScopedCall, query: DayQuery) -> web.Response:
+    """Return the note of a day, or 404. Nothing is created."""
+    from daemon.notes.daily_notes import DailyNote  # slow to load
+
+    time, languages = _time(call, Whereabouts(), query.day), _languages(Whereabouts())
+
+    def find(request: "LinkRequest") -> NodeKey:
+        found = DailyNote(request.linker.replica, time, languages).find()
+        if found is None or not request.scope.has(found):
+            raise NotFoundError(Message("daily.none", "This day has no daily note."))
+        return found.key
+
+    node = call.service.reader.node(await call.service.wikilinks.run(find))
+    return json_response(document(call, node))
 
 
 @route(
@@ -132,19 +186,14 @@ async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Respo
 async def get_template(call: ScopedCall) -> web.Response:
     """Return the thought that the person has chosen, or the vault's own template."""
     # It is slow to load.
-    from daemon.notes.daily_notes import (
-        chosen_template,
-        daily_place,
-        default_template,
-        sample_names,
-    )
+    from daemon.notes.daily_notes import daily_place, daily_template, sample_names
 
     def read(request: "LinkRequest") -> DailyTemplateDocument:
         replica, scope = request.linker.replica, request.scope
         place = daily_place(replica)
-        node = chosen_template(replica) or default_template(replica, place)
+        node = daily_template(replica, place)
         key = node.key if node and scope.has(node) else None
-        form = place.settings.daily_format if place else ""
+        form = place.settings.format if place else ""
         if not (place and form):
             return DailyTemplateDocument(key)
         return DailyTemplateDocument(key, form, sample_names(replica, place, scope))
@@ -180,3 +229,74 @@ async def get_templates(call: Call) -> web.Response:
         return TemplateList(items, folder, vault.date_format, vault.time_format)
 
     return json_response(await call.service.wikilinks.run(read))
+
+
+@route("POST /v1/templates/{key}", "Fill a template", {200: InsertedText}, phones=True)
+async def fill_template(call: Call, body: TemplateUse) -> web.Response:
+    """Return the whole text of a template, with its variables replaced."""
+    from daemon.core.date_formats import date_locale  # these are slow to load
+    from daemon.notes.templates import TemplateValues, find_templates
+
+    node = call.service.reader.node(call.path["key"])
+
+    def read(replica: Replica) -> tuple[str, TemplateValues]:
+        vault, locale = find_templates(replica).settings, date_locale(_languages(body))
+        formats = vault.date_format, vault.time_format
+        values = TemplateValues(body.title, _time(call, body), locale, *formats)
+        return _template_text(replica, node), values
+
+    text, values = await call.service.owner.run(read)
+    return json_response(InsertedText(await asyncio.to_thread(values.filled, text)))
+
+
+@route(
+    "POST /v1/nodes/{key}/front-matter",
+    "Give a note the properties of a template",
+    {200: InsertedText},
+    phones=True,
+    max_body_bytes=2 * MAX_BODY_BYTES,
+)
+async def post_front_matter(call: Call, body: InsertedText) -> web.Response:
+    """Add the properties in a text's front matter; return the rest of the text.
+
+    They fill missing and empty properties, and add items to lists.
+    """
+    from daemon.formats.markdown.notes import text_of  # these are slow to load
+    from daemon.notes.moving.given_texts import inserting_front
+    from daemon.notes.moving.moving import apply_whole
+
+    call.service.owner.check_writable()
+    key = call.service.reader.node(call.path["key"]).key
+    given = await asyncio.to_thread(text_of, body.text.encode())
+
+    def insert(request: "LinkRequest") -> None:
+        replica = request.linker.replica
+        if node := request.names.node(key):
+            commands = inserting_front(replica, node, given)
+            apply_whole(replica, commands, request.now_ms, request.id)
+            request.derive([key])
+
+    await call.service.wikilinks.run(insert)
+    return json_response(InsertedText(given.body))
+
+
+def _time(call: ScopedCall, where: Whereabouts, day: date | None = None) -> datetime:
+    """Return the person's present time, on another day if one is given."""
+    offset = where.utc_offset
+    zone = None if offset is None else timezone(timedelta(minutes=offset))
+    now = datetime.fromtimestamp(call.service.wall_ms() / 1000, UTC).astimezone(zone)
+    return datetime.combine(day or now.date(), now.timetz())
+
+
+def _languages(where: Whereabouts) -> list[str]:
+    return [*where.languages] or [system_language(os.environ)]
+
+
+def _template_text(replica: Replica, node: Node) -> str:
+    """Return a template as its file has it; one without a file, without its label."""
+    from daemon.notes.folders.graph.shown_notes import file_text  # slow to load
+
+    if (text := file_text(replica, node)) is not None:
+        return text
+    fields = shown_fields({}, shown_metadata(node.metadata))
+    return with_fields("", fields) + body_text(replica, node.key)

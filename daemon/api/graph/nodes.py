@@ -21,7 +21,6 @@ from aiohttp import web
 from crdt.errors import InvalidError
 from crdt.graph.commands import (
     AnyCommand,
-    CreateBody,
     CreateNode,
     DeleteExpected,
     DeleteNode,
@@ -31,12 +30,10 @@ from crdt.graph.commands import (
     PatchExpected,
     PatchNode,
     Pulse,
-    PutBody,
     PutExpected,
     PutNode,
     RestoreNode,
     node_tag,
-    text_tag,
 )
 from crdt.graph.limits import check_asked
 from crdt.graph.origin import moved_to
@@ -48,14 +45,12 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.streams import Point
-from crdt.read_model.text_search.text_index import file_name
 from crdt.replica.commands.outcome import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.conditions import etag_header, listed_tags, matched_tags, only_creates
 from daemon.api.graph.vaults import reached_spaces
 from daemon.api.problems import ProblemError
-from daemon.api.request_texts import read_text
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message
@@ -528,59 +523,6 @@ def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
             for point in points
         ]
     )
-
-
-@route(
-    "GET /v1/nodes/{key}/body",
-    "Read the body of a node",
-    {200: "text/plain"},
-    programs="read",
-    phones=True,
-)
-async def get_body(call: ScopedCall) -> web.Response:
-    """Return the body of a node."""
-    text = await call.service.read(lambda reader: reader.body(call.path["key"]))
-    return web.Response(
-        text=text,
-        content_type="text/plain",
-        charset="utf-8",
-        headers=etag_header(text_tag(text)),
-    )
-
-
-@route(
-    "PUT /v1/nodes/{key}/body",
-    "Replace the body of a node",
-    {204: None},
-    stream="text/plain",
-    programs="write",
-    is_idempotent=True,
-    conditions=("If-Match", "If-None-Match"),
-)
-async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
-    """Replace the body of a node; an empty one removes it.
-
-    `If-Match` with the entity tag of the text that the writer read, or the name of a
-    `source`, keeps what others wrote since then.
-    """
-    text = await read_text(call)
-    base = ",".join(matched_tags(call.request))  # several tags match no base: 409
-    kind = CreateBody if only_creates(call.request) else PutBody
-    service, node = call.service, call.service.reader.node(call.path["key"])
-    is_linked = query.links is not None or bool(file_name(node))
-    former = (
-        await service.read(lambda reader: reader.body(node.key)) if is_linked else None
-    )
-    await write(call, kind(node.key, text, base, query.source))
-    if is_linked:
-        await service.wikilinks.link_edited(
-            node.key, former, placeholders=query.links != "existing"
-        )
-    # Return the tag of the text that was sent, not of the merged text. The client has
-    # not seen the merged text, so its next write with that tag would delete what others
-    # wrote.
-    headers = etag_header(text_tag(text))
-    return web.Response(status=HTTPStatus.NO_CONTENT, headers=headers)
 
 
 def _written(call: ScopedCall, outcome: Outcome) -> web.Response:

@@ -6,14 +6,18 @@ import posixpath
 import msgspec
 from aiohttp import web
 
+from crdt.errors import NotFoundError
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.read_model.graph_snapshot import GraphSnapshot
-from daemon.api.routing import Call, json_response, route
+from crdt.read_model.text_search.text_index import file_name
+from crdt.store.programs import Program
+from daemon.api.routing import ScopedCall, json_response, route
+from fractality_client.messages import Message
 
 
 class MarkdownDocument(msgspec.Struct, frozen=True):
-    """The note of a node, as a Markdown export has it."""
+    """The note of a node, as its file or a Markdown export has it."""
 
     name: str
     """The name of its file, without folders."""
@@ -25,12 +29,20 @@ class MarkdownDocument(msgspec.Struct, frozen=True):
     "GET /v1/nodes/{key}/markdown",
     "Export one node as a Markdown note",
     {200: MarkdownDocument},
+    programs="read",
     phones=True,
 )
-async def get_markdown(call: Call) -> web.Response:
-    """Return the note of a node."""
+async def get_markdown(call: ScopedCall) -> web.Response:
+    """Return the note of a node. A program gets only notes that have a file."""
+    from daemon.notes.folders.graph.shown_notes import file_text  # slow to load
+
     service = call.service
     node = service.reader.node(call.path["key"])
+    text = await service.wikilinks.run(lambda e: file_text(e.linker.replica, node))
+    if text is not None:
+        return json_response(MarkdownDocument(file_name(node), text))
+    if isinstance(call.holder, Program):  # the export could name any linked node
+        raise NotFoundError(Message("note.no_file", "This node has no note file."))
     async with service.exports.taken(call.request):
         with service.snapshot() as snapshot:
             return json_response(await asyncio.to_thread(_note_of, snapshot, node))

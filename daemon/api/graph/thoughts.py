@@ -17,6 +17,8 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import AddNode
 from crdt.graph.limits import check_body, check_label
 from crdt.ids import NodeKey, check_key
+from crdt.properties.front_matter import may_have_front
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import has_notes
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
@@ -93,7 +95,8 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
         now_ms=service.wall_ms(),
         request=request,
     )
-    if thought.place is not None and await service.owner.run(_has_folders):
+    is_placed = thought.place is not None or may_have_front(thought.body)
+    if is_placed and await service.owner.run(_has_folders):
         await service.wikilinks.run(
             partial(_add_placed, call, key, thought, create), request
         )
@@ -122,14 +125,16 @@ def _add_placed(
     replica = request.linker.replica
     place = NewNotePlace(replica, thought.place.beside if thought.place else None)
     former = request.names.node(key)  # a request may be repeated
-    named = None if former else place.named(thought.text)
+    named = None if former or not thought.place else place.named(thought.text)
     label = named[0] if named else former.label if former else thought.text
     origin = placing(key, named[1]) if named else None
     create(replica, add_node=asked(call, AddNode(key, label)), origin=origin)
-    request.derive([key], placeholders=bool(thought.body))
-    node = request.names.node(key)
+    node = visible_node(replica, key)
     if node and not (former or named) and (path := place.usual(node)):
         request.apply([placing(key, path)])
+    if not former:
+        request.lift_front(key, "")
+    request.derive([key], placeholders=bool(thought.body))
     request.follow_name(key)
 
 

@@ -12,7 +12,7 @@ from typing import Annotated, Any, Final
 
 import msgspec
 
-from crdt.errors import ConflictError, FractalityError, InvalidError
+from crdt.errors import ConflictError, FractalityError, InvalidError, decoder_message
 from crdt.store.private_files import write_private
 from daemon.core.home.home import CONFIG_NAME
 from daemon.core.home.public_url import parse_public_url
@@ -178,9 +178,14 @@ def change_settings(
 
 def speaks_english(environment: Mapping[str, str]) -> bool:
     """Whether the programs of this person speak English, or no known language."""
+    return system_language(environment).partition("_")[0] in _ENGLISH
+
+
+def system_language(environment: Mapping[str, str]) -> str:
+    """Return the language of this person's programs, such as `de_AT`; may be empty."""
     variables = ("LC_ALL", "LC_MESSAGES", "LANG")
     locale = next(filter(None, map(environment.get, variables)), "")
-    return re.split("[_.@]", locale)[0] in _ENGLISH
+    return re.split("[.@]", locale)[0]
 
 
 def _from_file(path: Path, faults: list[str], *, must_exist: bool) -> dict[str, Any]:
@@ -239,4 +244,4 @@ def _checked(name: str, value: object, *, is_text: bool) -> object:
 def _explain(fault: Exception) -> str:
     if isinstance(fault, KeyError):
         return "there is no such setting"
-    return str(fault)
+    return decoder_message(fault)

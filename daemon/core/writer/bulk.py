@@ -14,6 +14,7 @@ from crdt.errors import RefusedError
 from crdt.graph.commands import AddNode, AnyCommand, PatchNode, PutBody, PutNode
 from crdt.graph.limits import check_asked
 from crdt.ids import NodeKey
+from crdt.properties.front_matter import may_have_front
 from crdt.replica.replica import Replica
 from daemon.core.faults import decoding_fault
 from daemon.core.memory import uncollected
@@ -72,11 +73,18 @@ def apply_lines(
     return Applied(len(answers) - len(refusals), refusals)
 
 
-def written_keys(lines: Sequence[bytes]) -> list[NodeKey]:
-    """Return the nodes whose label, metadata or text some lines write."""
-    commands = (_decoded(line) for line in lines if line.strip())
-    writing = PutNode | AddNode | PatchNode | PutBody
-    return [*{NodeKey(e.key): None for e in commands if isinstance(e, writing)}]
+def written_keys(lines: Sequence[bytes]) -> dict[NodeKey, bool]:
+    """Return the nodes whose label, metadata or text some lines write.
+
+    Each says whether it gets a body that begins like front matter.
+    """
+    keys: dict[NodeKey, bool] = {}
+    for each in (_decoded(line) for line in lines if line.strip()):
+        if isinstance(each, PutBody):
+            keys[NodeKey(each.key)] = may_have_front(each.text)
+        elif isinstance(each, PutNode | AddNode | PatchNode):
+            keys.setdefault(NodeKey(each.key), False)
+    return keys
 
 
 def _decoded(line: bytes) -> AnyCommand | RefusedError:

@@ -38,6 +38,12 @@ class NoteForm(msgspec.Struct, frozen=True):
     has_front_in_body: bool = False
     """Whether the body begins with a front matter that could not become metadata."""
 
+    @property
+    def words(self) -> str:
+        """The byte order mark and the line end, as `Origin.form` names them."""
+        ends = (word for word, end in _LINE_ENDS.items() if end == self.line_end)
+        return " ".join([*["bom"] * self.has_mark, *ends])
+
     def file_of(self, body: str) -> bytes:
         """Return the file with another body, and all else as it was."""
         # A file may end with the last `---` of its front matter.

@@ -146,11 +146,8 @@ def place_of(file: ArchivedFile, note: Note) -> NotePlace | None:
     )
     if not is_own:
         return None
-    end = note.form.line_end
-    words = (("bom", note.form.has_mark), ("crlf", end == "\r\n"), ("cr", end == "\r"))
-    form = " ".join(word for word, is_so in words if is_so)
     path = unicodedata.normalize("NFC", file.path)
-    return NotePlace(path, note.form.front, form, _digest(file))
+    return NotePlace(path, note.form.front, note.form.words, _digest(file))
 
 
 def index_of(known: Iterable[KnownNote]) -> NoteIndex:

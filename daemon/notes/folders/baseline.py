@@ -58,7 +58,7 @@ class Baseline:
         self.counts = Counter[SyncKind]()
         self.unsaved: dict[NodeKey, BaselineEntry | None] = {}
         self.rewritten: set[NodeKey] = set()
-        """Entries whose content changed since the caller last cleared this set."""
+        """Entries whose content or path changed since the caller cleared this set."""
         self.movable: set[NodeKey] = set()
         """Entries whose proper path may be free now. The caller clears this set."""
         self._misplaced: set[NodeKey] = set()
@@ -83,7 +83,7 @@ class Baseline:
         key, before = entry.node, self.entries.get(entry.node)
         if before is not None:
             self._remove(before, frees_path=before.path != entry.path)
-        if before is None or before.digest != entry.digest:
+        if before is None or (before.digest, before.path) != (entry.digest, entry.path):
             self.rewritten.add(key)
         self.entries[key] = self.unsaved[key] = self.by_inode[entry.file.inode] = entry
         if is_stored:

@@ -34,5 +34,6 @@ class EditedText:
 
     def rested(self, request: LinkRequest) -> None:
         """Make the edges of what the text has gained, and let its label follow."""
+        request.lift_front(self._key, self._rested)
         request.derive([self._key], former=self._rested)
         self._rested = self._last = body_text(request.names.graph, self._key)

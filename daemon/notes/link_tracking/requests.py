@@ -1,16 +1,20 @@
 """Lets a request change texts and their edges, so that all is undone together."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import DeleteNode, Executable, Once, PatchNode, PutNode
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
+from daemon.formats.markdown.note_text import NoteText
 from daemon.formats.markdown.notes import Pointers
 from daemon.notes.links.deriving import LinkOptions
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.program_pointers import noting
+from daemon.notes.moving.given_texts import lifting_front, replacing_front
+from daemon.notes.moving.moving import apply_whole
 from daemon.notes.moving.within_scope import LinksToNode
 
 
@@ -57,6 +61,25 @@ class LinkRequest:
         self._mark_links([key], {})
         self.derive([key])
         self.follow_name(key)
+
+    def replace_front(self, key: NodeKey, given: NoteText) -> None:
+        """Give a note the properties of a text, or raise a `RefusedError`."""
+        self._change_front(key, replacing_front(self.linker.replica, key, given))
+
+    def lift_front(
+        self, key: NodeKey, former: str, *, may_replace: bool = True
+    ) -> None:
+        """Make new front matter in a body the note's properties."""
+        graph = self.linker.replica
+        if commands := lifting_front(graph, key, former, may_replace=may_replace):
+            with suppress(RefusedError):  # the properties do not fit: the text stays
+                self._change_front(key, commands)
+
+    def _change_front(self, key: NodeKey, commands: Sequence[Executable]) -> None:
+        if node := self.names.node(key):
+            before = self.linker.deriver.read(node).pointers
+            apply_whole(self.linker.replica, commands, self.now_ms, self.id)
+            self._mark_links([key], {key: before})
 
     def _mark_links(self, keys: Iterable[str], before: Mapping[str, Pointers]) -> None:
         read = self.linker.deriver.read

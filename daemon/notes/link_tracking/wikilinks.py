@@ -168,10 +168,13 @@ class Wikilinks(RunningPart):
         within: NodeScope = EVERYTHING,
     ) -> None:
         """Give a text its edges after an edit; `former` is what it was before."""
-        await self._attempt(
-            lambda each: each.derive([key], placeholders=placeholders, former=former),
-            within,
-        )
+
+        def link(each: "LinkRequest") -> None:
+            if former is not None:
+                each.lift_front(key, former, may_replace=False)
+            each.derive([key], placeholders=placeholders, former=former)
+
+        await self._attempt(link, within)
 
     async def link_reverted(self, keys: Sequence[NodeKey]) -> None:
         """Let derived edges follow texts that an undo has changed."""

@@ -81,7 +81,7 @@ class Deriver:
         said = notes.read(scope.path or node.key, stored, is_legacy=is_legacy)
         if scope.source:
             return said
-        label = "" if origin or _is_first_line(node.label, body) else node.label
+        label = "" if origin or is_first_line(node.label, body) else node.label
         found, pointers = links.find(label), said.pointers
         pointers = msgspec.structs.replace(
             pointers,
@@ -268,6 +268,6 @@ class Deriver:
         return {at for at in others if at[1] in keys}
 
 
-def _is_first_line(label: str, body: str) -> bool:
+def is_first_line(label: str, body: str) -> bool:
     """Whether a text repeats the label, as that of `fractality add` does."""
     return body.lstrip().partition("\n")[0].lstrip("# ").rstrip() == label

@@ -64,7 +64,9 @@ class NewFilePlaces:
             if (v := self._fields.get(f"{name}.{e}")) is not None
         }
         try:
-            found = msgspec.convert(self._fields.get(name, {}) | newer, VaultSettings)
+            found = msgspec.convert(
+                (self._fields.get(name) or {}) | newer, VaultSettings
+            )
         except (msgspec.ValidationError, TypeError):
             return VaultSettings()
         return replace(

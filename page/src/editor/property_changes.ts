@@ -14,27 +14,11 @@ const MOST_LINKS = 1000;
 type Properties = Record<string, unknown>;
 
 /** Null removes the property. All is one step, for undo. */
-export function changeProperty(key: string, name: string, value: unknown): Promise<void> {
-  return changeProperties(key, () => ({ [name]: value }), "remove");
-}
-
-/** Does so for several. `nulls` says whether null removes a property, or is an empty one. */
-export async function changeProperties(key: string, changesOf: (own: Properties) => Properties, nulls: "remove" | "keep"): Promise<void> {
-  const read = () => ask("GET /v1/nodes/{key}", { path: { key } });
-  const { metadata: own } = await read();
-  const metadata = changesOf(own);
-  if (Object.keys(metadata).length === 0) {
-    return;
-  }
-  const { title = null } = metadata;
-  const label = title !== null && title !== "" ? { label: String(title) } : {};
-  const links = await Promise.all(Object.entries(metadata).map(([name, value]) => linkChanges(key, own, name, value)));
-  let change: Command = { op: "patch_node", key, metadata, ...label };
-  if (nulls === "keep" && Object.values(metadata).includes(null)) {
-    const now = await read(); // no patch can add an empty property
-    change = { op: "put_node", key, label: now.label, type: now.type, network: now.network, metadata: { ...now.metadata, ...metadata }, ...label };
-  }
-  const answer = await sendBatch([change, ...links.flat()]);
+export async function changeProperty(key: string, name: string, value: unknown): Promise<void> {
+  const { metadata } = await ask("GET /v1/nodes/{key}", { path: { key } });
+  const label = name === "title" && value !== null && value !== "" ? { label: String(value) } : {};
+  const links = await linkChanges(key, metadata, name, value);
+  const answer = await sendBatch([{ op: "patch_node", key, metadata: { [name]: value }, ...label }, ...links]);
   await loadMessages();
   const refusal = refusalIn(answer);
   if (refusal !== null) {

@@ -2,10 +2,9 @@
 
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { NodeDocument, TemplateList } from "../api/schema.ts";
+import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { editorFor } from "../editor/open_editors.ts";
-import { changeProperties } from "../editor/property_changes.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
@@ -13,7 +12,7 @@ import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { spaceOfNew } from "../spaces/new_notes.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
-import { filled, filledProperties, mergedProperties } from "./template.ts";
+import { whereabouts } from "./whereabouts.ts";
 
 const words = laterTexts().writing;
 
@@ -23,22 +22,14 @@ export interface TemplatePickerProps {
 }
 
 /** Gives a note the properties of a template, and returns the text for it. */
-async function applied(key: string, note: NodeDocument, list: TemplateList): Promise<string> {
-  const source = { path: { key }, space: spaceOfNew.value };
-  const [template, text] = await Promise.all([
-    ask("GET /v1/nodes/{key}", source),
-    ask("GET /v1/nodes/{key}/body", source),
-  ]);
-  const { language } = navigator;
-  const locale = /^(?:en|de)\b/.test(language) ? texts.language : language;
-  const formats = { date: list.date_format, time: list.time_format };
-  const fields = [new Date(), locale, note.label, formats] as const;
-  const { title: _, aliases, ...others } = template.metadata;
-  // Without a field in them, these are the template's own names.
-  const given = /\{\{/.test(JSON.stringify(aliases) ?? "") ? { aliases, ...others } : others;
-  const properties = filledProperties(given, ...fields);
-  await changeProperties(note.key, (own) => mergedProperties(own, properties), "keep");
-  return filled(text, ...fields);
+async function applied(key: string, note: NodeDocument): Promise<string> {
+  const title = note.source?.item.replace(/^.*\/|\.md$/gi, "") ?? note.label;
+  const body = await ask("POST /v1/templates/{key}", {
+    path: { key },
+    body: { title, ...whereabouts() },
+    space: spaceOfNew.value,
+  });
+  return (await ask("POST /v1/nodes/{key}/front-matter", { path: { key: note.key }, body })).text;
 }
 
 export function TemplatePicker({ node, onClose }: TemplatePickerProps) {
@@ -52,7 +43,7 @@ export function TemplatePicker({ node, onClose }: TemplatePickerProps) {
   );
   const picked = useRef("");
   const [, send] = useAttempt(async () => {
-    const written = await applied(picked.current, node, value as TemplateList);
+    const written = await applied(picked.current, node);
     onClose();
     setTimeout(() => editorFor(node.key)?.insert(written)); // when the dialog has given the focus back
   });

@@ -206,6 +206,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "ask": ("", "maybe", "2"),
     "as_attachments": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
+    "cell": ("", "maybe", "2"),
     "method": ("", "0", "3", "two"),
     "attachments": ("", "maybe", "2"),
     "force": ("", "maybe", "2"),
@@ -269,6 +270,9 @@ EXAMPLES: Final = {
     "GET /v1/openapi.json": Example(),
     "GET /v1/status": Example(),
     "GET /v1/named": Example(query={"name": "a"}),
+    "POST /v1/titles": Example(
+        document={"names": ["a"]}, broken={"names": (1, None, "a", ["a"] * 1001)}
+    ),
     "GET /v1/attention": Example(),
     "GET /v1/events": Example(),
     "GET /v1/changes": Example(),
@@ -457,7 +461,14 @@ EXAMPLES: Final = {
     "POST /v1/daily-notes": Example(
         document={"day": "2026-12-26"}, broken={"name": (1, "", " ", "n" * 1001)}
     ),
+    "GET /v1/daily-notes": Example(query={"day": "2026-12-26"}),
     "GET /v1/templates": Example(),
+    "POST /v1/templates/{key}": Example(
+        "a", document={"title": "A"}, broken={"utc_offset": ("1", 1440)}
+    ),
+    "POST /v1/nodes/{key}/front-matter": Example(
+        "a", document={"text": "---\nkind: list\n---\n"}, broken={"text": (1, None)}
+    ),
     "GET /v1/daily-notes/template": Example(),
     "PUT /v1/daily-notes/template": Example(
         document={"key": "a"}, broken={"key": (1, [])}
@@ -541,6 +552,7 @@ EXAMPLES: Final = {
     "PUT /v1/files": Example(content=b""),
     "GET /v1/files/{hash}": Example("0" * 64, refusal=404),
     "GET /v1/nodes/{key}/files": Example("a"),
+    "GET /v1/nodes/{key}/file-text": Example("a"),
     "POST /v1/nodes/{key}/files": Example("a", query={"name": "x.png"}, content=b""),
     "GET /v1/folders": Example(),
     "POST /v1/folders": Example(document={"path": "/nowhere"}, refusal=422),
@@ -555,6 +567,7 @@ EXAMPLES: Final = {
         broken={"path": (1, None)},
     ),
     "DELETE /v1/notes-folders": Example(query={"path": "/nowhere"}, refusal=404),
+    "POST /v1/html-to-markdown": Example(content=b"<b>oak</b>"),
     "GET /v1/path-state": Example(query={"path": "/nowhere"}),
     "POST /v1/notes-folders/forget-disk": Example(
         document={"path": "/nowhere"}, refusal=404, broken={"path": (1, None)}

@@ -104,6 +104,26 @@ def add_note(house, one, dice):
 
 
 @step(2)
+def add_note_by_api(house, one, dice):
+    """A program hands over a text, and appends a line to it."""
+    if house.model.unsteady or house.renamed or house.repairs:
+        house.rest()
+    top, name = dice.choice(house.top_folders(one)), house.new_name("note")
+    space, lines = house.space_of(one, top), [house.new_line(one, dice) for _ in "ab"]
+    note = {"name": name, "body": f"{lines[0]}\n"}
+    note |= {} if space else {"folder": f"notes/{top}"}
+    if not one.is_on or one.is_full:
+        return
+    made = one.ask("POST", "/v1/tree/notes", note, space)
+    if made.status == 201:
+        edits = {"edits": [{"op": "append", "text": lines[1]}]}
+        route = node_path(made.document["key"], "/edits")
+        assert one.ask("POST", route, edits, space).status == 204
+        house.model.hear(one.name, {}, {f"{top}/{name}.md": "\n".join(lines)})
+        wait_until(lambda: one.scan() or lines[1] in str(one.files()))
+
+
+@step(2)
 def rename_note(house, one, dice):
     with house.editing(one):
         if path := house.pick_note(one, dice):

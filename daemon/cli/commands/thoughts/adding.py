@@ -8,6 +8,7 @@ from typing import IO, Any, Final
 import click
 
 from crdt.ids import MAX_BODY_BYTES
+from crdt.properties import front_matter
 from daemon.cli.commands.completion import LOOKED_UP, NODE_KEY
 from daemon.cli.commands.thoughts.arranging import TAGGED, tag_nodes
 from daemon.cli.output import hint, print_json
@@ -100,7 +101,8 @@ def _texts(words: tuple[str, ...], file: IO[bytes] | None) -> tuple[str, str]:
     if not lines:
         message = "The text is empty. Nothing was added."
         raise click.UsageError(message)
-    return lines[0].lstrip("# ") or lines[0], text if len(lines) > 1 else ""
+    first = next(iter(front_matter.split(text)[1].strip().splitlines()), lines[0])
+    return first.lstrip("# ") or first, text if len(lines) > 1 else ""
 
 
 def _edges(

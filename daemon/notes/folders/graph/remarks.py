@@ -1,7 +1,7 @@
-"""Finds the notes that are synced although their front matter cannot be read.
+"""Finds the notes that sync with unreadable front matter, or under another name.
 
-A remark follows from the bytes that were agreed on. So it is the same on each device
-and after a restart, however the note was read.
+A remark follows from the baseline. So it is the same after a restart, however the note
+was read.
 """
 
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,8 @@ from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from fractality_client.messages import join_messages
+from daemon.notes.folders.note_paths import portable_path
+from fractality_client.messages import Message, join_messages
 
 
 class Remarks:
@@ -33,13 +34,14 @@ class Remarks:
         self.by_path: Mapping[str, str] = {}
 
     def update(self, baseline: Baseline) -> None:
-        """Check the notes whose bytes have changed. Blocks."""
+        """Check the notes whose bytes or paths have changed. Blocks."""
         agreed, keys, baseline.rewritten = baseline.entries, baseline.rewritten, set()
         changed = [e for e in map(agreed.get, keys) if e and is_note(e.path)]
         for group in in_groups(changed):
             contents = self._in_owner(partial(self._without_metadata, group))
             for each in group:
-                self._faults[each.node] = _fault(each, contents.get(each.node, b""))
+                fault = _fault(each, contents.get(each.node, b""))
+                self._faults[each.node] = _other_name(each) or fault
         self._faults = {k: e for k, e in self._faults.items() if e and k in agreed}
         self.by_path = {
             agreed[key].path: each
@@ -57,6 +59,17 @@ class Remarks:
             if (node := visible_node(replica, each.node)) is None
             or not shown_metadata(node.metadata)
         }
+
+
+def _other_name(note: BaselineEntry) -> str:
+    if note.path == note.item or note.path != portable_path(note.item):
+        return ""
+    return Message(
+        "notes_folder.other_name",
+        "this disk does not allow the name '{name}', so links to it do not find this"
+        " file in other programs. Rename the note",
+        name=note.item,
+    )
 
 
 def _fault(note: BaselineEntry, content: bytes) -> str:

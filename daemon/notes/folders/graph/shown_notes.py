@@ -184,6 +184,15 @@ class ShownNotes:
         )
 
 
+def file_text(replica: Replica, node: Node) -> str | None:
+    """Return the whole text of a visible node's note, None if it has no such file."""
+    if (origin := origin_of(node)) is None:
+        return None
+    shown = ShownNotes(origin.source, has_new_thoughts=False)
+    is_shown = shown.now(replica, node.key) is not None
+    return shown.content(replica, node.key).decode() if is_shown else None
+
+
 def _shows_no_links(edges: Iterable[Edge]) -> bool:
     """Whether all edges follow from the text or lead to tags."""
     return all(

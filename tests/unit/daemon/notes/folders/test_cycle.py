@@ -530,6 +530,7 @@ def test_a_name_that_a_disk_refuses_gets_another_one(
     exchange(*two)
     ((path, text),) = phone.read().items()
     assert (":" in path, text) == (False, "Tea\n")
+    assert "does not allow the name 'at 12:30.md'" in phone.cycle.remarks[path]
 
     phone.write(path, "Tea and milk\n")
     exchange(*two)

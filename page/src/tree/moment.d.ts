@@ -1,4 +1,0 @@
-declare module "moment/min/moment-with-locales.js" {
-  import moment from "moment";
-  export default moment;
-}
