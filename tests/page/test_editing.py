@@ -151,7 +151,7 @@ def test_properties_and_templates(browser: Browser, api: Api, tmp_path: Path) ->
         choose_action(page, "Insert template")
         page.get_by_role("option", name="Review").click()
         book = book.replace("old]", "old, review]")
-        book = book.replace("rating:\n", "rating:\nverdict: null\n")
+        book = book.replace("rating:\n", "rating:\nverdict:\n")
         expect_file(f"{book}Book in YEAR")
 
         author.click()

@@ -26,6 +26,7 @@ from tests.support.daemons.spaces import in_space, new_space
 FILES = {
     # New notes go beside the open one, which must not be a shared one.
     ".obsidian/app.json": '{"newFileLocation": "current"}',
+    ".obsidian/daily-notes.json": '{"template": "Templates/Daily"}',
     "Templates/Daily.md": "Dear diary\n",
     "Templates/Job.md": "Ask for a price.\n",
     "Home/Roof.md": "Old tiles.\n\nSee [[Gutter]].\n",

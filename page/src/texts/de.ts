@@ -2474,7 +2474,7 @@ export const messages: MessageTable = {
   "note.locked": "ein anderes Programm sperrt die Datei",
   "note.name_refused": "keine Datei in diesem Ordner kann so heißen",
   "note.name_too_long": "der Name oder Pfad ist für andere Geräte zu lang; kürze ihn",
-  "note.no_file": "Dieser Knoten hat keine Notizdatei.",
+  "note.no_file": "Dazu gibt es keine Markdown-Datei.",
   "note.not_downloaded": "die Datei ist nur in der Cloud; lass das Programm sie herunterladen",
   "note.not_utf8": "die Datei ist nicht in UTF-8",
   "note.of_an_export": "die Datei gehört zu einem Export; „fractality import“ liest sie",

@@ -61,6 +61,8 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "numbers": (1, None, "1", [1] * 1_001),
     "hashes": (1, None, "a", ["0" * 16] * 101),
     "day": (1, None, "", "today", "2026-02-30"),
+    "utc_offset": ("1", 1440),
+    "languages": ("de", ["de"] * 51),
     "body": (1, None, []),
     "paths": (1, None, "a", ["a"] * 1_001),
     "folder": (1, [], "", "relative", "/no/where", "/\0"),
@@ -164,6 +166,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "until": _TIMES,
     "updated_since": _TIMES,
     "q": ("q" * 1001,),
+    "day": ("", "today", "2026-02-30"),
     "threshold": ("", "-1", "2", "nan", "much"),
     "window": ("", "7", "0d", "1000d", "week"),
     "mine": ("", "maybe"),
@@ -464,7 +467,7 @@ EXAMPLES: Final = {
     "GET /v1/daily-notes": Example(query={"day": "2026-12-26"}),
     "GET /v1/templates": Example(),
     "POST /v1/templates/{key}": Example(
-        "a", document={"title": "A"}, broken={"utc_offset": ("1", 1440)}
+        "a", document={"title": "A"}, broken={"title": (1, None)}
     ),
     "POST /v1/nodes/{key}/front-matter": Example(
         "a", document={"text": "---\nkind: list\n---\n"}, broken={"text": (1, None)}
