@@ -199,6 +199,7 @@ export const de: Texts = {
     name: "Graph",
     willStand: "Hier erscheint die neue Notiz",
     whole: "Ganzer Graph",
+    layingOut: "Notizen werden nach Bedeutung angeordnet …",
     byLinks: "Notizen sind nach Links angeordnet, nicht nach Bedeutung. Die meistgenutzten sind am hellsten.",
     byBoth: (count) => `Notizen sind nach Bedeutung angeordnet, ${figure(count)} nach Links. Die meistgenutzten sind am hellsten.`,
     filter: "Notizen filtern",

@@ -197,6 +197,7 @@ export const en = {
     name: "Graph",
     willStand: "The new note goes here",
     whole: "Whole graph",
+    layingOut: "Placing notes by meaning…",
     byLinks: "Notes are placed by their links, not by meaning. Those that you use most are brightest.",
     byBoth: (count: number) => `Notes are placed by meaning, and ${figure(count)} by links. Those that you use most are brightest.`,
     filter: "Filter notes",
