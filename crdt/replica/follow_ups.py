@@ -11,7 +11,11 @@ from crdt.graph.commands import Executable, RestoreNode
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.checkpoint_reader import CheckpointInstaller
-from crdt.replica.commands.bringing_back import emptied_text, trash_lost_node
+from crdt.replica.commands.bringing_back import (
+    emptied_text,
+    refill_restored,
+    trash_lost_node,
+)
 from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
 from crdt.replica.commands.plain_runs import carry_out_all
 from crdt.replica.commands.tree_repair import repair_trees
@@ -93,6 +97,8 @@ class FollowUps(msgspec.Struct, frozen=True):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     for number in nodes:
                         merge_versions(batch, number, may_write=may_write)
+                        if may_write:
+                            refill_restored(batch, number)
             is_writable = self.writer.refusal is None
             if is_writable and has_crossed(self.writer.connection, self.writer.index):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:

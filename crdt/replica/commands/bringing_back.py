@@ -5,10 +5,15 @@ from msgspec.structs import replace
 from crdt.errors import NotFoundError
 from crdt.graph.commands import RestoreNode
 from crdt.graph.erasure import MARKER, PLAIN_MARKER
-from crdt.graph.origin import as_used, is_erased
+from crdt.graph.origin import as_used, has_outlived_erasure, is_erased, shown_metadata
 from crdt.graph.records import UNLISTED, Node
+from crdt.graph.schema import TOMBSTONE
+from crdt.ids import MAX_BODY_BYTES
+from crdt.merging.results import MergedText
+from crdt.merging.unknown_base import both_versions
 from crdt.read_model.past.node_past import changes_of, replaced_since
 from crdt.read_model.past.undo_plan import FormerNode
+from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.nodes import restore_node, to_trash
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.undo import revert
@@ -49,6 +54,40 @@ def cancel_erasure(batch: WriteBatch, number: int, pending: PendingErasure) -> N
         if fields.is_deleted and (restored := batch.node(number)) is not None:
             to_trash(batch, number, restored, fields.metadata)
     write_pending(batch.connection, number, None)
+
+
+def refill_restored(batch: WriteBatch, number: int) -> None:
+    """Write a node anew that this device took from the trash while another erased it.
+
+    A new file revives the node that had its name, and reuses its letters. The erasure
+    has deleted those too. It stays pending for the node's past.
+    """
+    store, node = batch.connection, batch.node(number)
+    if node is None or not has_outlived_erasure(node):
+        return
+    pending = read_pending(store, number)
+    # An erasure deletes this entry of each restore that its author knew.
+    if pending is None or TOMBSTONE not in batch.node_entries(node.key):
+        return
+    past = [e for e in changes_of(store, number) if e.id < pending.first_change]
+    restorers = (
+        e.device for e in past if e.before.fields and e.before.fields.is_deleted
+    )
+    before = replaced_since(store, number, pending.first_change)
+    if next(restorers, None) != OWN_DEVICE or before.fields is None:
+        return
+    present, text = batch.text(number), before.text
+    if text is None and past[0].device != OWN_DEVICE:
+        text = past[0].before.text  # an edit came with the erasure, and was not merged
+    merged = MergedText(present if text is None else text)
+    if {*present.splitlines()} - {*merged.text.splitlines()}:  # of another device
+        merged = both_versions(merged.text, present)
+    if len(merged.text.encode()) > MAX_BODY_BYTES:
+        return
+    metadata = as_used(before.fields.metadata) | shown_metadata(node.metadata)
+    fields = replace(before.fields, metadata=metadata, is_deleted=False)
+    revert(batch, number, FormerNode(fields, merged.text, before.edges))
+    record_conflicts(batch, number, merged)
 
 
 def emptied_text(batch: WriteBatch, number: int, *, is_in_trash: bool) -> str | None:

@@ -10,7 +10,7 @@ from crdt.graph.erasure import MARKER, NO_SCRUB, marked_kind
 from crdt.graph.events import Event
 from crdt.graph.origin import has_outlived_erasure, is_erased
 from crdt.graph.records import UNLISTED, Node
-from crdt.graph.schema import Entries
+from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.read_model.past.node_past import DAY_MS, write_deleted
 from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import expiry_ms
@@ -25,6 +25,7 @@ from crdt.store.erasures import (
     write_lost,
     write_pending,
 )
+from crdt.store.text_versions import note_unmerged
 
 GRACE_MS: Final = 7 * DAY_MS
 """So long after it heard of an erasure, a device can bring the content back."""
@@ -71,6 +72,8 @@ def note_erasure(
     device, removed = batch.past.device, removed_devices(store)
     write_pending(store, number, PendingErasure(kind, due_ms, device, removed, first))
     write_deleted(store, after.key, is_deleted=False)
+    if TOMBSTONE in entries:
+        note_unmerged(store, number)  # for `refill_restored`
     if after.key not in UNLISTED:
         is_whole = kind is not ErasureKind.VERSIONS
         name = "node.erased" if is_whole else "history.erased"

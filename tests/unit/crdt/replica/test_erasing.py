@@ -253,6 +253,59 @@ def test_a_concurrent_edit_outlives_the_erasure():
         assert "node_past" in in_device(desk, TEXT)
 
 
+@pytest.mark.parametrize("kind", [ErasureKind.NODE, ErasureKind.EXPIRED])
+@pytest.mark.parametrize("restorers", [1, 2])
+def test_a_node_that_was_restored_and_edited_outlives_the_erasure_whole(
+    kind, restorers
+):
+    """It has what it showed, once. Lines that it had lost by then stay away."""
+    with running(3) as (laptop, *others):
+        write_secrets(laptop)
+        do(laptop, DeleteNode("a"))
+        sync(laptop, *others)
+        text = LINES.replace(TEXT, "two")
+        for each in others[:restorers]:
+            do(each, RestoreNode("a"), PutBody("a", text))
+        erase(laptop, "a", kind=kind)
+        sync(laptop, *others)
+
+        assert shown(laptop, "a") == (LATER, {"pin": VALUE}, text)
+        scrub(others[0], days=400)
+        assert pending(others[0]) == {}
+        assert "node_past" not in in_device(others[0], TEXT)
+
+
+def test_a_restore_that_the_eraser_knew_brings_no_text_back():
+    """A concurrent edit then keeps only its own line, as ever."""
+    with running(2) as (laptop, desk):
+        write_secrets(desk)
+        do(desk, DeleteNode("a"))
+        do(desk, RestoreNode("a"))
+        sync(laptop, desk)
+        do(desk, PutBody("a", f"{LINES}six\n"))
+        erase(laptop, "a")
+        sync(laptop, desk)
+
+        assert shown(laptop, "a")[2] == "six\n"
+
+
+def test_a_restored_node_keeps_an_edit_that_arrives_with_the_erasure():
+    """Both texts stay."""
+    with running(3) as (laptop, desk, away):
+        write_secrets(laptop)
+        sync(laptop, desk, away)
+        do(laptop, DeleteNode("a"))
+        sync(laptop, desk)
+        do(desk, RestoreNode("a"), PutBody("a", f"{LINES}six\n"))
+        do(away, PutBody("a", f"new\n{LINES}"))
+        erase(laptop, "a")
+        sync(laptop, away)
+        sync(laptop, desk, away)
+
+        lines = shown(laptop, "a")[2].splitlines()
+        assert sorted(lines) == sorted([*LINES.splitlines(), "six", "new"])
+
+
 @pytest.mark.parametrize("seed", [*range(12), 97, 222])
 def test_erasures_converge_with_whatever_crosses_them(seed):
     """Devices end equal, and the last edit of a device that was apart is shown."""
