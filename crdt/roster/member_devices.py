@@ -177,20 +177,39 @@ class MemberDevices:
             if self.members.setdefault(request.device, member) != member:
                 return
             # Else a removed device could take others along, by asking for them again.
-            if not is_void or self._has_led_to_addition(statement, request.device):
+            if not is_void or self._is_only_request(statement, request.device):
                 self._sponsored[author].add(request.device)
         if not is_void:
             self.requests[author].append(request)
 
-    def _has_led_to_addition(self, request: Statement, device: DeviceId) -> bool:
-        later = {request.hash}
+    def _is_only_request(self, void: Statement, device: DeviceId) -> bool:
+        """Whether a device was added after a void request, and after no valid one."""
+        after_void, after_valid = {void.hash}, set[bytes]()
         for each in self.roster.statements:
-            if not later.isdisjoint(each.parents):
-                later.add(each.hash)
-                body = each.body
-                if isinstance(body, Add) and device_id(body.public_key) == device:
-                    return True
+            if not after_void.isdisjoint(each.parents):
+                after_void.add(each.hash)
+            if not after_valid.isdisjoint(each.parents) or self._asks(each, device):
+                after_valid.add(each.hash)
+            elif (
+                each.hash in after_void
+                and isinstance(each.body, Add)
+                and device_id(each.body.public_key) == device
+            ):
+                return True
         return False
+
+    def _asks(self, statement: Statement, device: DeviceId) -> bool:
+        """Whether a statement is a valid request to add a device."""
+        is_own = self._are_siblings(statement.author, device)
+        if not is_own or statement.hash in self.roster.void:
+            return False
+        request = request_in(statement, self._keys)
+        return (
+            request is not None
+            and request.kind is RequestKind.ADD
+            and request.device == device
+            and is_key_of(request.subject, self._keys.space, self.members[device])
+        )
 
     def _are_siblings(self, one: DeviceId, other: DeviceId) -> bool:
         return one in self.members and self.members[one] == self.members.get(other)

@@ -168,14 +168,13 @@ class Introductions:
 
     def _asked(self) -> bytes:
         roster = self._roster()
-        own = [
-            each.encoded
-            for each in roster.statements
-            if each.author == self._identity.device
-        ]
-        heads = roster.heads[:MAX_HASHES]
+        own = [e for e in roster.statements if e.author == self._identity.device]
+        # The peer may refuse these, and would then begin each answer with the oldest.
+        parents = (parent for each in reversed(own) for parent in each.parents)
+        heads = tuple(dict.fromkeys((*roster.heads, *parents)))[:MAX_HASHES]
+        shown = fitting([each.encoded for each in own])
         return msgspec.msgpack.encode(
-            IntroductionRequest(1, self._identity.device, heads, fitting(own))
+            IntroductionRequest(1, self._identity.device, heads, shown)
         )
 
 

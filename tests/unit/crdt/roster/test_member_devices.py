@@ -122,6 +122,19 @@ def test_a_device_that_was_added_during_a_removal_goes_too():
     assert (seen(both).unwanted, [*seen(both).additions()]) == (ids(2), [])
 
 
+def test_a_void_request_takes_no_device_along_that_another_one_asked_for():
+    """A backup of a removed device makes one. A later request saves no device."""
+    before = served(asked(family(), 1, (ADD, key(2))))
+    void = asked(before, 1, (ADD, key(3)), (ADD, key(4)))
+    hasty = with_device(void, key(4), "Bob, hasty", Role.READER)
+    both = without(before, 1).with_statements(hasty.roster.statements)
+
+    admin = served(asked(both, 2, (ADD, key(3)), (ADD, key(4))))
+
+    assert seen(admin).is_present(device(3).device)
+    assert seen(admin).unwanted == ids(4)
+
+
 def test_a_device_that_leaves_stays_until_its_changes_are_here():
     """A removal would cut them off."""
     eve = device(9).device

@@ -322,3 +322,16 @@ def test_one_large_statement_is_shown_alone() -> None:
     assert fitting(small) == tuple(small[:2])
     assert len(fitting([b"s"] * 1000)) == MAX_SHOWN
     assert fitting([]) == ()
+
+
+async def test_a_removed_device_with_unsent_statements_learns_of_its_removal() -> None:
+    """The answer omits what it has, although the other one knows none of its heads."""
+    async with parties((0, 1), (0, 1)) as (laptop, phone):
+        for number in range(MAX_SHOWN):
+            phone.say(renamed(laptop, f"laptop {number}"))
+        renamed(phone, "unsent")
+        laptop.say(removal(laptop, phone))
+
+        await introduce(phone, laptop)
+
+        assert phone.replica.roster.members[phone.id].is_removed
