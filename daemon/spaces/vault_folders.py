@@ -252,6 +252,9 @@ class VaultFolders:
         path = await asyncio.to_thread(_place_of, vault, record.path)
         if path is None:
             return _occupied(vault, record)
+        for each in own:
+            if each.source == record.source:
+                await self._follow_rename(space, each, path)
         if files := await asyncio.to_thread(files_to_share, path):
             if not await asyncio.to_thread(is_marked_for, path, space.space):
                 return _occupied(vault, record)
@@ -269,6 +272,22 @@ class VaultFolders:
         local.paths[record.source] = record.path
         local.placed.add(record.source)
         return None
+
+    async def _follow_rename(
+        self, space: RunningSpace, restored: NotesFolderReport, to: Path
+    ) -> None:
+        """Move the very folder of a backup to the name that another device gave it."""
+        stamp = await space.notes_folders.marker_stamp(restored.path)
+
+        def may_move() -> bool:
+            found = marker_stamp(Path(restored.path))
+            is_same = bool(stamp and found and is_same_marker(stamp, found))
+            return is_same and not to.exists()
+
+        is_inside = vault_around(self._personal, Path(restored.path)) is not None
+        if is_inside and await asyncio.to_thread(may_move):
+            move = partial(_rename, restored.path, to)
+            await self._relocate(space, restored, to, move)
 
     async def _may_take(
         self,

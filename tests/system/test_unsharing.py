@@ -192,3 +192,34 @@ def test_a_personal_folder_takes_the_former_name_at_once(house):
 
     renamed = {at.replace("family", "Home"): text for at, text in FAMILY.items()}
     assert files_of(ada) == files_of(desk) == renamed | {"family/Mother.md": "mine\n"}
+
+
+@pytest.mark.parametrize("is_copy", [False, True])
+def test_a_restored_folder_follows_a_rename_by_another_computer(house, is_copy):
+    """A note that only the lost home knew syncs. A copy of the folder is a leftover."""
+    ada, desk = two_computers(house, FAMILY)
+    space = share(ada)
+    wait_calm(ada, desk)
+    run(desk, "backup", house.folder / "backup")
+    desk.kill()
+    desk.home.rename(house.folder / "lost")
+    save(desk, {"family/New.md": "new\n"})
+    if is_copy:
+        aside = (vault(desk) / "family").rename(house.folder / "aside")
+        shutil.copytree(aside, vault(desk) / "family")
+    (vault(ada) / "family").rename(vault(ada) / "Home")
+    wait_until(lambda: "Home" in str(in_space(ada, space).get("/v1/notes-folders")))
+    words = "restore", house.folder / "backup", "--key-file"
+    run(desk, *words, typed=house.words["ada"])
+    start(desk)
+
+    run(desk, "sync", "--resume")
+    run(desk, "sync", "--resume", "--space", space)
+    run(desk, "folder", "resume", vault(desk))
+
+    wait_until(lambda: files_of(desk, "Home").keys() >= {"List.md"})
+    if is_copy:
+        assert wait_listed(desk, vault(desk) / "family") == "attention.marker_stray"
+    else:
+        wait_until(lambda: "New.md" in files_of(ada, "Home"))
+        assert not (vault(desk) / "family").exists()

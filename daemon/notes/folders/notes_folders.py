@@ -184,9 +184,9 @@ class NotesFolders(RunningPart):
         """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
         It takes the place of a restored folder that has its path, or that has its
-        source and is not there. `others` are the folders of the other spaces. Inside
-        one of those it must be empty, unless it `shares_existing` files. `bases` is
-        the baseline with which it begins. Raises `InvalidError` or `ConflictError`.
+        source and is shared or not there. `others` are the folders of the other spaces.
+        Inside one of those it must be empty, unless it `shares_existing` files. `bases`
+        is the baseline with which it begins. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
         from daemon.notes.folders.sources import sampled_notes, source_of
@@ -570,18 +570,17 @@ def changed_keys(committed: Committed) -> set[NodeKey]:
 
 
 def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:
-    """Return the restored folders whose place a new one takes; this asks the disk."""
-    return [
-        each
-        for each in known
-        if each.folder.is_restored
-        and (
-            os.path.realpath(each.folder.path) == new.path
-            or (
-                each.folder.source == new.source and not os.path.isdir(each.folder.path)
-            )
-        )
-    ]
+    """Return the restored folders whose place a new one takes; this asks the disk.
+
+    A shared folder has one path on a device. A vault reports the other as a leftover.
+    """
+
+    def is_replaced(old: NotesFolder) -> bool:
+        is_over = new.marker_stamp is not None or not os.path.isdir(old.path)
+        is_at_path = os.path.realpath(old.path) == new.path
+        return is_at_path or (old.source == new.source and is_over)
+
+    return [e for e in known if e.folder.is_restored and is_replaced(e.folder)]
 
 
 def is_source_name(name: str) -> bool:
