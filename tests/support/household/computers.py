@@ -111,7 +111,8 @@ class Computer:
         if is_apart != self.is_apart:
             self.set_full(is_full=False)
             self.turn_on()
-            ask(self.daemon, "POST", "/v1/sync", {"paused": is_apart})
+            wish = {"paused": is_apart, "all_spaces": True}
+            ask(self.daemon, "POST", "/v1/sync", wish)
             self.is_apart = is_apart
 
     def set_full(self, *, is_full):
@@ -159,6 +160,8 @@ class Computer:
             self.run("sync", *space, check=False)
         elif code in ("attention.removed", "attention.expelled"):
             self.run("space", "follow", entry["space"], check=False)
+        elif code == "folder.paused_since_restore":
+            self.run("folder", "resume", entry["subject"], *space, check=False)
         elif code == "notes_folder.erased":
             self._answer_erased(entry, space, is_deleted)
         elif code in ("notes_folder.files_gone", "notes_folder.thoughts_deleted"):

@@ -243,12 +243,17 @@ def git_stash(house, one, _dice):
         if not paths:
             return
         _git(one, "stash", "push", "--", *paths)
+        stashed = one.files()
     time.sleep(1.5)  # a change of the ignore file counts after a second
     one.scan()
     with house.editing(one):
         there = [each for each in paths if (one.vault / each).exists()]
         if there:
             _git(one, "restore", "--source=stash", "--", *there)
+        # This takes back what the stash added, even if a daemon has removed it already.
+        restored = {at: text for at, text in one.files().items() if at in there}
+        both = {at: f"{stashed[at]}\n{text}" for at, text in restored.items()}
+        house.model.hear(one.name, both, restored, one.left_out)
 
 
 @step(2)
@@ -262,6 +267,13 @@ def settle(house, one, dice):
         lines = lines_of("\n".join(texts))
         for path in files:
             house.model.settle(one.name, path, lines)
+        for folder, space in house.spaces.items():
+            # It stays a member of a space whose folder it has unshared.
+            if space == conflict["space"]:
+                for each in (one, house.partner(one)):
+                    if house.space_of(each, folder):
+                        house.model.settle(each.name, f"{folder}/{note}", lines)
+                        break
         if conflict["kind"] == "copy":
             house.model.doubled.add(note)
         route = node_path(conflict["key"], f"/conflicts/{conflict['id']}")
