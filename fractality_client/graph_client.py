@@ -29,7 +29,7 @@ from fractality_client.errors import FractalityError
 from fractality_client.events import Event
 from fractality_client.new_keys import END_BYTES, new_thought_key
 from fractality_client.spaces import ListedSpace, shared_space_id, spaces_of_home
-from fractality_client.text_edits import TextEdit
+from fractality_client.text_edits import AppendText, TextEdit
 from fractality_client.tokens import read_program_token
 
 TOKEN_VARIABLE: Final = "FRACTALITY_TOKEN"  # noqa: S105  # the name of the variable
@@ -360,19 +360,12 @@ class GraphClient:
         return self._ask(shapes.Energy, "POST", path, {"energy": energy}).atp
 
     def append(self, key: str, text: str) -> None:
-        """Add a paragraph to the body of a node.
+        """Add a paragraph, list items or rows to the end of a node's body.
 
         What others write at the same time stays.
         """
-        path = node_path(key, "body")
-        with self._admitted():
-            before, tag = self._client.read_text(path)
-            kept = before.rstrip("\n")
-            gap = "\n" * (2 - (len(before) - len(kept))) if kept else ""
-            after = before + gap + text
-            self._client.send(
-                "PUT", path, after.encode(), content_type="text/plain", read_tag=tag
-            )
+        if text.strip():
+            self.edit(key, AppendText(text))
 
     def edit(self, key: str, *edits: TextEdit) -> None:
         """Apply `AppendText` and `ReplaceText` edits to a body: all of them or none."""

@@ -160,6 +160,25 @@ def test_properties_and_templates(browser: Browser, api: Api, tmp_path: Path) ->
         expect(page.get_by_role("textbox", name="Name")).to_be_focused()
 
 
+def test_a_pasted_note_gets_its_properties(browser, api, tmp_path):
+    """Front matter at the top of an empty note is no prose, and keeps its lines."""
+    text, file = (
+        "---\ndate:  2031-03-16\nmood:\n---\n# Call\nOk\n",
+        tmp_path / "Blank.md",
+    )
+    file.touch()
+    api.request("POST", "/v1/notes-folders", {"path": str(tmp_path), "source": "more"})
+    wait_until(lambda: api.request("GET", node_path("Blank")).status == 200)
+
+    with signed_in(browser, api) as page:
+        open_note(page, api, "Blank", "!")
+        expect(page.get_by_role("textbox", name="Text", exact=True)).to_be_focused()
+        page.keyboard.insert_text(text)
+
+        expect(page.get_by_role("button", name="Properties (2)")).to_be_visible()
+        wait_until(lambda: file.read_text() == text)
+
+
 CALLOUTS: Final = """Top.
 
 > [!example] Two ways
