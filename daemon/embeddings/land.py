@@ -4,6 +4,7 @@ Rules of this file:
 1. The event loop never works out places. One thread answers, and another one lays out a
    new plan, which takes seconds.
 2. A plan holds until the thoughts have doubled. So places stay.
+3. A plan is made only when somebody looks at the land or at its regions.
 """
 
 import asyncio
@@ -19,7 +20,8 @@ import msgspec
 from consensus.rule.keywords import keywords
 from crdt.errors import FractalityError, NotFoundError
 from crdt.graph.commands import PutUnlisted
-from crdt.graph.records import LAND_KEY
+from crdt.graph.events import Event
+from crdt.graph.records import LAND_KEY, UNLISTED
 from crdt.graph_layout.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
 from crdt.graph_layout.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
@@ -38,13 +40,8 @@ _FITTING_WORDS: Final = 6
 """A name is made of the first words that tell a region apart. It stays while its words
 are among so many."""
 _AND: Final = ", "
-_SPREAD_SECONDS: Final = 60
 _PAUSE_SECONDS: Final = 1.0
-"""Changes within this time are looked at together."""
-_MANY_CHANGES: Final = 100
-"""Until somebody looks at the land, fewer are not worth a pass over all nodes."""
-_MAX_PAUSES: Final = 30
-"""While changes go on, as in a first sync, the land waits for so many pauses."""
+"""Requests within this time cause one check of the plan."""
 _FADES_MS: Final = 600_000
 """So long a land without changes counts as the same, though its light fades."""
 
@@ -74,13 +71,11 @@ class Land(RunningPart):
         self._wall_ms = wall_ms
         self._run_id = secrets.token_hex(4)
         self._revision = 1
-        self._unprepared = _MANY_CHANGES
         self._picture: LandPicture | None = None
-        self._changed = asyncio.Event()
-        self._changed.set()
+        self._was_asked = asyncio.Event()
+        self._was_looked_at = False
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Begin to watch whether the land has outgrown its plan."""
         run_apart(parts, self._keep())
 
     def committed(self, committed: Committed) -> None:
@@ -88,8 +83,16 @@ class Land(RunningPart):
         if committed.events:
             changed = [e.key for e in committed.events if e.type == "node.changed"]
             self._reader.nodes_changed(changed)
-            self._unprepared += len(committed.events)
-            self._touch()
+            self._revision += 1
+
+    def look(self) -> None:
+        """Start a new layout in the background, if the land has outgrown its plan."""
+        self._was_looked_at = True
+        self._was_asked.set()
+
+    async def is_outgrown(self) -> bool:
+        """Whether a look leads to a new layout; `land.changed` tells of its end."""
+        return await self._read(LandReader.is_outgrown)
 
     @property
     def tag(self) -> str:
@@ -156,65 +159,50 @@ class Land(RunningPart):
         """Return the number of the present state; it grows with each change."""
         return self._revision + self._reader.changes
 
-    def _touch(self) -> None:
-        self._revision += 1
-        self._changed.set()
-
     async def _keep(self) -> None:
-        """Lay out the land anew each time that the thoughts have doubled."""
+        """After requests, lay out the land if that is due, and save new places."""
         while True:
-            await self._changed.wait()
-            await self._pause()
-            self._changed.clear()
+            await self._was_asked.wait()
+            self._was_asked.clear()
+            was_looked_at, self._was_looked_at = self._was_looked_at, False
             try:
-                await self._lay_out_if_due()
-                if self._picture is not None or self._unprepared >= _MANY_CHANGES:
-                    self._unprepared = 0
-                    await self._read(LandReader.prepare)
+                if was_looked_at:
+                    await self._lay_out_if_due()
                 await self._save_places()
-                await self._read(_release_memory)
+                await self._in_thread(_release_memory)
             except FractalityError as error:
                 logger.warning(
                     "could not compute the layout of the land: %s", type(error).__name__
                 )
-
-    async def _pause(self) -> None:
-        """Return when much work is over, and when changes pause or go on for long."""
-        pauses = 0
-        while pauses < _MAX_PAUSES:
-            self._changed.clear()
             await asyncio.sleep(_PAUSE_SECONDS)
-            if self._owner.is_busy():
-                continue
-            if not self._changed.is_set():
-                break
-            pauses += 1
 
     async def _lay_out_if_due(self) -> None:
-        if self._owner.replica.is_read_only:
-            return  # it uses the plan of a device that may write
         now_ms = self._wall_ms()
-        found = await self._read(lambda reader: reader.thoughts_to_plan(now_ms))
+        found = await self._in_thread(lambda reader: reader.thoughts_to_plan(now_ms))
         if found is None:
             return
         former = self._reader.plan
-        if former.beacons:
-            await self._read(_release_memory)
-            # Other devices notice it, too. The first one is enough.
-            await asyncio.sleep(secrets.randbelow(_SPREAD_SECONDS))
         thoughts, total, numbers = found
-        labels = await self._read(lambda reader: reader.labels(numbers))
+        labels = await self._in_thread(lambda reader: reader.labels(numbers))
         plan = await asyncio.to_thread(
             _planned, thoughts, total, labels, former.regions
         )
-        await self._read(LandReader.regions)
-        if self._reader.plan.beacons == former.beacons:
+        await self._in_thread(LandReader.regions)
+        if self._reader.plan.beacons != former.beacons:
+            return  # the plan of another device has arrived
+        if not self._owner.replica.is_read_only:
             command = PutUnlisted(key=LAND_KEY, metadata=encode_plan(plan))
             await self._owner.write(command)
-            self._unprepared = _MANY_CHANGES
+            return
+        # It may be that nobody who can write ever looks.
+        await self._in_thread(lambda reader: reader.use_unshared(plan))
+        events = [Event(UNLISTED[LAND_KEY], "")]
+        await self._owner.run(
+            lambda replica: replica.write_store(lambda _: None, events)
+        )
 
     async def _save_places(self) -> None:
-        saved = await self._read(LandReader.places_to_save)
+        saved = await self._in_thread(LandReader.places_to_save)
         if saved is not None:
             await self._owner.run(
                 lambda replica: replica.write_store(
@@ -223,6 +211,12 @@ class Land(RunningPart):
             )
 
     async def _read(self, question: Callable[[LandReader], Result]) -> Result:
+        """Answer a request. It may place many nodes, which are then saved."""
+        answer = await self._in_thread(question)
+        self._was_asked.set()
+        return answer
+
+    async def _in_thread(self, question: Callable[[LandReader], Result]) -> Result:
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, question, self._reader)
 

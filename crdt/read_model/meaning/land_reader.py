@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from hashlib import blake2b
 from typing import Final
 
-from crdt.graph.records import DEFAULT_NODE_TYPE, LAND_KEY, MINOR_TYPES
+from crdt.graph.records import DEFAULT_NODE_TYPE, LAND_KEY, MINOR_TYPES, Metadata
 from crdt.graph_layout.land_table import LandTable
 from crdt.graph_layout.linked_places import places_by_links
 from crdt.graph_layout.plan import (
@@ -23,6 +23,7 @@ from crdt.graph_layout.plan import (
     LandRegion,
     Spot,
     decode_plan,
+    encode_plan,
 )
 from crdt.graph_layout.planning import Unplanned
 from crdt.ids import key_hash
@@ -46,7 +47,6 @@ _LEAST_UNSAVED: Final = 50
 _UNSAVED_FRACTION: Final = 20
 """Places are saved when so many, and such a part of all, are new."""
 _SAVED: Final = "land places"
-_PREPARED: Final = 250_000
 _MANY: Final = 50_000
 _MANY_CHANGED: Final = 1_000
 """To read the types of all nodes costs less than to remember more keys or commits."""
@@ -68,6 +68,9 @@ class LandReader(StoreReader):
         self._has_file_beacons = False
         """Version 0.7 and earlier laid out attachments, too."""
         self._plan_row: tuple[bytes, int] | None = None
+        self._metadata: Metadata = {}
+        """Of the land's node: the shared plan, and the names that a person gave."""
+        self._unshared = NO_PLAN
         self._placed_by: tuple[Sequence[Beacon], int] | None = None
         """The beacons and the number of the model by which nodes have places."""
         self._renewed: deque[Sequence[str] | None] = deque()
@@ -76,8 +79,6 @@ class LandReader(StoreReader):
         self._held: set[int] = set()
         self._late: set[int] = set()
         """Beacons by which nodes are placed, and those that have a vector since."""
-        self._provisional: set[int] = set()
-        """Held beacons that were still queued, and may have had quick vectors."""
         self._others: object = None
         """The state in which nodes without vectors were placed."""
         self._followed = 0
@@ -134,6 +135,17 @@ class LandReader(StoreReader):
         ((x, y),) = self._table.between(vector, 1).tolist()
         return x, y
 
+    def is_outgrown(self) -> bool:
+        """Whether a new plan is due, see `thoughts_to_plan`."""
+        with store_errors():
+            return self._unplanned() is not None
+
+    def use_unshared(self, plan: LandPlan) -> None:
+        """Use a plan that cannot be stored, until the shared one is larger."""
+        self._unshared = plan
+        with store_errors():
+            self._choose_plan()
+
     def thoughts_to_plan(self, now_ms: int) -> tuple[Unplanned, int, list[int]] | None:
         """Return thoughts for a new plan, how many there are, and their numbers.
 
@@ -142,29 +154,11 @@ class LandReader(StoreReader):
         0.7 compare it with all their vectors.
         """
         with store_errors():
-            self._read_plan()
-            # While many texts wait, a new plan would soon be too small again.
-            is_busy = not embeddings.is_queue_empty(self._connection)
-            least = LEAST_WHILE_BUSY if is_busy else LEAST_THOUGHTS
-            growth = _GROWTH_WHILE_BUSY if is_busy else _GROWTH
-            is_sample = len(self._plan.beacons) >= MAX_BEACONS
-            planned = self._plan.thoughts if is_sample else len(self._plan.beacons)
-            wanted = least if self._has_file_beacons else max(least, growth * planned)
-            model = embeddings.answering_model(self._connection)
-            if model is None or len(self._index.keys) < wanted:
+            if (found := self._unplanned()) is None:
                 return None
-            count = embeddings.count_vectors(self._connection, model.number)
-            if count < wanted:
-                return None
-            files = self._files()
-            embedded, _ = embeddings.vector_checks(self._connection, model.number)
-            notes = [number for number in embedded if number not in files]
-            if len(notes) < (least if is_sample else wanted):
-                return None
+            model, count, notes = found
             sample = notes[:: -(-len(notes) // _SAMPLE)]
-            numbers, vectors = embeddings.vectors_of(
-                self._connection, model.number, sample
-            )
+            numbers, vectors = embeddings.vectors_of(self._connection, model, sample)
         self._refresh()  # only now: during an import it costs much, and is for nothing
         index = self._index
         places = [each or (MIDDLE, MIDDLE) for each in self._table.places(numbers)]
@@ -175,14 +169,6 @@ class LandReader(StoreReader):
             places if self._plan.beacons else (),
         )
         return thoughts, count, numbers
-
-    def prepare(self) -> None:
-        """Place what is new before somebody looks.
-
-        In large graphs this would slow down writes and syncs, so it is done on demand.
-        """
-        if len(self._index.keys) <= _PREPARED:
-            self._refresh()
 
     def drop_cache(self) -> None:
         """Forget the pages that were read: most are not needed again."""
@@ -230,6 +216,29 @@ class LandReader(StoreReader):
             )
         return [found.get(number, "") for number in numbers]
 
+    def _unplanned(self) -> tuple[int, int, list[int]] | None:
+        """Return (model, count of vectors, embedded notes) if a new plan is due."""
+        self._read_plan()
+        # While many texts wait, a new plan would soon be too small again.
+        is_busy = not embeddings.is_queue_empty(self._connection)
+        least = LEAST_WHILE_BUSY if is_busy else LEAST_THOUGHTS
+        growth = _GROWTH_WHILE_BUSY if is_busy else _GROWTH
+        is_sample = len(self._plan.beacons) >= MAX_BEACONS
+        planned = self._plan.thoughts if is_sample else len(self._plan.beacons)
+        wanted = least if self._has_file_beacons else max(least, growth * planned)
+        model = embeddings.answering_model(self._connection)
+        if model is None or len(self._index.keys) < wanted:
+            return None
+        count = embeddings.count_vectors(self._connection, model.number)
+        if count < wanted:
+            return None
+        files = self._files()
+        embedded, _ = embeddings.vector_checks(self._connection, model.number)
+        notes = [number for number in embedded if number not in files]
+        if len(notes) < (least if is_sample else wanted):
+            return None
+        return model.number, count, notes
+
     def _refresh(self) -> None:
         """Give a place to each node that has none or another vector."""
         with store_errors():
@@ -261,13 +270,19 @@ class LandReader(StoreReader):
         ).fetchone()
         if row != self._plan_row:
             self._plan_row = row
-            self._plan = decode_plan(json.loads(row[0] or "{}") if row else {})
-            self._table.set_regions(self._plan.regions)
-            self._has_file_beacons = not self._files().isdisjoint(
-                number
-                for beacon in self._plan.beacons
-                for number in self._index.keys.numbers(beacon.key_hash)
-            )
+            self._metadata = json.loads(row[0] or "{}") if row else {}
+            self._choose_plan()
+
+    def _choose_plan(self) -> None:
+        self._plan = decode_plan(self._metadata)
+        if self._unshared.thoughts >= self._plan.thoughts and self._unshared.beacons:
+            self._plan = decode_plan({**self._metadata, **encode_plan(self._unshared)})
+        self._table.set_regions(self._plan.regions)
+        self._has_file_beacons = not self._files().isdisjoint(
+            number
+            for beacon in self._plan.beacons
+            for number in self._index.keys.numbers(beacon.key_hash)
+        )
 
     def _begin(self, model: int) -> None:
         """Give a place by the present plan to all nodes with a vector."""
@@ -278,7 +293,6 @@ class LandReader(StoreReader):
             for number in self._index.keys.numbers(beacon.key_hash)
             if self._index.states[number] == VISIBLE
         }
-        self._provisional = embeddings.queued_among(self._connection, [*fixed])
         held, vectors = embeddings.vectors_of(self._connection, model, [*fixed])
         self._held = set(held)
         self._late = set()
@@ -309,7 +323,7 @@ class LandReader(StoreReader):
         hashes = {each.key_hash for each in self._plan.beacons}
         keys = self._index.keys
         beacons = {n for n in changed if key_hash(keys.key(n)) in hashes}
-        self._late |= beacons - (self._held - self._provisional)
+        self._late |= beacons - self._held
         # Beacons that get their vectors late move all others a little. So not each of
         # them does, but all together when no text waits, or when they are the most.
         if self._late and (

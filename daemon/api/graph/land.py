@@ -42,6 +42,7 @@ _NEAR_SECONDS: Final = 1.5
 async def get_land(call: Call) -> web.Response:
     """Return the place and the light of each node as binary columns."""
     land = call.service.land
+    land.look()
     if land.tag in listed_tags(call.request, hdrs.IF_NONE_MATCH):  # saves the picture
         return web.Response(
             status=HTTPStatus.NOT_MODIFIED, headers=etag_header(land.tag)
@@ -74,11 +75,16 @@ async def get_land_links(call: Call) -> web.Response:
 )
 async def get_land_names(call: Call) -> web.Response:
     """Return the regions of the land, and the types of nodes and edges."""
+    land = call.service.land
+    is_outgrown = await land.is_outgrown()
+    land.look()
     regions = await _regions(call)
-    placed = await call.service.land.count_ways()
-    types = list(call.service.land.types)  # only now it has those of the newest nodes
+    placed = await land.count_ways()
+    types = list(land.types)  # only now it has those of the newest nodes
     edge_types = call.service.reader.edge_types(_EDGE_TYPES)
-    return json_response(shapes.LandNames(regions, None, types, edge_types, *placed))
+    return json_response(
+        shapes.LandNames(regions, None, types, edge_types, *placed, is_outgrown)
+    )
 
 
 @route(
@@ -130,6 +136,7 @@ async def get_activity(call: Call, query: shapes.ActivityQuery) -> web.Response:
     counts: Counter[tuple[int, int | None]] = Counter()
     regions: dict[int, int] = {}
     if is_split:
+        call.service.land.look()
         regions = await call.service.land.regions_of({each.node for each in days})
     for each in days:
         counts[each.start_ms, regions.get(each.node)] += each.count

@@ -45,6 +45,8 @@ class LandNames(msgspec.Struct, frozen=True):
     """How many notes are placed by meaning; not tags, files or placeholders."""
     by_links: int
     """How many notes are placed by their links, as all are without a model."""
+    is_laying_out: bool
+    """Whether a new layout is being computed; the event `land.changed` follows."""
 
 
 class RegionName(Request, frozen=True):

@@ -23,7 +23,14 @@ export function Graph() {
       <div class="land-beside">
         <div class="land-title">
           <h1>{texts.shell.land}</h1>
-          <p class="soft">{names && aboutLayout(names)}</p>
+          {names?.is_laying_out ? (
+            <label class="soft">
+              {texts.land.layingOut}
+              <progress />
+            </label>
+          ) : (
+            <p class="soft">{names && aboutLayout(names)}</p>
+          )}
         </div>
         <Controls typed={typed} onInput={setTyped} {...filtered} />
         <Lists />

@@ -14,7 +14,7 @@ const WEEK = 7;
 export function Time() {
   const first = firstDay(Date.now());
   const query = { by: "region", since: new Date(first).toISOString() } as const;
-  const activity = useAnswer("GET /v1/activity", { query }, ({ type }) => type === "pulse");
+  const activity = useAnswer("GET /v1/activity", { query }, ({ type }) => type === "pulse" || type === "land.changed");
   const names = useAnswer("GET /v1/land/names", {}, ({ type }) => type === "land.changed");
   if (activity.value === null || names.value === null) {
     return <ErrorLine problem={activity.problem ?? names.problem} />;

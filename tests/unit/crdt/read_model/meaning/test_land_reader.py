@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 
-from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode, PutUnlisted
+from crdt.graph.commands import PatchNode, PutEdge, PutNode, PutUnlisted
 from crdt.graph.records import LAND_KEY
 from crdt.graph_layout.plan import Spot, encode_name, encode_plan
 from crdt.graph_layout.planning import draw_plan
 from crdt.ids import key_hash
-from crdt.read_model.meaning import embeddings, queue_pages
+from crdt.read_model.meaning import embeddings
 from crdt.read_model.meaning.embeddings import NewVector
 from crdt.read_model.meaning.land_reader import LandReader, write_places
 from tests.support.circles.stand_in_model import vector
@@ -260,43 +260,3 @@ def test_beacons_without_vectors_tell_no_place() -> None:
             }
             assert len(beacons) == len(TEXTS)
             assert places(one, new) == found
-
-
-def test_quick_vectors_leave_no_trace_on_the_land():
-    """Once the queue is empty, it is the land of a device that never had them."""
-    with (
-        running(1) as (device,),
-        LandReader(device.database, device.replica.index) as land,
-    ):
-        store = device.database.writer
-        write(device, TEXTS)
-        bodies = [
-            PutBody(
-                f"k{n}", f"{SUBJECTS[n % 4]} " * 15 + f"{SUBJECTS[n % 3]} x{n} " * 20
-            )
-            for n in range(len(TEXTS))
-        ]
-        device.replica.apply(bodies, device.now_ms)
-        model = embeddings.add_model(store, b"tag.....", "folder").number
-
-        def work(stage):
-            while (page := stage(store, model)).nodes:
-                made = {each: vector(text) for each, text in page.missing.items()}
-                stored = queue_pages.store_page(store, model, page, made)
-                land.vectors_changed([each.node for each in stored.kept])
-
-        work(queue_pages.first_stage)
-        work(queue_pages.second_stage)
-        lay_out(device, land)
-        write(device, [f"{text} again" for text in TEXTS[:8]], 100)
-        for node in range(1, len(TEXTS) + 1):
-            embeddings.drop_vectors(store, node)
-        work(queue_pages.first_stage)
-        early = places(device, land)
-        work(queue_pages.second_stage)
-
-        with LandReader(device.database, device.replica.index) as new:
-            expected = places(device, new)
-        assert early != expected
-        for key, spot in places(device, land).items():
-            assert apart(spot, expected[key]) <= 2
