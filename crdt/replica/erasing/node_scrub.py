@@ -21,6 +21,7 @@ from crdt.read_model.past.node_past import (
 from crdt.read_model.text_search.text_index import index_again
 from crdt.store.base_texts import erase_bases
 from crdt.store.bodies import compact_body, load_body
+from crdt.store.circles.match_vectors import delete_note_vectors
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
 from crdt.store.sources.merge_bases import forget_bases
@@ -60,6 +61,7 @@ def scrub_node(
     erase_bases(connection, number)
     index_again(connection, [number])  # it may be queued, with its former words
     drop_vectors(connection, number)
+    delete_note_vectors(connection, number)
     edges = list(index.edges.outgoing(number))
     if pending.kind is not ErasureKind.VERSIONS:
         edges += index.edges.incoming(number)

@@ -1,8 +1,8 @@
 """The database tables of circles.
 
 `circles` stores membership, `circle_items` the replicated records, and `circle_notes`
-what only this device knows. Records are validated before they get here, in
-`consensus.circle_sets`.
+and `match_vectors` what only this device knows. Records are validated before they get
+here, in `consensus.circle_sets`.
 
 Read first: `circles`.
 """

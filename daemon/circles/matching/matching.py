@@ -1,6 +1,7 @@
 """Compares the user's notes with the posts of each circle, and caches the result.
 
-Both are embedded in the background, with the circle's model. All of this is local.
+Both are embedded in the background, with the circle's model, and their vectors are
+stored. All of this is local.
 
 Rules of this file:
 
@@ -15,6 +16,7 @@ import asyncio
 import unicodedata
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -22,6 +24,7 @@ import msgspec
 from consensus.errors import EmbeddingError
 from consensus.views.matches import similar_posts
 from crdt.ids import CircleId, NodeKey
+from crdt.store.circles.match_vectors import ExcerptRowId, NoteTextId
 from daemon.circles.matching.comparison import (
     ComparedNotes,
     ComparedPosts,
@@ -30,8 +33,14 @@ from daemon.circles.matching.comparison import (
 )
 from daemon.circles.matching.note_index import IndexedNote, OwnNoteIndex
 from daemon.circles.matching.post_index import IndexedPost, PostIndex
+from daemon.circles.matching.stored_vectors import (
+    StoredVectors,
+    vectors_of_notes,
+    vectors_of_posts,
+)
 from daemon.circles.matching.text_vectors import TextVectors
 from daemon.circles.members.circle import Circle
+from daemon.circles.records.store import OwnerStore
 from daemon.core.writer.graph import Graph
 from daemon.embeddings.circle_models import CircleModel, CircleModels
 
@@ -57,8 +66,9 @@ class ComparisonState(msgspec.Struct, frozen=True):
 class _OfModel:
     """The cached vectors of the user's notes, for one model."""
 
-    def __init__(self, vectors: TextVectors) -> None:
+    def __init__(self, vectors: TextVectors, stored: StoredVectors[NoteTextId]) -> None:
         self.vectors: Final = vectors
+        self.stored: Final = stored
         self.notes: Mapping[NodeKey, IndexedNote] | None = None
         self.compared: tuple[int, ComparedNotes] | None = None
         """The number of vectors that were missing, and the notes as prepared then."""
@@ -67,8 +77,9 @@ class _OfModel:
 class _OfCircle:
     """The cached posts of one circle, and their last comparison."""
 
-    def __init__(self, index: PostIndex) -> None:
+    def __init__(self, index: PostIndex, stored: StoredVectors[ExcerptRowId]) -> None:
         self.index: Final = index
+        self.stored: Final = stored
         self.posts: Sequence[IndexedPost] | None = None
         self.others: Sequence[IndexedPost] = ()
         self.compared: tuple[int, ComparedPosts] | None = None
@@ -85,12 +96,16 @@ class Matching:
         self.notes: Final = OwnNoteIndex(graph)
         self.saving: Final = asyncio.Lock()
         """Held while a note is saved, so that a double click does not save two."""
+        self._store = OwnerStore(graph.owner)
         self._models = models
         self._tell = tell
         self._lock = asyncio.Lock()
         self._circles: dict[CircleId, _OfCircle] = {}
         self._of_models: dict[CircleModel, _OfModel] = {
-            model: _OfModel(TextVectors(model.embed_approximately, self._changed))
+            model: _OfModel(
+                TextVectors(partial(self._embed, model), self._changed),
+                vectors_of_notes(self._store, model.tag),
+            )
             for model in models.all
         }
         self._has_news = asyncio.Event()
@@ -159,13 +174,25 @@ class Matching:
                 found += (compared.posts[each] for each in rows)
         return [*{each.id: each for each in found}.values()][:limit]
 
+    async def _embed(self, model: CircleModel, texts: Sequence[str]) -> list[bytes]:
+        """Return the vectors of texts, once they are stored."""
+        vectors = await model.embed_approximately(texts)
+        made = dict(zip(texts, vectors, strict=True))
+        await self._of_models[model].stored.save(made)
+        for each in [*self._circles.values()]:
+            if self._models.of(each.index.records.preset) is model:
+                await each.stored.save(made)
+        return vectors
+
     def _changed(self, *_: object) -> None:
         self._has_news.set()
 
     def _of(self, circle: Circle) -> _OfCircle:
         known = self._circles.get(circle.id)
         if known is None or known.index.records is not circle.records:
-            known = self._circles[circle.id] = _OfCircle(PostIndex(circle.records))
+            known = self._circles[circle.id] = _OfCircle(
+                PostIndex(circle.records), vectors_of_posts(self._store, circle.id)
+            )
             circle.records.on_change(self._changed)
         return known
 
@@ -186,9 +213,11 @@ class Matching:
     ) -> ComparedNotes:
         notes, vectors = await self.notes.notes(key), state.vectors
         if notes is not state.notes:
-            state.notes, state.compared = notes, None
             own = [each for each in notes.values() if each.saved is None]
+            texts = {name: text for e in own for name, text in e.texts.items()}
+            await state.stored.follow(texts, vectors)
             vectors.want(_NOTES, [*(e.title for e in own), *(e.compared for e in own)])
+            state.notes, state.compared = notes, None
         vectors.resume()
         pending = vectors.pending(_NOTES)
         if state.compared is None or state.compared[0] != pending:
@@ -203,9 +232,17 @@ class Matching:
     ) -> ComparedPosts:
         posts, vectors = await state.index.posts(), self._of_models[model].vectors
         if posts is not state.posts:
-            me, state.posts, state.compared = circle.records.author, posts, None
-            state.others = [e for e in posts if e.author != me and e.model == model.tag]
-            vectors.want(circle.id, (each.compared for each in state.others))
+            me = circle.records.author
+            others = [e for e in posts if e.author != me and e.model == model.tag]
+            texts = {
+                ExcerptRowId(
+                    each.author, each.reference, each.excerpt_id
+                ): each.compared
+                for each in others
+            }
+            await state.stored.follow(texts, vectors)
+            vectors.want(circle.id, texts.values())
+            state.posts, state.others, state.compared = posts, others, None
         pending, dimension = vectors.pending(circle.id), circle.records.sets.dimension
         if state.compared is None or state.compared[0] != pending:
             made = asyncio.to_thread(

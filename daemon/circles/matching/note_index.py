@@ -16,6 +16,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery
 from crdt.replica.results import Committed
+from crdt.store.circles.match_vectors import NoteTextId
 from daemon.circles.matching.saved_notes import SavedPosts, saved_posts
 from daemon.circles.publishing import asking_map, kept_nodes
 from daemon.circles.publishing.note_excerpts import (
@@ -49,6 +50,14 @@ class IndexedNote(msgspec.Struct, frozen=True):
     is_named: bool
     saved: SavedPosts | None = None
     """Set if it was saved from a circle. It would match every post that it quotes."""
+
+    @property
+    def texts(self) -> dict[NoteTextId, str]:
+        """The two texts that are embedded."""
+        return {
+            NoteTextId(self.key, is_title=True): self.title,
+            NoteTextId(self.key, is_title=False): self.compared,
+        }
 
 
 def indexed_note(key: NodeKey, title: str, body: str) -> IndexedNote:

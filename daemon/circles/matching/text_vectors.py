@@ -1,10 +1,10 @@
 """Embeds the texts that are matched, in the background, and keeps their vectors.
 
-Rule: a vector is only in memory, and is dropped when nobody wants its text any more.
+Rule: a vector is dropped from memory when nobody wants its text any more.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Hashable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
 from typing import Final
@@ -47,6 +47,10 @@ class TextVectors:
     def pending(self, group: Hashable) -> int:
         """Return how many texts of a group have no vector yet."""
         return len(self._missing.get(group, ()))
+
+    def add(self, vectors: Mapping[str, bytes]) -> None:
+        """Take stored vectors by their texts, which are about to be wanted."""
+        self._known |= vectors
 
     def want(self, group: Hashable, texts: Iterable[str]) -> None:
         """Replace the texts of a group; new ones are embedded in this order."""

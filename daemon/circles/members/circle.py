@@ -36,6 +36,8 @@ from crdt.store.circles.circles import (
     StoredCircle,
     write_circle_state,
 )
+from crdt.store.circles.match_vectors import delete_vectors_of_left_circles
+from crdt.store.database import Connection
 from daemon.circles.consensus.engine import CircleConsensus, ConsensusInputs
 from daemon.circles.consensus.history import ConsensusHistory
 from daemon.circles.members.inviting import Inviting, InvitingDeps
@@ -292,13 +294,12 @@ class Circle:
         self._deps.changed(self)
 
     async def _note_left(self) -> None:
+        def write(connection: Connection) -> None:
+            write_circle_state(connection, self.id, CircleMembershipState.LEFT)
+            delete_vectors_of_left_circles(connection)
+
         if self._is_left:
-            circle = self.id
-            await self._deps.store.write(
-                lambda connection: write_circle_state(
-                    connection, circle, CircleMembershipState.LEFT
-                )
-            )
+            await self._deps.store.write(write)
 
     def _check_member(self, author: AuthorKey) -> None:
         if not self.is_active:

@@ -64,6 +64,8 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             " DROP TABLE given_item; DROP TABLE read_source; DROP INDEX node_by_source;"
             " ALTER TABLE shard DROP COLUMN block_place;"
             " CREATE TABLE given_edge (edge); ALTER TABLE given_text ADD request BLOB;"
+            " DROP TABLE match_vector; ALTER TABLE circle_item DROP COLUMN vector;"
+            " ALTER TABLE circle_item DROP COLUMN text_hash;"
             " PRAGMA user_version = 8"
         )
 

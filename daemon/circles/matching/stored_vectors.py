@@ -1,0 +1,151 @@
+"""Keeps the stored vectors of matches in step with the texts that are compared.
+
+Rule: a vector is written only if the store still has its text in that transaction.
+Else a vector that was being computed during an erasure would outlast its text.
+"""
+
+import asyncio
+import logging
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Mapping
+from functools import partial
+from typing import Final, Generic, TypeVar
+
+from crdt.errors import StoreError
+from crdt.ids import CircleId, NodeKey
+from crdt.read_model.meaning.model_input import text_hash
+from crdt.store.bodies import load_body
+from crdt.store.circles import match_vectors
+from crdt.store.circles.match_vectors import ExcerptRowId, HashedVector, NoteTextId
+from crdt.store.database import Connection
+from daemon.circles.matching.note_index import indexed_note
+from daemon.circles.matching.text_vectors import TextVectors
+from daemon.circles.records.store import CircleStore
+
+logger = logging.getLogger(__name__)
+TextId = TypeVar("TextId", bound=Hashable)
+
+_AT_ONCE: Final = 100
+"""So many vectors are written in one transaction; other writes run in between."""
+
+
+class StoredVectors(Generic[TextId]):
+    """The stored vectors of the person's notes, or of the posts of one circle."""
+
+    def __init__(
+        self,
+        store: CircleStore,
+        read: Callable[[Connection], Mapping[TextId, HashedVector]],
+        write: Callable[[Connection, Mapping[TextId, HashedVector | None]], None],
+    ) -> None:
+        self._store = store
+        self._read = read
+        self._write = write
+        self._texts: Mapping[TextId, str] | None = None
+        """None until the store has been read."""
+        self._unsaved: defaultdict[str, set[TextId]] = defaultdict(set)
+
+    async def follow(self, texts: Mapping[TextId, str], vectors: TextVectors) -> None:
+        """Replace the texts, and delete the stored vectors of former ones.
+
+        The first call adds the stored vectors to `vectors`. A new text whose vector is
+        already among them is saved at once.
+        """
+        texts = {name: text for name, text in texts.items() if text}
+        if (former := self._texts) is None:
+            stored = await self._store.read(self._read)
+            former, found = await asyncio.to_thread(_recognised, stored, texts)
+            vectors.add(found)
+        self._texts = texts
+        gone = [name for name, text in former.items() if texts.get(name) != text]
+        for name in gone:
+            if names := self._unsaved.get(former[name]):
+                names.discard(name)
+                if not names:
+                    del self._unsaved[former[name]]
+        for name, text in texts.items():
+            if former.get(name) != text:
+                self._unsaved[text].add(name)
+        await self._put(dict.fromkeys(gone))
+        await self.save({text: vectors.get(text) for text in self._unsaved})
+
+    async def save(self, vectors: Mapping[str, bytes]) -> None:
+        """Store the vectors of those texts that are followed and have none yet."""
+        await self._put(
+            {
+                name: HashedVector(text_hash(text), vector)
+                for text, vector in vectors.items()
+                if vector
+                for name in self._unsaved.pop(text, ())
+            }
+        )
+
+    async def _put(self, vectors: Mapping[TextId, HashedVector | None]) -> None:
+        rows = [*vectors.items()]
+        try:
+            for start in range(0, len(rows), _AT_ONCE):
+                await self._store.write(
+                    partial(self._write_rows, dict(rows[start : start + _AT_ONCE]))
+                )
+        except StoreError as error:  # matches work without them, as on a full disk
+            logger.warning(
+                "vectors of matches were not saved: %s", type(error).__name__
+            )
+
+    def _write_rows(
+        self, rows: Mapping[TextId, HashedVector | None], connection: Connection
+    ) -> None:
+        self._write(connection, rows)
+
+
+def vectors_of_notes(store: CircleStore, model: bytes) -> StoredVectors[NoteTextId]:
+    """Return the stored vectors of the person's notes, by the model with this tag."""
+
+    def write(
+        connection: Connection, vectors: Mapping[NoteTextId, HashedVector | None]
+    ) -> None:
+        present: dict[NoteTextId, bytes] = {}
+        for key in {name.key for name, each in vectors.items() if each}:
+            present |= _present_hashes(connection, key)
+        current = {
+            name: each
+            for name, each in vectors.items()
+            if each is None or each.text_hash == present.get(name)
+        }
+        match_vectors.write_note_vectors(connection, model, current)
+
+    read = partial(match_vectors.read_note_vectors, model=model)
+    return StoredVectors(store, read, write)
+
+
+def vectors_of_posts(
+    store: CircleStore, circle: CircleId
+) -> StoredVectors[ExcerptRowId]:
+    """Return the stored vectors of the excerpts of a circle."""
+
+    def write(
+        connection: Connection, vectors: Mapping[ExcerptRowId, HashedVector | None]
+    ) -> None:
+        match_vectors.write_excerpt_vectors(connection, circle, vectors)
+
+    read = partial(match_vectors.read_excerpt_vectors, circle=circle)
+    return StoredVectors(store, read, write)
+
+
+def _recognised(
+    stored: Mapping[TextId, HashedVector], texts: Mapping[TextId, str]
+) -> tuple[dict[TextId, str], dict[str, bytes]]:
+    """Return the text of each stored vector, empty if it is gone, and the vectors."""
+    by_hash = {text_hash(text): text for text in texts.values()}
+    former = {name: by_hash.get(each.text_hash, "") for name, each in stored.items()}
+    return former, {text: stored[name].vector for name, text in former.items() if text}
+
+
+def _present_hashes(connection: Connection, key: NodeKey) -> dict[NoteTextId, bytes]:
+    """Return the hashes of the compared texts of a note; none unless it is visible."""
+    query = "SELECT id, label FROM node WHERE key = ? AND state = 1"
+    if (row := connection.execute(query, (key,)).fetchone()) is None:
+        return {}
+    number, label = row
+    note = indexed_note(key, label, load_body(connection, number, 1).text())
+    return {name: text_hash(text) for name, text in note.texts.items()}
