@@ -109,6 +109,22 @@ def test_names_on_the_land_follow_changes(browser: Browser, mill: Api) -> None:
         expect(land.get_by_role("link", name="Who pays")).to_be_visible()
 
 
+def test_a_layout_shows_its_progress(browser: Browser, mill: Api) -> None:
+    """The notes can be used meanwhile, and the bar goes with the next change."""
+    names = mill.get("/v1/land/names") | {"is_laying_out": True}
+    with signed_in(browser, mill) as page:
+        page.route("**/v1/land/names", lambda route: route.fulfill(json=names))
+        open_view(page, "Graph")
+        progress = page.get_by_role("progressbar", name="Placing notes by meaning")
+        expect(progress).to_be_visible()
+        expect(page.locator(".land-name").first).to_be_visible()
+        keep_picture(page, "land-laying-out")
+
+        page.unroute("**/v1/land/names")
+        mill.put_node("weir", "The weir")
+        expect(progress).to_be_hidden()
+
+
 @pytest.fixture
 def full() -> Iterator[Api]:
     """Run a daemon that understands what a person has thought in some years."""
