@@ -57,7 +57,7 @@ def posts_of(person: int, vault: Path, *, is_book: bool) -> list[StudyPost]:
         parts = [e for note in found if _chapter(note.path) for e in headings_of(note)]
         parts.sort(key=lambda each: len(each.above))
     else:
-        parts = [whole_note(note) for note in found if excerpt_of(note.body)]
+        parts = [each for each in map(whole_note, found) if excerpt_of(each.lines)]
         parts.sort(key=lambda each: hashlib.sha256(each.note.path.encode()).digest())
     first = [
         e.part.source for e in offered_posts(parts, resolve, {}, {}) if e.is_ticked
@@ -72,7 +72,7 @@ def posts_of(person: int, vault: Path, *, is_book: bool) -> list[StudyPost]:
 
 def _judged(person: int, part: PostablePart, aliases: list[str]) -> JudgedNote:
     name = part.source.heading or PurePosixPath(part.note.path).stem
-    prose = excerpt_of(part.text, _PROSE_BYTES)
+    prose = excerpt_of(part.lines, _PROSE_BYTES)
     return JudgedNote(person, name, aliases, prose, part.text, _chapter(part.note.path))
 
 

@@ -42,7 +42,9 @@ async def get_markdown(call: ScopedCall) -> web.Response:
     if text is not None:
         return json_response(MarkdownDocument(file_name(node), text))
     if isinstance(call.holder, Program):  # the export could name any linked node
-        raise NotFoundError(Message("note.no_file", "There is no Markdown file for it."))
+        raise NotFoundError(
+            Message("note.no_file", "There is no Markdown file for it.")
+        )
     async with service.exports.taken(call.request):
         with service.snapshot() as snapshot:
             return json_response(await asyncio.to_thread(_note_of, snapshot, node))

@@ -1,14 +1,14 @@
 """Turns notes and headings into titles, excerpts, parents and links, without any I/O.
 
-Rule: a note that is not public is no parent and no link, and a link to it shows no name
-in an excerpt. Public is what is posted already, or is posted at the same time.
+Rule: a note that is not public is no parent and no link. An excerpt shows the name in a
+link only if that leads to a public note: else it may be of an ignored or erased one.
+Public is what is posted already, or is posted at the same time.
 """
 
 import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from typing import Final, Literal, TypeAlias
-from urllib.parse import unquote
 
 import msgspec
 
@@ -16,21 +16,19 @@ from consensus.records.excerpt import MAX_LINKS
 from consensus.records.published_text import MAX_TEXT_BYTES
 from crdt.errors import InvalidError
 from crdt.ids import NodeKey
-from daemon.circles.publishing.note_excerpts import excerpt_of, says_nothing
+from daemon.circles.publishing.note_excerpts import excerpt_of, name_in, says_nothing
 from daemon.circles.publishing.note_parts import (
     PostableNote,
     PostablePart,
     PostSource,
-    shown_markdown,
 )
 from daemon.circles.publishing.publishing import publishable
 from daemon.formats.markdown.links import (
     Dialect,
     MarkdownLink,
-    named_places,
     possible_links,
 )
-from daemon.formats.markdown.parse_cache import ParseCache
+from daemon.formats.markdown.visible_text import VISIBLE_LINK
 
 ResolveLink: TypeAlias = Callable[[PostableNote, MarkdownLink], NodeKey | None]
 """Returns the existing note that a link in a note means."""
@@ -46,14 +44,6 @@ UntickedReason: TypeAlias = Literal[
 UNPOSTABLE: Final = frozenset({"too_long", "not_one_line"})
 _UNSPACED: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{5}")
 """Several words of a script that has no spaces."""
-_WORDED_LINK: Final = re.compile(
-    r"\[\[(?P<name>[^\[\]|\n]{1,500})\|(?P<alias>[^\[\]\n]{0,500})\]\]"
-    r"|\[(?P<words>[^\[\]\n]{0,500})\]\((?!<?\w++:)(?:<(?P<bracketed>[^<>\n]{1,999})>"
-    r"|(?P<path>(?:[^\s()]|\([^\s()]{0,99}\)){1,999}+))(?: ++\"[^\"\n]{0,500}\")?\)"
-)
-_TARGET: Final = re.compile(r"\[\[([^\[\]|\n]{1,500})")
-_EXCERPTS: Final = ParseCache[str](2_000_000, lambda excerpt: 500 + len(excerpt))
-"""Each tick in a preview, and each list of posts, needs hundreds of them again."""
 
 
 class PostDraft(msgspec.Struct, frozen=True):
@@ -120,7 +110,8 @@ def draft_of(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> PostDraft:
     """Return what a part sends if `public` are the only other posts of its author."""
-    linked = [*_linked(part, f"{part.written}\n{shown_markdown(part.text)}", resolve)]
+    texts = part.written, *(each.text for each in part.lines)
+    linked = [each for each in _linked(part, "\n".join(texts), resolve) if each]
     if part.source.heading is None:
         linked += map(PostSource, part.note.linked)
     links = [e for e in dict.fromkeys(linked) if e in public and e != part.source]
@@ -136,9 +127,9 @@ def default_excerpt(
 
     def is_private(target: str) -> bool:
         meant = _meant(part, target, resolve)
-        return meant is not None and meant != part.source and meant not in public
+        return meant != part.source and (meant is None or meant not in public)
 
-    return _excerpt(part.text, is_private)
+    return excerpt_of(part.lines, is_private=is_private)
 
 
 def as_default(
@@ -157,8 +148,8 @@ def as_default(
     def was_private(target: str) -> bool:
         meant = _meant(part, target, resolve)
         if meant is None or meant == part.source:
-            return False
-        name = _name_in(target)
+            return meant is None
+        name = name_in(target)
         is_shown = bool(name) and name.casefold() in folded
         if is_shown and meant not in public:
             private.add(name)
@@ -166,7 +157,7 @@ def as_default(
 
     if excerpt == default_excerpt(part, public, resolve):
         return excerpt
-    if excerpt != _excerpt(part.text, was_private):
+    if excerpt != excerpt_of(part.lines, is_private=was_private):
         return None
     for name in sorted(private, key=len, reverse=True):
         excerpt = re.sub(rf"(?i)(?<![A-Za-z]){re.escape(name)}", "…", excerpt)
@@ -194,16 +185,18 @@ def _against_heading(
         return "single_word"
     if uses[part.title.casefold()] > 1:
         return "repeated"
-    is_named = any(each not in posted for each in _linked(part, part.written, resolve))
+    linked = _linked(part, part.written, resolve)
+    is_named = any(each is None or each not in posted for each in linked)
     return "names_note" if is_named else None
 
 
 def _linked(
     part: PostablePart, text: str, resolve: ResolveLink
-) -> Iterator[PostSource]:
-    for *_, link in named_places(text, Dialect.OBSIDIAN):
-        if (key := resolve(part.note, link)) is not None:
-            yield PostSource(key)
+) -> Iterator[PostSource | None]:
+    """Yield the note of each link to another note, or None if there is no such note."""
+    for link in VISIBLE_LINK.finditer(text):
+        if name_in(link["target"]):
+            yield _meant(part, link["target"], resolve)
 
 
 def _meant(part: PostablePart, target: str, resolve: ResolveLink) -> PostSource | None:
@@ -211,24 +204,3 @@ def _meant(part: PostablePart, target: str, resolve: ResolveLink) -> PostSource 
         if (key := resolve(part.note, link)) is not None:
             return PostSource(key)
     return None
-
-
-def _excerpt(text: str, is_private: Callable[[str], bool]) -> str:
-    """Return the first prose, also without a private name in the words of a link."""
-
-    def simplified(link: re.Match[str]) -> str:
-        target = link["name"] or unquote(link["bracketed"] or link["path"])
-        alias = link["alias"] or link["words"] or ""
-        is_named = _name_in(target).casefold() in alias.casefold()
-        is_bare = not alias or (is_named and is_private(target))
-        return f"[[{target}]]" if is_bare else f"[[{target}|{alias}]]"
-
-    text = _WORDED_LINK.sub(simplified, text)
-    shown = frozenset(each for each in _TARGET.findall(text) if not is_private(each))
-    return _EXCERPTS.get(
-        text, shown, lambda: excerpt_of(text, is_private=lambda each: each not in shown)
-    )
-
-
-def _name_in(target: str) -> str:
-    return target.partition("#")[0].rpartition("/")[2].removesuffix(".md")

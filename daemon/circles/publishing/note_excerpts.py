@@ -1,39 +1,28 @@
 """Takes from a note what explains its subject: the prose, as plain text.
 
-Rule: code, formulas, comments, embeds, tables, fields and tags are never part of it.
+Rule: an excerpt is made from `visible_lines` alone, so nothing hidden is in it.
 """
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 
 from consensus.records.published_text import MAX_TEXT_BYTES, is_known
 from crdt.read_model.text_search.plain_text import plain_text
+from daemon.formats.markdown.visible_text import VISIBLE_LINK, VisibleLine
 
 USUAL_BYTES: Final = 700
 """The length of an excerpt that its author has not edited."""
-_MOST_READ: Final = 50_000
 _LEAST_WORDS: Final = 4
-_FRONT: Final = re.compile(r"\A---[ \t]*\n.*?\n---[ \t]*(?:\n|\Z)", re.DOTALL)
-_HIDDEN: Final = re.compile(
-    r"(```|~~~|\$\$|%%).*?(?:\1|\Z)|<!--.*?(?:-->|\Z)|<%.*?(?:%>|\Z)", re.DOTALL
-)
-_NO_PROSE: Final = re.compile(
-    r"\s*+(?:#{1,6}\s|\||(?:[-*+]\s++)?[\w-]++::|\W*+"
+_FIELD: Final = re.compile(
+    r"\s*+(?:\||(?:[-*+]\s++)?[\w-]++::|\W*+"
     r"(?:tags?|status|links?|related|source|date|up|parent|created|type|topics?)"
     r"[^\w:]*+:)",
     re.IGNORECASE,
 )
-_EMBED: Final = re.compile(
-    r"!\[\[[^\[\]\n]{0,500}\]\]|!\[[^\[\]\n]{0,500}\]\([^\n)]{0,999}\)"
-)
-_LINK: Final = re.compile(
-    r"\[\[([^\[\]|\n]{0,500})(\|[^\[\]\n]{0,500})?\]\]"
-    r"|\[([^\[\]\n]{0,500})\]\(<?(?!\w+:)([^\n)>]{1,999})>?\)"
-)
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
-_NOISE: Final = re.compile(r"</?[A-Za-z][^<>]{0,500}>|(?<!\S)#[\w/-]++|https?://\S++")
+_NOISE: Final = re.compile(r"</?[A-Za-z][^<>]{0,500}>|(?<!\S)#[\w/-]++|\b\w++://\S++")
 _WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
 _SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？\n]")  # noqa: RUF001  # Chinese
 _TITLE_WORD: Final = re.compile(r"[^\W\d_]{2,}|\b[^\W\d_][+#]")
@@ -61,20 +50,20 @@ def says_nothing(title: str) -> bool:
 
 
 def excerpt_of(
-    body: str,
+    lines: Iterable[VisibleLine],
     most_bytes: int = USUAL_BYTES,
     is_private: Callable[[str], bool] = lambda _: False,
 ) -> str:
-    """Return the first prose of a text, line by line; empty if it has none.
+    """Return the first prose among visible lines; empty if there is none.
 
     A link shows no name of a note for whose target `is_private` is true.
     """
-    lines, size = list[str](), 0
-    for line in _prose(body, is_private):
-        lines.append(line)
+    taken, size = list[str](), 0
+    for line in _prose(lines, is_private):
+        taken.append(line)
         if (size := size + len(line.encode()) + 1) > most_bytes:
             break
-    return _shortened("\n".join(lines), most_bytes)
+    return _shortened("\n".join(taken), most_bytes)
 
 
 def compared_text(title: str, excerpt: str) -> str:
@@ -89,22 +78,27 @@ def without_data(body: str) -> str:
     return _DATA.sub("", body) if ";base64," in body else body
 
 
-def _prose(body: str, is_private: Callable[[str], bool]) -> Iterator[str]:
-    def shown(link: re.Match[str]) -> str:
-        target, alias = link[1] or link[4] or "", (link[2] or "")[1:] or link[3] or ""
-        name = target.partition("#")[0].rpartition("/")[2].removesuffix(".md")
-        is_name = not alias or alias.casefold() == name.replace("%20", " ").casefold()
-        if is_name and is_private(target):
-            return "…"
-        return alias or name or target.lstrip("#^")
+def name_in(target: str) -> str:
+    """Return the name of the note in a link's target, without folder and heading."""
+    return target.partition("#")[0].rpartition("/")[2].removesuffix(".md").strip()
 
-    text = _HIDDEN.sub("", _FRONT.sub("", without_data(body)[:_MOST_READ]))
-    for line in text.splitlines():
-        if _NO_PROSE.match(line):
+
+def _prose(
+    lines: Iterable[VisibleLine], is_private: Callable[[str], bool]
+) -> Iterator[str]:
+    def shown(link: re.Match[str]) -> str:
+        target, words = link["target"], link["words"] or ""
+        name = name_in(target)
+        is_named = not words or name.casefold() in words.casefold()
+        if name and is_named and is_private(target):
+            return "…"
+        return words or name or target.lstrip("#^")
+
+    for line in lines:
+        if line.level or line.is_in_table or _FIELD.match(line.text):
             continue
-        marked = _EMBED.sub(" ", line)
-        if len(_WORD.findall(_plain(_LINK.sub("", marked)))) >= _LEAST_WORDS:
-            yield _plain(_LINK.sub(shown, marked))
+        if len(_WORD.findall(_plain(VISIBLE_LINK.sub("", line.text)))) >= _LEAST_WORDS:
+            yield _plain(VISIBLE_LINK.sub(shown, line.text))
 
 
 def _plain(line: str) -> str:

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Final
 
 import msgspec
@@ -10,17 +11,10 @@ import msgspec
 from crdt.ids import NodeKey
 from crdt.read_model.text_search.plain_text import plain_text
 from daemon.circles.publishing.note_excerpts import without_data
+from daemon.formats.markdown.parsed_text import parse
+from daemon.formats.markdown.visible_text import VisibleLine, visible_lines
 
-_FRONT: Final = re.compile(r"\A---[ \t]*\n.*?\n---[ \t]*(?:\n|\Z)", re.DOTALL)
-_UNSHOWN: Final = re.compile(
-    r"(`{3,}+|~{3,}+|\$\$|%%).*?(?:\1|\Z)|<!--.*?(?:-->|\Z)", re.DOTALL
-)
-_HEADING: Final = re.compile(
-    r"^(?: {0,3}|[ \t]*+- )(#{1,6})[ \t]++([^\r\n]*+)", re.MULTILINE
-)
-_DECORATION: Final = re.compile(
-    r"!\[\[[^\[\]]{0,500}\]\]|</?[A-Za-z][^<>]{0,500}>|(?<!\S)#(?:#*+$|[^\W\d][\w/-]*+)"
-)
+_CLOSING_MARKS: Final = re.compile(r"(?<!\S)#++$")
 _TEMPLATE_FOLDER: Final = re.compile(
     r"(?:^|/)[\W\d_]*+(?:templates?|templater|vorlagen?)/", re.IGNORECASE
 )
@@ -54,7 +48,7 @@ class PostableNote(msgspec.Struct, frozen=True):
             _TEMPLATE_FOLDER.search(self.path)
             or (
                 ("{{" in self.body or "<%" in self.body)
-                and _TEMPLATE_FIELD.search(shown_markdown(self.body))
+                and any(map(_TEMPLATE_FIELD.search, parse(self.body).passages.texts))
             )
         )
 
@@ -66,10 +60,13 @@ class PostablePart(msgspec.Struct, frozen=True):
     source: PostSource
     title: str
     text: str
+    """A change of it makes an edited excerpt outdated."""
+    lines: Sequence[VisibleLine]
+    """All that may be sent of the text."""
     above: Sequence[PostSource]
     """What could be its parent, the best first."""
     written: str = ""
-    """A heading as it stands in the note, with its links."""
+    """The visible line of a heading, with its links."""
 
 
 def whole_note(note: PostableNote) -> PostablePart:
@@ -77,32 +74,31 @@ def whole_note(note: PostableNote) -> PostablePart:
     above = [PostSource(key) for key in note.parents if key != note.key]
     title = unicodedata.normalize("NFC", note.title)
     text = without_data(note.body)
-    return PostablePart(note, PostSource(note.key), title, text, above)
+    return PostablePart(
+        note, PostSource(note.key), title, text, visible_lines(text), above
+    )
 
 
 def headings_of(note: PostableNote) -> list[PostablePart]:
     """Return the headings in their order, also repeated ones, but none in code."""
-    _, *pieces = _HEADING.split(shown_markdown(without_data(note.body)))
+    lines = visible_lines(without_data(note.body))
+    starts = [at for at, each in enumerate(lines) if each.level]
     found: list[PostablePart] = []
     chain: list[tuple[int, PostSource]] = [(0, PostSource(note.key))]
-    for marks, written, text in zip(
-        pieces[::3], pieces[1::3], pieces[2::3], strict=True
-    ):
-        plain = plain_text(_DECORATION.sub(" ", written.rstrip()))
+    for start, end in pairwise([*starts, len(lines)]):
+        heading, below = lines[start], lines[start + 1 : end]
+        plain = plain_text(_CLOSING_MARKS.sub("", heading.text))
         title = unicodedata.normalize("NFC", plain)
         if not title:
             continue
         source = PostSource(note.key, title)
-        chain = [each for each in chain if each[0] < len(marks)]
+        chain = [each for each in chain if each[0] < heading.level]
         above = [each for _, each in reversed(chain) if each != source]
-        found.append(PostablePart(note, source, title, text, above, written))
-        chain.append((len(marks), source))
+        text = "\n".join(each.text for each in below)
+        part = PostablePart(note, source, title, text, below, above, heading.text)
+        found.append(part)
+        chain.append((heading.level, source))
     return found
-
-
-def shown_markdown(body: str) -> str:
-    """Return a text without front matter, blocks of code, formulas and comments."""
-    return _UNSHOWN.sub("", _FRONT.sub("", body))
 
 
 def folder_notes(path: str) -> list[str]:

@@ -5,7 +5,6 @@ where these rules come from. Rule: every search takes linear time for any text.
 """
 
 import re
-from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum, auto
@@ -16,46 +15,42 @@ from urllib.parse import unquote
 import msgspec
 
 from crdt.unicode_forms import normalized
+from daemon.formats.markdown.inline_spans import InlineSpans
 from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.formats.markdown.parsed_text import parse
 from daemon.formats.markdown.passages import (
-    HTML_TAG,
     leading_lines,
     may_have_top_headings,
     reference_name,
 )
 
 _INNER: Final = r"\[[^\[\]\n]*\]"
-_WIKI_LINK: Final = (
+WIKI_LINK: Final = (
     rf"\[\[(?!{_INNER}\]\])(?:[^\[\]\n]|{_INNER})++\]\]"
     r"|\[\[(?:[^\[\]\n]|\[(?!\[)|\](?!\]))++\]\]"
 )
 """The name may have brackets in it. Obsidian also takes the third bracket of `[[[a]]]`
 for a part of the name: this is a link to `[a`."""
-_SIGN: Final = re.compile(rf"\\[!-/:-@\[-`{{-~]|{_WIKI_LINK}|``*+|\$\$?|<|\[|\]|#")
+_SIGN: Final = re.compile(rf"\\[!-/:-@\[-`{{-~]|{WIKI_LINK}|``*+|\$\$?|<|\[|\]|#")
 """An escaped sign, a link, or the begin of something else that may matter. Each branch
 begins with one letter, because the search is three times as fast then."""
-_WIKI_LINKS: Final = re.compile(_WIKI_LINK)
-_TARGET: Final = re.compile(
+_WIKI_LINKS: Final = re.compile(WIKI_LINK)
+LINK_TARGET: Final = re.compile(
     r"\(\s*+(?:<((?:\\.|[^<>\\\n])*+)>"
     r"|((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\])*+\))*+\))++))"
     r"(?:\s++(?:\"[^\"]*\"|'[^']*'|\([^()]*\)))?+\s*+\)"
 )
 """What follows the text of a Markdown link; a target may hold balanced brackets."""
-_LINKED: Final = re.compile(rf"\]{_TARGET.pattern}")
+_LINKED: Final = re.compile(rf"\]{LINK_TARGET.pattern}")
 _DEFINED: Final = re.compile(r"\]:[ \t]*+(?:<([^<>\n]*+)>|(\S++))")
 """The target of a reference definition, `[name]: target`."""
 _WIKI_END: Final = re.compile(r"\\?\||#")
 """Ends the name in a link `[[name#part|alias]]`."""
 _ESCAPED: Final = re.compile(r"\\([!-/:-@\[-`{-~])")
 _SCHEME: Final = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:|//")
-_AUTOLINK: Final = re.compile(r"<[A-Za-z][A-Za-z0-9+.-]*:[^\s<>]*>")
-_HTML: Final = re.compile(HTML_TAG)
 _IMAGE_TEXT: Final = re.compile(r"[^\[\]\n]*(?=\]\()")
 _CLOSED: Final = re.compile(r"[^\[\]]*\]")
 _INDEX: Final = re.compile(r"\d[\d\s,:]*")
-_BACKTICKS: Final = re.compile("`+")
-_FORMULA_END: Final = re.compile(r"(?<![\s\\])\$(?!\d)")
 _TAG: Final = re.compile(
     r"#([^\s\x00-\x20!-,.:-@\[-^`{-\x9f\u2000-\u206f\u2e00-\u2e7f]{1,200})"
 )
@@ -311,9 +306,7 @@ class _Search:
         """Where the open brackets are."""
         self._fresh = 0
         """Where the last element ended: a tag may begin there, as after a space."""
-        self._code_ends: dict[int, int] | None = None
-        self._formula_ends: list[int] | None = None
-        self._has_comments = True
+        self._spans = InlineSpans(text)
 
     def run(self) -> None:
         """Add all that is found to the links and tags."""
@@ -335,12 +328,8 @@ class _Search:
                 return self._close(start)
             case "#":
                 return self._read_tag(start)
-            case "`":
-                after = self._code_end(start)
-            case "$":
-                after = self._formula_end(sign, end)
-            case "<":
-                after = self._html_end(start)
+            case "`" | "$" | "<":
+                after = self._spans.end_of(sign, start)
             case _:
                 pass  # an escaped sign
         if after is None:
@@ -363,7 +352,7 @@ class _Search:
         if not self._brackets:
             return end
         opened = self._brackets.pop()
-        target = _TARGET.match(self._text, end)
+        target = LINK_TARGET.match(self._text, end)
         if target is not None:
             self._add(target[2] if target[1] is None else target[1])
             end = target.end()
@@ -409,43 +398,6 @@ class _Search:
         before, mark, inner = near.rpartition("_")
         is_open = not inner[:1].isspace() and not before.rstrip("_")[-1:].isalnum()
         return bool(mark) and is_open
-
-    def _code_end(self, start: int) -> int | None:
-        if self._code_ends is None:
-            self._code_ends = _code_ends(self._text)
-        return self._code_ends.get(start)
-
-    def _formula_end(self, sign: str, end: int) -> int | None:
-        if sign == "$$":
-            at = self._text.find(sign, end)
-            return None if at < 0 else at + 2
-        if self._text[end : end + 1].isspace():
-            return None
-        if self._formula_ends is None:
-            ends = _FORMULA_END.finditer(self._text)
-            self._formula_ends = [match.end() for match in ends]
-        at = bisect_right(self._formula_ends, end)
-        return self._formula_ends[at] if at < len(self._formula_ends) else None
-
-    def _html_end(self, start: int) -> int | None:
-        if self._text.startswith("<!--", start):
-            at = self._text.find("-->", start) if self._has_comments else -1
-            self._has_comments = at >= 0
-            return at + 3 if self._has_comments else None
-        match = _HTML.match(self._text, start) or _AUTOLINK.match(self._text, start)
-        return None if match is None else match.end()
-
-
-def _code_ends(text: str) -> dict[int, int]:
-    """Return where each inline code ends, by the place of its first backtick."""
-    following: dict[int, int] = {}
-    ends: dict[int, int] = {}
-    for run in reversed(list(_BACKTICKS.finditer(text))):
-        length = run.end() - run.start()
-        if length in following:
-            ends[run.start()] = following[length]
-        following[length] = run.end()
-    return ends
 
 
 def _has_signs(text: str) -> bool:

@@ -40,14 +40,17 @@ def offered(parts, posted=None):
     ],
 )
 def test_a_private_note_is_not_named(link):
-    """However the link is written; it is neither a link nor the parent."""
+    """However the link is written; it is neither a link nor the parent.
+
+    A name without a note may be that of an ignored, deleted or erased one.
+    """
     body = f"All of this follows from {link}, [[Paging]] and [[Unwritten]]."
     note = PostableNote("a", "A", body, parents=["Secret plan"], linked=["Secret plan"])
 
     draft = draft_of(whole_note(note), {PostSource("Paging")}, resolve)
 
     assert "secret" not in draft.excerpt.lower()
-    assert draft.excerpt.endswith("Paging and Unwritten.")
+    assert draft.excerpt.endswith("Paging and ….")
     assert (draft.parent, draft.links) == (None, [PostSource("Paging")])
 
 

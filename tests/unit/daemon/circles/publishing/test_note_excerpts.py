@@ -7,6 +7,7 @@ from daemon.circles.publishing.note_excerpts import (
     excerpt_of,
     says_nothing,
 )
+from daemon.formats.markdown.visible_text import visible_lines
 
 NOTE = """\
 # Deadlock
@@ -29,7 +30,7 @@ secret words in some code
 
 def test_only_prose_is_taken():
     """Fields, comments, code, tables, addresses and embeds stay behind."""
-    assert excerpt_of(NOTE) == (
+    assert excerpt_of(visible_lines(NOTE)) == (
         "A deadlock is when threads wait for Locks forever.\n"
         "Break one of the four conditions now."
     )
@@ -40,7 +41,8 @@ def test_only_prose_is_taken():
 )
 def test_a_private_note_is_not_named(link):
     """Neither by its name, nor by an alias that repeats it."""
-    text = excerpt_of(f"I wrote about it in {link} too.", is_private=bool)
+    lines = visible_lines(f"I wrote about it in {link} too.")
+    text = excerpt_of(lines, is_private=bool)
     assert text == "I wrote about it in … too."
 
 
@@ -50,7 +52,7 @@ def test_a_private_note_is_not_named(link):
 )
 def test_lengths_are_in_bytes(sentence):
     """No character is cut in two."""
-    excerpt = excerpt_of(sentence * 200, 500)
+    excerpt = excerpt_of(visible_lines(sentence * 200), 500)
     assert 250 < len(excerpt.encode()) <= 500
     assert len(compared_text("Title", excerpt).encode()) <= 280
     assert sentence.strip() in excerpt
