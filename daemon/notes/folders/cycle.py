@@ -23,7 +23,7 @@ from msgspec.structs import replace
 
 from crdt.graph.records import LAND_KEY
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import IGNORED, FileMark
+from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.apply.applier import PlanApplier
 from daemon.notes.folders.apply.empty_folders import EmptyFolders
@@ -292,13 +292,19 @@ class FolderCycle:
         self._learn(keys)
         self._waiting = dict.fromkeys(keys, "")
         # After a crash, it may be unknown which nodes still match their files.
-        for group in in_groups([e for e in baseline.entries.values() if not e.state]):
+        for group in in_groups([*filter(self._is_doubtful, baseline.entries.values())]):
             for entry in self._graph.unchanged(group):
                 baseline.put(entry)
         self._files.seen.clear()
         self._files.add_settled(self._walk())
         for kind, handler in self._copied.items():
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
+
+    def _is_doubtful(self, entry: BaselineEntry) -> bool:
+        """A rename changes a note's state but not its bytes, so that is stored late."""
+        node = self._nodes.visible.get(entry.node)
+        is_other = node is not None and not node.file and node.state != entry.state
+        return is_other or not entry.state
 
     def _withhold_unknown(self) -> None:
         """After a restore, a file that the space lacks may have been withheld."""

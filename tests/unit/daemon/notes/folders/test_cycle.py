@@ -603,3 +603,18 @@ def test_files_that_the_daemon_wrote_are_not_read_again(
     phone.cycle.files_changed(["tea.md"])
     assert phone.cycle.step() is None
     assert read == []
+
+
+def test_a_note_that_is_deleted_after_a_rename_and_a_kill_stays_away(two) -> None:
+    """Another device's rename is no edit that would win over the deletion."""
+    laptop, phone = two
+    laptop.write("tea.md", "one\n")
+    exchange(*two)
+    (laptop.folder / "tea.md").rename(laptop.folder / "coffee.md")
+    exchange(*two)
+
+    (phone.folder / "coffee.md").unlink()
+    phone.begin()
+    exchange(*two)
+
+    assert phone.read() == {} == laptop.read()
