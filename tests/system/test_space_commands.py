@@ -257,3 +257,7 @@ def test_a_pause_covers_all_spaces_and_keeps_their_own_pauses(tmp_path):
 
         running.api.request("POST", "/v1/sync", {"paused": True})
         assert paused() == [True, False, True]
+
+        running.restart()  # the spaces are still opening
+        running.api.request("POST", "/v1/sync", {"paused": True, "all_spaces": True})
+        assert paused() == [True, True, True]

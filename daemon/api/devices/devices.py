@@ -297,6 +297,7 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
     """Connect to every device now, and return what happens next with each."""
     devices = call.service.devices
     if body.paused is not None:
+        await call.service.spaces.all()  # some may still be opening
         devices.pause(is_paused=body.paused)
         others = call.service.covered_spaces()[1:] if body.all_spaces else ()
         for shared in others:
