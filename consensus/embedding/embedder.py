@@ -32,6 +32,7 @@ from consensus.embedding.worker_messages import (
     ModelOpened,
     ModelUnusable,
     OpenModel,
+    StaticTexts,
     TextsEmbedded,
     WorkerResponse,
     content_length,
@@ -54,8 +55,11 @@ _WORKER_FAILURES: Final = (OSError, EOFError, MalformedError, TimeoutError)
 class _Batch:
     """Texts to embed, and the future that gets their vectors."""
 
-    def __init__(self, texts: Sequence[str], *, is_exact: bool) -> None:
+    def __init__(
+        self, texts: Sequence[str], *, is_exact: bool, is_static: bool
+    ) -> None:
         self.is_exact = is_exact
+        self.is_static = is_static
         self.texts = [text[:MAX_TEXT_CHARACTERS] for text in texts]
         self.done: asyncio.Future[list[bytes]] = (
             asyncio.get_running_loop().create_future()
@@ -133,18 +137,23 @@ class Embedder:
         return max(0, self.life.may_start_ms - self._monotonic_ms())
 
     async def embed(
-        self, texts: Sequence[str], *, is_urgent: bool = False, is_exact: bool = False
+        self,
+        texts: Sequence[str],
+        *,
+        is_urgent: bool = False,
+        is_exact: bool = False,
+        is_static: bool = False,
     ) -> list[bytes]:
         """Return the vector of each text (at most `MAX_TEXTS`), as int8 bytes.
 
-        Unless they are urgent or exact, the vectors may be approximate.
-        Long texts are cut. Raises `NoModelError`, or `WorkerLostError` if these texts
-        may have crashed the process.
+        Unless they are urgent or exact, the vectors may be approximate. For static
+        ones, see `static_encoder`. Long texts are cut. Raises `NoModelError`, or
+        `WorkerLostError` if these texts may have crashed the process.
         """
         if not 0 < len(texts) <= MAX_TEXTS:
             message = f"a batch has 1 to {MAX_TEXTS} texts"
             raise ValueError(message)
-        batch = _Batch(texts, is_exact=is_exact or is_urgent)
+        batch = _Batch(texts, is_exact=is_exact or is_urgent, is_static=is_static)
         queue = self._urgent if is_urgent else self._waiting
         queue.append(batch)
         self._has_batch.set()
@@ -199,6 +208,8 @@ class Embedder:
         may_approximate = not batch.is_exact and self._can_approximate is not False
         kind = ApproximateTexts if may_approximate else EmbedTexts
         request = kind(self._number, batch.texts)
+        if batch.is_static:
+            request = StaticTexts(self._number, batch.texts, not may_approximate)
         is_trial = may_approximate and self._can_approximate is None
         try:
             response = await self._request(process, request, BATCH_MS)

@@ -43,7 +43,7 @@ class NumpyEncoder:
             config = _read(folder / "config.json", BertConfig)
             modules = _read(folder / "modules.json", list[_Module])
             limit = _read(folder / "sentence_bert_config.json", _SentenceConfig)
-            self._tokenizer = read_tokenizer(
+            self.tokenizer = read_tokenizer(
                 folder / TOKENIZER,
                 min(limit.max_seq_length, config.max_position_embeddings),
             )
@@ -66,11 +66,15 @@ class NumpyEncoder:
 
     def embed(self, texts: Sequence[str]) -> Tensor:
         """Return the vectors of texts, one per row, before they are quantised."""
-        return self._model.embed([self._tokenizer.numbers(text) for text in texts])
+        return self._model.embed([self.tokenizer.numbers(text) for text in texts])
 
-    def token_vectors(self, text: str) -> Tensor:
-        """Return the input of the model's first layer: a row for each token."""
-        return self._model.token_vectors([self._tokenizer.numbers(text)])
+    def embed_pieces(self, pieces: Sequence[int]) -> Tensor:
+        """Return a vector for each word piece, as if it were a text by itself."""
+        return self._model.embed([self.tokenizer.framed([each]) for each in pieces])
+
+    def token_vectors(self, texts: Sequence[Sequence[int]]) -> Tensor:
+        """Return the input of the first layer for numbers of equally long texts."""
+        return self._model.token_vectors(texts).reshape(len(texts), -1, self.dimension)
 
 
 def _read(path: Path, kind: type[Content]) -> Content:

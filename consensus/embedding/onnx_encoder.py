@@ -54,13 +54,18 @@ class OnnxEncoder:
         """Return the vectors of texts, one after the other, as int8 numbers."""
         # One run for each text: the range for quantising is taken from all tokens of a
         # run, so in a batch a vector would depend on the other texts.
-        return quantise(np.stack([self._embed(text) for text in texts])).tobytes()
+        numbers = map(self._exact.tokenizer.numbers, texts)
+        return quantise(np.concatenate([self._run([e]) for e in numbers])).tobytes()
 
-    def _embed(self, text: str) -> Tensor:
-        tokens = self._exact.token_vectors(text)
-        (rows,) = self._session.run(None, {INPUT: tokens[None]})
-        mean: Tensor = rows[0].mean(axis=0)
-        return mean
+    def embed_pieces(self, pieces: Sequence[int]) -> Tensor:
+        """Return a vector for each word piece, as if it were a text by itself."""
+        # One run for each piece would take three times as long.
+        return self._run([self._exact.tokenizer.framed([each]) for each in pieces])
+
+    def _run(self, texts: Sequence[Sequence[int]]) -> Tensor:
+        (rows,) = self._session.run(None, {INPUT: self._exact.token_vectors(texts)})
+        means: Tensor = rows.mean(axis=1)
+        return means
 
 
 class _Layers:

@@ -108,6 +108,11 @@ MULTILINGUAL: Final = PublishedModel(
 PUBLISHED: Final = {model.name: model for model in (ENGLISH, MULTILINGUAL)}
 
 
+def is_published(tag: bytes) -> bool:
+    """Whether a tag is that of a published model, whose quality has been measured."""
+    return any(each.tag == tag for each in PUBLISHED.values())
+
+
 def near_enough(tag: bytes) -> float:
     """Return the limit of the model with this tag; others are treated as English."""
     found = (each.near_enough for each in PUBLISHED.values() if each.tag == tag)

@@ -5,8 +5,8 @@ refused, and so are settings that these two do not implement.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import chain, islice
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
 from pathlib import Path
 from typing import Final, Literal
 
@@ -54,12 +54,12 @@ class Tokenizer:
 
     def __init__(
         self,
-        pieces: Callable[[str], Iterable[int]],
+        pieces: WordPieces | UnigramPieces,
         added: Sequence[_AddedToken],
         limit: int,
     ) -> None:
         """Split texts by `pieces`, except for the tokens that a model has added."""
-        self._pieces = pieces
+        self.pieces: Final = pieces
         self._added = {token.content: token.id for token in added}
         names = "|".join(map(re.escape, self._added))
         self._pattern = re.compile(f"({names})")
@@ -72,15 +72,18 @@ class Tokenizer:
 
     def numbers(self, text: str) -> list[int]:
         """Return the numbers of a text, with those of its begin and end."""
-        inner = islice(self._inner(text), self._limit - 2)
-        return list(chain((self._first,), inner, (self._last,)))
+        return self.framed(islice(self._inner(text), self._limit - 2))
+
+    def framed(self, pieces: Iterable[int]) -> list[int]:
+        """Return the numbers of pieces between those of a text's begin and end."""
+        return [self._first, *pieces, self._last]
 
     def _inner(self, text: str) -> Iterator[int]:
         for part in self._pattern.split(text):
             if part in self._added:
                 yield self._added[part]
             else:
-                yield from self._pieces(part)
+                yield from self.pieces.numbers(part)
 
 
 def read_tokenizer(path: Path, limit: int) -> Tokenizer:
@@ -95,5 +98,5 @@ def read_tokenizer(path: Path, limit: int) -> Tokenizer:
     except msgspec.ValidationError:
         unigram = msgspec.json.decode(content, type=_UnigramFile)
         pieces = UnigramPieces(unigram.model, unigram.normalizer)
-        return Tokenizer(pieces.numbers, unigram.added_tokens, limit)
-    return Tokenizer(words.model.numbers, words.added_tokens, limit)
+        return Tokenizer(pieces, unigram.added_tokens, limit)
+    return Tokenizer(words.model, words.added_tokens, limit)

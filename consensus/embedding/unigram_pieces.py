@@ -5,6 +5,7 @@ sum of the scores is largest. Languages without spaces need nothing else.
 """
 
 import base64
+import math
 from array import array
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -17,6 +18,8 @@ _WORD_BEGIN: Final = "\u2581"
 _UNKNOWN_PENALTY: Final = 10.0
 """How much worse an unknown character is than the worst piece."""
 _SIZE_BYTES: Final = 4
+_LANGUAGE_FACTOR: Final = 10
+"""A piece is about so much more common in its own language than in all of them."""
 
 
 class PrecompiledNormaliser(msgspec.Struct, frozen=True, tag="Precompiled"):
@@ -103,6 +106,10 @@ class UnigramPieces:
         composed = normalized("NFC", text)
         for word in composed.translate(self._characters).split():
             yield from self._word(_WORD_BEGIN + word)
+
+    def frequencies(self) -> Sequence[float]:
+        """Estimate the share of each piece in a text of its language, by its score."""
+        return array("f", (_LANGUAGE_FACTOR * math.exp(e) for e in self._scores))
 
     def _word(self, word: str) -> list[int]:
         """Return the best split of a word (the Viterbi algorithm)."""

@@ -4,8 +4,9 @@ Accents and capitals are dropped, punctuation marks and Chinese characters are w
 their own, and each word is split into the longest known pieces, from left to right.
 """
 
+import math
 import unicodedata
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, Literal
 
 import msgspec
@@ -14,6 +15,8 @@ from crdt.unicode_forms import normalized
 
 _REPLACEMENT: Final = "\ufffd"
 _KEPT_CONTROLS: Final = "\t\n\r"
+_RANK_OF_LETTERS: Final = 10
+"""A single letter or digit is taken to be as common as the word of this rank."""
 _IDEOGRAPHS: Final = (
     range(0x4E00, 0xA000),
     range(0x3400, 0x4DC0),
@@ -48,6 +51,21 @@ class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
         """Yield the numbers of the pieces of a text."""
         for word in normalized("NFD", text).translate(_CHARACTERS).split():
             yield from self._word(word)
+
+    def frequencies(self) -> Sequence[float]:
+        """Estimate the share of each piece in a text, by Zipf's law.
+
+        A vocabulary lists single characters first, and then the most common pieces.
+        """
+        shares = [0.0] * (max(self.vocab.values()) + 1)
+        harmonic, rank = math.log(len(shares)) + 1, 0
+        for piece, number in sorted(self.vocab.items(), key=lambda each: each[1]):
+            if len(piece) > 1 and not piece.startswith("["):
+                rank += 1
+                shares[number] = 1 / (rank * harmonic)
+            elif piece.isascii() and piece.isalnum():
+                shares[number] = 1 / (_RANK_OF_LETTERS * harmonic)
+        return shares
 
     def _word(self, word: str) -> list[int]:
         """Return the pieces of a word, or the unknown piece if one has no number."""

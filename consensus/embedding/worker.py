@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import BinaryIO, Final, Protocol
 
 from consensus.embedding.model_folder import folder_tag, is_damaged
-from consensus.embedding.published_models import PUBLISHED
+from consensus.embedding.published_models import is_published
 from consensus.embedding.vector_check import similarity
 from consensus.embedding.worker_messages import (
     LENGTH,
@@ -24,6 +24,7 @@ from consensus.embedding.worker_messages import (
     ModelOpened,
     ModelUnusable,
     OpenModel,
+    StaticTexts,
     TextsEmbedded,
     WorkerRequest,
     WorkerResponse,
@@ -66,10 +67,14 @@ def main() -> int:
         if encoder is None:
             return 1
         fastest = cache(partial(_fastest, encoder, first, opened))
+        static = cache(partial(_static, encoder))
         while (request := _read(sys.stdin.buffer)) is not None:
             if not isinstance(request, EmbedTexts):
                 return 2
-            chosen = fastest() if isinstance(request, ApproximateTexts) else encoder
+            if isinstance(request, StaticTexts):
+                chosen = static(encoder if request.is_exact else fastest())
+            else:
+                chosen = fastest() if isinstance(request, ApproximateTexts) else encoder
             _write(responses, _embed(request, chosen))
     except (MalformedError, BrokenPipeError):
         return 2
@@ -142,9 +147,8 @@ def _fastest(
     from consensus.embedding.onnx_encoder import OnnxEncoder
 
     # What int8 does to the quality of other models has not been measured.
-    tags = {each.tag for each in PUBLISHED.values()}
-    is_published = isinstance(opened, ModelOpened) and opened.tag in tags
-    if not is_published or not isinstance(exact, NumpyEncoder):
+    is_measured = isinstance(opened, ModelOpened) and is_published(opened.tag)
+    if not is_measured or not isinstance(exact, NumpyEncoder):
         return exact
     try:
         fast = OnnxEncoder(exact, Path(request.folder), request.threads)
@@ -152,6 +156,18 @@ def _fastest(
     except Exception:  # noqa: BLE001  # a native library can fail in any way
         return exact
     return fast if near >= _PROBE_SIMILARITY else exact
+
+
+def _static(exact: Encoder, for_pieces: Encoder) -> Encoder:
+    """Return an encoder of static vectors; `exact` itself if its pieces are unknown."""
+    from consensus.embedding.numpy_encoder import NumpyEncoder
+    from consensus.embedding.onnx_encoder import OnnxEncoder
+    from consensus.embedding.static_encoder import StaticEncoder
+
+    if not isinstance(exact, NumpyEncoder):
+        return exact
+    fast = for_pieces if isinstance(for_pieces, OnnxEncoder) else exact
+    return StaticEncoder(exact.tokenizer, fast.embed_pieces)
 
 
 def _pools_by_mean(folder: Path) -> bool:

@@ -48,6 +48,13 @@ class ApproximateTexts(EmbedTexts, frozen=True, tag="approximate"):
     """The same, but a faster encoder may be used, whose vectors are close to these."""
 
 
+class StaticTexts(ApproximateTexts, frozen=True, tag="static"):
+    """Turn these texts into static vectors, see `static_encoder`."""
+
+    is_exact: bool = False
+    """Whether the word pieces must not go through the faster encoder."""
+
+
 class ModelOpened(msgspec.Struct, frozen=True, array_like=True, tag="opened"):
     """The model is loaded."""
 
@@ -77,7 +84,7 @@ class EmbeddingFailed(msgspec.Struct, frozen=True, array_like=True, tag="failed"
     number: int
 
 
-WorkerRequest: TypeAlias = OpenModel | EmbedTexts | ApproximateTexts
+WorkerRequest: TypeAlias = OpenModel | EmbedTexts | ApproximateTexts | StaticTexts
 WorkerResponse: TypeAlias = (
     ModelOpened | ModelUnusable | TextsEmbedded | EmbeddingFailed
 )

@@ -211,7 +211,8 @@ class SearchQuery(Request, frozen=True):
 class ResonantQuery(Request, frozen=True):
     """The lowest resonance to return, and the number of nodes."""
 
-    threshold: Annotated[float, msgspec.Meta(ge=0, le=1)] = 0.5
+    threshold: Annotated[float, msgspec.Meta(ge=0, le=1)] | None = None
+    """By default 0.2 for nodes, which leaves out only unrelated ones; 0.5 for posts."""
     limit: Limit = 20
     network: str | None = None
     space: str | None = None

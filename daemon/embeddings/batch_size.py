@@ -8,7 +8,8 @@ from consensus.embedding.worker_messages import MAX_TEXTS
 BATCH_SECONDS: Final = 0.1
 MIN_BYTES: Final = 384
 """About 100 tokens. Smaller batches cost much more for each token."""
-MAX_BYTES: Final = 4096
+MAX_BYTES: Final = 16_384
+"""Only static vectors are made so fast."""
 _READ_BYTES: Final = 1024
 """The built-in models read no further."""
 _OVERHEAD_BYTES: Final = 8

@@ -7,7 +7,7 @@ Rules of this file:
 1. The vectors of a step are durable before the next step begins. If the program ends,
    the rest stays in the queue.
 2. A text is computed only if neither the store nor a connected device has its vector.
-   What was just written on this device waits for no other device.
+   What was just written on this device waits for no other device, nor do passages.
 3. Every failure is followed by a pause and another try.
 4. Embedding gives way to writes, for which somebody waits. While they go on, only a
    few texts are embedded now and then.
@@ -27,11 +27,12 @@ import msgspec
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import folder_tag
+from consensus.embedding.published_models import is_published
 from consensus.errors import NoModelError, WorkerLostError
 from crdt.errors import StoreError
 from crdt.graph.events import LOCAL, Event
 from crdt.read_model.meaning import embeddings
-from crdt.read_model.meaning.embeddings import Backlog, StoredModel
+from crdt.read_model.meaning.embeddings import Backlog, StoredModel, VectorKind
 from crdt.read_model.meaning.queue_pages import (
     PAGE_TEXTS,
     QueuePage,
@@ -113,7 +114,8 @@ class EmbeddingQueue(RunningPart):
         self._read = deps.read
         self._sharing = deps.sharing
         self._power = deps.power
-        self._batches = TextBatches(embedder)
+        self._by_transformer = TextBatches(embedder)
+        self._static = TextBatches(embedder, is_static=True)
         self._recent = RecentEdits()
         self._changed = asyncio.Event()
         self._changed_here = asyncio.Event()
@@ -198,9 +200,8 @@ class EmbeddingQueue(RunningPart):
         if await self._embed_recent(model):
             return 0
         backlog = await self._count()
-        if not backlog.first:
-            await self._replace_others(model)
         if not backlog.length:
+            await self._replace_others(model)
             self._rest()
             return None
         await self._note_wait(await self._reason_to_wait(backlog))
@@ -222,7 +223,9 @@ class EmbeddingQueue(RunningPart):
             return None
 
         def add(connection: Connection) -> StoredModel:
-            return embeddings.add_model(connection, tag, str(self.folder))
+            # How well static vectors serve other models has not been measured.
+            kind = VectorKind.STATIC if is_published(tag) else VectorKind.DIGEST
+            return embeddings.add_model(connection, tag, str(self.folder), kind)
 
         self._model = await self._owner.run(lambda replica: replica.write_store(add))
         self._counted_at = 0.0
@@ -267,13 +270,15 @@ class EmbeddingQueue(RunningPart):
         self._stop_computing()
 
     async def _reason_to_wait(self, backlog: Backlog) -> WaitsFor | None:
-        if self._sharing.should_wait():
+        if not backlog.first:
+            self._sharing.stop_waiting()
+        elif self._sharing.should_wait():
             return "device"
         if backlog.length <= LONG_BACKLOG:
             return None
         if await self._power.is_battery():
             return "power"
-        return "device" if self._sharing.is_connecting else None
+        return "device" if backlog.first and self._sharing.is_connecting else None
 
     async def _note_wait(self, reason: WaitsFor | None) -> None:
         """Tell devices that this one waits, and clients if a long wait has changed."""
@@ -287,7 +292,7 @@ class EmbeddingQueue(RunningPart):
             await self._owner.run(lambda replica: replica.note_events([event]))
 
     async def _poll(self, model: StoredModel) -> float:
-        """Store what other devices have of both stages; return the pause after it."""
+        """Store the digests' vectors that other devices have; return the pause."""
         is_behind = False
         if self._sharing.has_sources:
             after, number = self._polled_up_to, model.number
@@ -295,24 +300,21 @@ class EmbeddingQueue(RunningPart):
             # order, and all of it is visited in turn.
             page = await self._read(lambda r: r.first_stage(number, after=after))
             is_full = len(page.nodes) == PAGE_TEXTS
-            self._polled_up_to = page.nodes[-1].text.node if is_full else 0
-            is_behind = await self._store_fetched(model, page)
-            page = await self._read(lambda reader: reader.second_stage(number))
-            is_behind |= await self._store_fetched(model, page)
+            self._polled_up_to = page.nodes[-1] if is_full else 0
+            vectors = await self._fetch(page) or {}
+            await self._store(model, page, vectors)
+            is_behind = 2 * len(page.finished(vectors)) > len(page.nodes)
+            is_behind |= bool(after) and not is_full  # earlier pages may be there now
         if is_behind:
             return 0
         return POLL_SECONDS if self.waits_for == "device" else power.CHECK_SECONDS
 
-    async def _store_fetched(self, model: StoredModel, page: QueuePage) -> bool:
-        """Store what other devices have of a page; return whether that was much."""
-        vectors = await self._fetch(page) or {}
-        await self._store(model, page, vectors)
-        finished = len(page.finished(vectors))
-        return 2 * finished > len(page.nodes) or 2 * len(vectors) >= PAGE_TEXTS
-
     async def _fetch_and_compute(
         self, model: StoredModel, page: QueuePage, should_wait: Callable[[], bool]
     ) -> None:
+        if page.passages:
+            await self._compute(model, page, {})
+            return
         vectors = await self._fetch(page)
         if vectors is None or should_wait():
             await self._store(model, page, vectors or {})
@@ -323,9 +325,7 @@ class EmbeddingQueue(RunningPart):
         """Return the vectors of other devices; None if a local write came between."""
         if not self._sharing.has_sources:
             return {}
-        fetching = self._sharing.fetch(
-            page.missing | page.optional, self._batches.embed_all
-        )
+        fetching = self._sharing.fetch(page.missing, self._by_transformer.embed_all)
         found: object = await first_answer([fetching, self._changed_here.wait()])
         return found if isinstance(found, dict) else None
 
@@ -337,10 +337,15 @@ class EmbeddingQueue(RunningPart):
         texts = [*page.to_compute(vectors).items()]
         rest = dict(texts if self._is_quiet else texts[:TEXTS_BESIDE_WRITES])
         end = time.monotonic() + _STEP_SECONDS
+        is_static = page.passages and model.kind is VectorKind.STATIC
+        batches = self._static if is_static else self._by_transformer
+        if page.passages:
+            self._stop_computing()  # other devices get none of them, and need not wait
+        elif rest:
+            self._announce(is_computing=True)
         try:
             while rest:
-                self._announce(is_computing=True)
-                vectors |= await self._batches.embed_first(rest)
+                vectors |= await batches.embed_first(rest)
                 rest = {each: rest[each] for each in rest if each not in vectors}
                 is_written = self._is_quiet and self._changed.is_set()
                 if is_written or time.monotonic() >= end:
@@ -349,7 +354,7 @@ class EmbeddingQueue(RunningPart):
             await self._store(model, page, vectors)
             raise
         await self._store(model, page, vectors)
-        if computed := len(vectors) - len(fetched):
+        if page.digests and (computed := len(vectors) - len(fetched)):
             self._announce(is_computing=True, computed=computed)
 
     def _stop_computing(self) -> None:
@@ -357,7 +362,7 @@ class EmbeddingQueue(RunningPart):
             self._announce(is_computing=False)
 
     def _announce(self, *, is_computing: bool, computed: int = 0) -> None:
-        tag = None if self._model is None else self._model.tag
+        tag = None if self._model is None else self._model.sharing_tag
         self._sharing.announce(tag, is_computing=is_computing, computed=computed)
 
     async def _store(

@@ -266,7 +266,7 @@ class Meaning(RunningPart):
     async def find(
         self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
     ) -> list[SimilarNode]:
-        """Return the nodes of which the label or a passage is nearest, best first.
+        """Return the nodes that are nearest by digest and passages, best first.
 
         They are in each of the scopes.
         """

@@ -5,8 +5,8 @@ from typing import Final
 
 from crdt.read_model.meaning.embeddings import Backlog
 
-_SECOND_STAGE: Final = 0.875
-"""The share of a long note's work that follows its quick vector, in a real vault."""
+_SECOND_STAGE: Final = 0.5
+"""The share of a long note's work that its passages take, in a real vault."""
 _WINDOW_SECONDS: Final = 300.0
 _LEAST_SECONDS: Final = 5.0
 """No rate is estimated from a shorter time."""

@@ -28,8 +28,9 @@ class TextBatches:
     Raises `NoModelError`, or `WorkerLostError` if the texts are to be tried again.
     """
 
-    def __init__(self, embedder: Embedder) -> None:
+    def __init__(self, embedder: Embedder, *, is_static: bool = False) -> None:
         self._embedder = embedder
+        self._is_static = is_static
         self._size = BatchSize()
         self._one_by_one = 0
         self._crashes: Counter[bytes] = Counter()
@@ -47,7 +48,7 @@ class TextBatches:
         hashes = [*texts][:count]
         batch, started = [texts[each] for each in hashes], time.monotonic()
         try:
-            vectors = await self._embedder.embed(batch)
+            vectors = await self._embedder.embed(batch, is_static=self._is_static)
         except WorkerLostError:
             self._one_by_one = MAX_TEXTS
             if count > 1:

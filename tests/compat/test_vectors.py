@@ -1,6 +1,16 @@
-"""Vectors between real daemons with the real model, of today and 0.5.0."""
+"""Vectors between real daemons with the real model, of today and of releases."""
 
-from tests.compat.programs import RELEASE_0_5, TODAY, WITH_MODEL, ask, released, write
+import pytest
+
+from tests.compat.programs import (
+    RELEASE_0_5,
+    RELEASE_0_8,
+    TODAY,
+    WITH_MODEL,
+    ask,
+    released,
+    write,
+)
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import wait_in_step
 
@@ -21,9 +31,10 @@ def finds_the_passage(daemon):
     return bool(hits) and "zebra" in (hits[0].get("passage") or {}).get("text", "")
 
 
-def test_0_5_0_and_today_each_embed_and_keep_syncing(tmp_path, ending):
-    """The release ignores the frames about vectors, and is not waited for."""
-    release = released(RELEASE_0_5)
+@pytest.mark.parametrize("commit", [RELEASE_0_5, RELEASE_0_8])
+def test_a_release_and_today_each_embed_and_keep_syncing(commit, tmp_path, ending):
+    """0.5.0 ignores the frames about vectors, and 0.8.0 sees another model."""
+    release = released(commit)
     release.init(tmp_path / "old")
     old = release.serve(ending, tmp_path / "old", **WITH_MODEL)
     TODAY.join(old, tmp_path / "new")
@@ -39,25 +50,33 @@ def test_0_5_0_and_today_each_embed_and_keep_syncing(tmp_path, ending):
     assert finds_the_passage(old)
     assert finds_the_passage(new)
     assert "sync session ended" not in old.log + new.log
+    assert "failed the check" not in old.log + new.log
 
 
-def test_passages_of_0_5_0_are_found_after_the_upgrade(tmp_path, ending):
-    """They were embedded with their markup, and are embedded again without it."""
-    release = released(RELEASE_0_5)
+@pytest.mark.parametrize("commit", [RELEASE_0_5, RELEASE_0_8])
+def test_passages_of_a_release_are_found_after_the_upgrade(commit, tmp_path, ending):
+    """They are embedded again, by the same model. A further start embeds nothing."""
+    release = released(commit)
     release.init(tmp_path / "home")
     old = release.serve(ending, tmp_path / "home", **WITH_MODEL)
     ask(old, "PUT", "/v1/nodes/mill", {"label": "mill"})
     write(old, "mill", BODY)
     wait_until(lambda: not embeddings(old)["queued"])
+    model = embeddings(old)["model"]
     assert old.stop() == 0
 
     new = TODAY.serve(ending, tmp_path / "home", **WITH_MODEL)
 
+    assert finds_the_passage(new)
     wait_until(lambda: not embeddings(new)["queued"] and finds_the_passage(new))
+    assert embeddings(new)["model"] == model
+    assert new.stop() == 0
+    again = embeddings(TODAY.serve(ending, tmp_path / "home", **WITH_MODEL))
+    assert (again["state"], again["queued"]) == ("idle", 0)
 
 
 def test_a_device_that_joins_gets_vectors_over_its_connection(tmp_path, ending):
-    """After the first samples, a new note there does not even start its model."""
+    """After the first samples, new short notes there do not even start its model."""
     TODAY.init(tmp_path / "first")
     first = TODAY.serve(ending, tmp_path / "first", **WITH_MODEL)
     TODAY.join(first, tmp_path / "second")
@@ -67,13 +86,13 @@ def test_a_device_that_joins_gets_vectors_over_its_connection(tmp_path, ending):
 
     def starts_the_model(number):
         wait_until(lambda: embeddings(second)["state"] == "idle")
-        lines = [f"thought {number} about the number {n}" for n in range(8)]
-        ask(first, "PUT", f"/v1/nodes/n{number}", {"label": "numbers"})
-        write(first, f"n{number}", "\n\n".join(f"{line}. " * 6 for line in lines))
+        for n in range(8):
+            label = f"thought {number} about the number {n}"
+            ask(first, "PUT", f"/v1/nodes/n{number}-{n}", {"label": label})
         wait_in_step(first, second)
         wait_until(lambda: not embeddings(second)["queued"])
         return embeddings(second)["state"] != "idle"
 
     assert starts_the_model(0)
-    # A note has a random sample one time in seven.
+    # Eight notes have a random sample one time in eight.
     assert not all(starts_the_model(number) for number in range(1, 10))

@@ -142,6 +142,40 @@ def test_resonant_nodes(api: Api) -> None:
     assert answer.status in {400, 422}
 
 
+def test_related_notes_do_not_begin_with_templates_or_empty_notes(tmp_path) -> None:
+    """By default, a note that is only somewhat near is listed, but no unrelated one."""
+    bees = "Bees collect nectar and make honey in their hive."
+    for name, text in {
+        "Bees": bees,
+        "Templates/Bees": bees,
+        "Honey bees": "",
+        "Orchard": "Apple trees blossom in May, and insects pollinate the flowers.",
+        "Taxes": "File the income tax return before July.",
+    }.items():
+        (tmp_path / "vault" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "vault" / f"{name}.md").write_text(text)
+    make_home(tmp_path / "home")
+    daemon = Daemon(
+        tmp_path / "home", variables=environment(FRACTALITY_EMBEDDINGS="true")
+    )
+    try:
+        api = daemon.start("--peer-port", "0", "--no-discovery").api
+        api.request("POST", "/v1/notes-folders", {"path": str(tmp_path / "vault")})
+        wait_until(lambda: len(api.get("/v1/nodes")["items"]) == 5)
+        wait_until(
+            lambda: not api.get("/v1/status")["embeddings"]["queued"], LOAD_SECONDS
+        )
+
+        found = api.get("/v1/nodes/Bees/resonant")["items"]
+        first = api.get("/v1/nodes/Bees/resonant", limit=1)["items"]
+    finally:
+        daemon.stop()
+
+    assert keys(found) == ["Orchard", "Honey bees", "Templates/Bees"]
+    assert found[0]["resonance"] < 0.5 < found[1]["resonance"]
+    assert keys(first) == ["Orchard"]
+
+
 def test_odd_texts_are_embedded(api: Api) -> None:
     """Emoji, one character, several languages and 4 KiB have vectors like others."""
     for key in ("emoji", "mixed", "dot", "long"):

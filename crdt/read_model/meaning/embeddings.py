@@ -7,11 +7,14 @@ is not embedded again.
 Rules of this file:
 1. All of it is derived from the graph, and none of it is in envelopes or checkpoints.
 2. After a change of the model the store has vectors of two models for a while. The old
-   model answers questions until all nodes have a vector of the new one.
+   model answers questions until all nodes have a vector of the new one. The same model
+   with another `VectorKind` counts as another one.
 """
 
+import hashlib
 import json
 from collections.abc import Iterable, Sequence
+from enum import Enum
 from typing import Any, Final
 
 import apsw
@@ -19,11 +22,14 @@ import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
 from crdt.read_model.meaning import model_input
-from crdt.read_model.meaning.passages import MODEL_SHIFT, drop_passages, queue_passages
+from crdt.read_model.meaning.passages import (
+    MODEL_SHIFT,
+    PASSAGE_BYTES,
+    drop_passages,
+    queue_passages,
+)
 from crdt.store.bodies import load_body
 
-BODY_CHARACTERS: Final = 2_000
-"""So much of a body is embedded with the label; models read no further."""
 NO_VECTOR: Final = b""
 """Stored for a text that is empty or that the model cannot embed."""
 _ANSWERING: Final = "answering_model"
@@ -31,6 +37,18 @@ _MAKING: Final = "embedding_model"
 """Names of settings: the model whose vectors answer, and the one that makes new ones.
 """
 _DELETED_AT_ONCE: Final = 20_000
+_TAG_BYTES: Final = 8
+
+
+class VectorKind(Enum):
+    """How a model makes the vectors of a body. The value follows its tag in a store."""
+
+    FULL = b""
+    """Up to 0.8.0: the transformer reads 2,000 characters, and each passage."""
+    DIGEST = b"d"
+    """The transformer reads the digest, and each passage."""
+    STATIC = b"s"
+    """The transformer reads the digest; passages have static vectors."""
 
 
 class UnembeddedNode(msgspec.Struct, frozen=True):
@@ -51,8 +69,6 @@ class NewVector(msgspec.Struct, frozen=True):
     text_hash: bytes
     vector: bytes | None
     """None keeps the stored vector."""
-    quick_hash: bytes | None = None
-    """Of the text that was embedded, if that is only the beginning."""
 
 
 class Backlog(msgspec.Struct, frozen=True):
@@ -73,6 +89,14 @@ class StoredModel(msgspec.Struct, frozen=True):
     number: int
     tag: bytes
     folder: str
+    kind: VectorKind
+
+    @property
+    def sharing_tag(self) -> bytes:
+        """The tag by which devices tell whether they have vectors of the same kind."""
+        if self.kind is VectorKind.FULL:
+            return self.tag
+        return hashlib.sha256(self.tag + self.kind.value).digest()[:_TAG_BYTES]
 
 
 def stored_models(connection: apsw.Connection) -> list[StoredModel]:
@@ -80,7 +104,10 @@ def stored_models(connection: apsw.Connection) -> list[StoredModel]:
     rows: list[tuple[int, bytes, str]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
         "SELECT id, tag, folder FROM embedding_model ORDER BY id"
     ).fetchall()
-    return [StoredModel(*row) for row in rows]
+    return [
+        StoredModel(number, tag[:_TAG_BYTES], folder, VectorKind(tag[_TAG_BYTES:]))
+        for number, tag, folder in rows
+    ]
 
 
 def answering_model(connection: apsw.Connection) -> StoredModel | None:
@@ -90,7 +117,12 @@ def answering_model(connection: apsw.Connection) -> StoredModel | None:
     return next(found, None)
 
 
-def add_model(connection: apsw.Connection, tag: bytes, folder: str) -> StoredModel:
+def add_model(
+    connection: apsw.Connection,
+    tag: bytes,
+    folder: str,
+    kind: VectorKind = VectorKind.DIGEST,
+) -> StoredModel:
     """Return the model with a tag; it makes all vectors from now on.
 
     The first model of a store answers at once. Any later one queues every node, and the
@@ -99,9 +131,13 @@ def add_model(connection: apsw.Connection, tag: bytes, folder: str) -> StoredMod
     connection.execute(
         "INSERT INTO embedding_model (tag, folder) VALUES (?1, ?2)"
         " ON CONFLICT (tag) DO UPDATE SET folder = ?2",
-        (tag, folder),
+        (tag + kind.value, folder),
     )
-    model = next(each for each in stored_models(connection) if each.tag == tag)
+    model = next(
+        each
+        for each in stored_models(connection)
+        if (each.tag, each.kind) == (tag, kind)
+    )
     before = _setting(connection, _MAKING)
     if before != model.number:
         _set(connection, _MAKING, model.number)
@@ -190,16 +226,19 @@ def queued_among(connection: apsw.Connection, nodes: Sequence[int]) -> set[int]:
 
 
 def text_of(connection: apsw.Connection, node: int) -> str | None:
-    """Return the text that is embedded: the label and the beginning of the body."""
+    """Return the digest of a node, None if the node is not visible."""
+    written = _label_and_body(connection, node)
+    return None if written is None else model_input.digest(*written)
+
+
+def _label_and_body(connection: apsw.Connection, node: int) -> tuple[str, str] | None:
     row = connection.execute(
         "SELECT label, has_body FROM node WHERE id = ? AND state = 1", (node,)
     ).fetchone()
     if row is None:
         return None
     label, has_body = row
-    if not has_body:
-        return str(label)
-    return f"{label}\n{load_body(connection, node, 1).text()[:BODY_CHARACTERS]}"
+    return str(label), load_body(connection, node, 1).text() if has_body else ""
 
 
 def store_vectors(
@@ -208,19 +247,23 @@ def store_vectors(
     """Store vectors of texts that have not changed since, in the caller's transaction.
 
     Returns the nodes that no longer have a vector of the model, and the vectors that
-    were stored. Nodes whose text has changed stay in the queue. Those with a long text
+    were stored. Nodes whose text has changed stay in the queue. Those with a long body
     enter its second stage.
     """
     numbers = [each.number for each in stored_models(connection)]
     gone: list[int] = []
     kept: list[NewVector] = []
-    texts: dict[int, str | None] = {}
+    is_long: dict[int, bool] = {}
+    done: list[int] = []
     # SQLite fills pages only if rows come in rising order.
     for each in sorted(made, key=lambda each: each.node):
-        text = text_of(connection, each.node)
+        written = _label_and_body(connection, each.node)
+        text = None if written is None else model_input.digest(*written)
         if _hash(text) != each.text_hash:
             continue
-        texts[each.node] = text
+        done.append(each.node)
+        if written is not None:
+            is_long[each.node] = len(written[1].encode()) > PASSAGE_BYTES
         if text is None or each.vector == NO_VECTOR:
             gone.append(each.node)
         if text is None:
@@ -231,15 +274,11 @@ def store_vectors(
             kept.append(each)
     connection.executemany(
         "INSERT OR REPLACE INTO vector (id, text_hash, vector) VALUES (?, ?, ?)",
-        [
-            (_row(model, each.node), each.quick_hash or each.text_hash, each.vector)
-            for each in kept
-        ],
+        [(_row(model, each.node), each.text_hash, each.vector) for each in kept],
     )
-    present = {node: text for node, text in texts.items() if text is not None}
-    queue_passages(connection, model, present)
+    queue_passages(connection, model, is_long)
     connection.executemany(
-        "DELETE FROM embedding_queue WHERE node = ?", [(node,) for node in texts]
+        "DELETE FROM embedding_queue WHERE node = ?", [(node,) for node in done]
     )
     return gone, [each for each in kept if each.vector]
 
@@ -256,7 +295,7 @@ def drop_vectors(connection: apsw.Connection, node: int) -> None:
 def finish_model_change(connection: apsw.Connection, model: int) -> bool:
     """Let `model` answer questions, and delete some vectors of other models.
 
-    Call it when no label waits. Returns whether more vectors are to be deleted.
+    Call it when nothing waits. Returns whether more vectors are to be deleted.
     """
     _set(connection, _ANSWERING, model)
     first, end = _row(model, 0), _row(model + 1, 0)

@@ -12,8 +12,6 @@ from crdt.read_model.text_search.languages import languages_in, stop_words
 from crdt.read_model.text_search.plain_text import plain_text
 
 HASH_BYTES: Final = 16
-QUICK_BYTES: Final = 200
-"""The length of the text of a quick vector in UTF-8: about 50 tokens of English."""
 _NOISE: Final = re.compile(
     r"<?\bhttps?://[^\s<>]*+>?"
     r"|</?[a-zA-Z][\w-]{0,30}+(?:\s[^<>=]{0,50}+=[^<>]{0,500}+)?/?>"
@@ -65,9 +63,3 @@ def digest(label: str, body: str) -> str:
     if first != kept:
         first = first.rpartition(" ")[0] or first
     return f"{label}. {first}" if first else label
-
-
-def beginning(text: str) -> str:
-    """Return the first words of a node's text, for its quick vector."""
-    first = without_markup(text[: 5 * QUICK_BYTES]) or text
-    return first.encode()[:QUICK_BYTES].decode(errors="ignore")

@@ -1,7 +1,7 @@
 """Cuts long bodies into passages, and stores an embedding (vector) of each.
 
-The vector of a node stands for its label and the beginning of its body. A model reads
-no further, so what a long body says later has vectors of its own.
+The vector of a node stands for its digest, which has only the beginning of its body.
+So what a long body says later has vectors of its own.
 
 Rules of this file:
 1. Passages are embedded in the second stage of the queue, without their markup.
@@ -10,9 +10,10 @@ Rules of this file:
 3. Only texts are cut here; the same body always gives the same passages.
 """
 
+import json
 import re
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Any, Final
 
 import apsw
 import msgspec
@@ -74,20 +75,17 @@ def cut(body: str, limit: int = MAX_PASSAGES) -> list[Passage]:
 
 
 def queue_passages(
-    connection: apsw.Connection, model: int, texts: Mapping[int, str]
+    connection: apsw.Connection, model: int, is_long: Mapping[int, bool]
 ) -> None:
-    """Queue nodes whose passages may have changed; `texts` are those of their vectors.
+    """Queue nodes whose passages may have changed; `is_long` is of their bodies.
 
-    Short texts are not queued, unless the body had passages before.
+    A short body is not queued, unless it had passages before.
     """
     connection.executemany(
         "INSERT OR REPLACE INTO passage_queue (node, updated_ms, key)"
         " SELECT id, updated_ms, key FROM node WHERE id = ?1"
         " AND (?2 OR EXISTS (SELECT 1 FROM passage WHERE id >= ?3 AND id < ?4))",
-        [
-            (node, len(text.encode()) > PASSAGE_BYTES, *_rows(model, node))
-            for node, text in texts.items()
-        ],
+        [(node, each, *_rows(model, node)) for node, each in is_long.items()],
     )
 
 
@@ -154,6 +152,19 @@ def all_passages(
         (zero + after, end, limit),
     ).fetchall()
     return [row - zero for row, _ in found], b"".join(vector for _, vector in found)
+
+
+def passage_vectors(
+    connection: apsw.Connection, model: int, nodes: Sequence[int]
+) -> dict[int, tuple[int, bytes]]:
+    """Return (count, concatenated vectors) of the passages of nodes that have any."""
+    rows: list[Any] = connection.execute(
+        "SELECT value, count(*), CAST(group_concat(vector, '') AS BLOB)"
+        " FROM json_each(?1) CROSS JOIN passage ON passage.id >= ?2 + value * ?3"
+        " AND passage.id < ?2 + (value + 1) * ?3 WHERE vector != x'' GROUP BY value",
+        (json.dumps(nodes), _rows(model, 0)[0], MAX_PASSAGES),
+    ).fetchall()
+    return {node: (count, content) for node, count, content in rows}
 
 
 def read_passage(

@@ -1,8 +1,8 @@
 """Reads the embedding queue in pages, and stores the vectors of a page.
 
-The queue has two stages. In the first, a node gets a vector by which it can be found:
-the full one if its text is short or the vector is known, otherwise a quick one. In the
-second, a long node gets its full vector and those of its passages.
+The queue has two stages. In the first, a node gets the vector of its digest, by which
+it can be found. In the second, a long body gets those of its passages. Only the first
+stage's vectors are shared between devices.
 """
 
 import json
@@ -15,63 +15,45 @@ import msgspec
 from crdt.read_model.meaning import embeddings, passages
 from crdt.read_model.meaning.embeddings import NO_VECTOR, NewVector, UnembeddedNode
 from crdt.read_model.meaning.known_vectors import known_vectors
-from crdt.read_model.meaning.model_input import beginning, text_hash
-from crdt.read_model.meaning.passages import PASSAGE_BYTES, PassageChange
+from crdt.read_model.meaning.model_input import text_hash
+from crdt.read_model.meaning.passages import PassageChange
 
 PAGE_TEXTS: Final = 128
 """A page has at most so many nodes, and so many texts to embed."""
 _PAGE_PASSAGES: Final = 512
 """A page ends after so many passages, because searches wait while it is read."""
-_SHORT_BYTES: Final = 2 * PASSAGE_BYTES
-"""For a text up to this length, a quick vector would save too little."""
-
-
-class QueuedNode(msgspec.Struct, frozen=True):
-    """A node of a page, and the hashes of the texts that it needs vectors of."""
-
-    text: UnembeddedNode
-    may_wait: bool = False
-    """Whether the full vector may be left to the second stage."""
-    quick_hash: bytes | None = None
-    """Set if the node needs a quick vector until then."""
-    passages: list[bytes] | None = None
-    """The hashes of all passages, in order; None in the first stage."""
 
 
 class QueuePage(msgspec.Struct):
     """Some queued nodes of one stage, and what they need."""
 
-    nodes: list[QueuedNode] = []
+    digests: list[UnembeddedNode] = []
+    """The nodes of the first stage."""
+    passages: dict[int, list[bytes]] = {}
+    """The nodes of the second stage, each with the hashes of all its passages."""
     known: dict[bytes, bytes] = {}
     """Vectors that the store already has, by the hashes of their texts."""
     missing: dict[bytes, str] = {}
     """Texts to embed, by their hashes, the most urgent first."""
-    optional: dict[bytes, str] = {}
-    """Texts of the second stage whose vectors would replace quick ones."""
+
+    @property
+    def nodes(self) -> list[int]:
+        """The numbers of all nodes."""
+        return [*(each.node for each in self.digests), *self.passages]
 
     def to_compute(self, vectors: Mapping[bytes, bytes]) -> dict[bytes, str]:
         """Return the texts that are still needed with these additional vectors."""
-        needed = {
-            one
-            for each in self.nodes
-            if each.text.text_hash not in vectors
-            for one in (each.text.text_hash, each.quick_hash)
-        }
-        needed.update(one for each in self.nodes for one in each.passages or ())
         return {
-            each: text
-            for each, text in self.missing.items()
-            if each in needed and each not in vectors
+            each: text for each, text in self.missing.items() if each not in vectors
         }
 
-    def finished(self, vectors: Mapping[bytes, bytes]) -> list[QueuedNode]:
+    def finished(self, vectors: Mapping[bytes, bytes]) -> list[int]:
         """Return the nodes that leave their stage with these additional vectors."""
         held = self.known | dict(vectors)
-        return [
-            each
-            for each in self.nodes
-            if _new_vector(each, held) is not None
-            and all(one in held for one in each.passages or ())
+        return [each.node for each in self.digests if _new_vector(each, held)] + [
+            node
+            for node, hashes in self.passages.items()
+            if all(each in held for each in hashes)
         ]
 
 
@@ -91,24 +73,7 @@ def first_stage(
     queued = embeddings.next_in_queue(
         connection, model, PAGE_TEXTS, newest=newest, after=after
     )
-    page = QueuePage()
-    for each in queued:
-        text = each.text or ""
-        if each.is_known or len(text.encode()) <= _SHORT_BYTES:
-            _add_full(connection, model, page, each)
-            page.nodes.append(QueuedNode(each))
-            continue
-        quick_hash = None
-        _add(connection, model, page, {each.text_hash: text}, page.optional)
-        # The vector of a former version serves better than a quick one.
-        if each.text_hash not in page.known and not embeddings.vector_of(
-            connection, model, each.node
-        ):
-            quick = beginning(text)
-            quick_hash = text_hash(quick)
-            _add(connection, model, page, {quick_hash: quick}, page.missing)
-        page.nodes.append(QueuedNode(each, may_wait=True, quick_hash=quick_hash))
-    return page
+    return _page_of_digests(connection, model, queued)
 
 
 def second_stage(
@@ -124,13 +89,9 @@ def second_stage(
     ).fetchall()
     page, read = QueuePage(), 0
     for (node,) in rows:
-        text = embeddings.read_text(connection, model, node)
         inputs = passages.model_inputs(connection, node)
-        hashes = [text_hash(each) for each in inputs]
-        _add_full(connection, model, page, text)
-        texts = dict(zip(hashes, inputs, strict=True))
-        _add(connection, model, page, texts, page.missing)
-        page.nodes.append(QueuedNode(text, passages=hashes))
+        hashes = page.passages[node] = [text_hash(each) for each in inputs]
+        _add(connection, [model], page, dict(zip(hashes, inputs, strict=True)))
         read += len(hashes)
         if len(page.missing) >= PAGE_TEXTS or read >= _PAGE_PASSAGES:
             break
@@ -139,14 +100,15 @@ def second_stage(
 
 
 def page_of(connection: apsw.Connection, model: int, nodes: Sequence[int]) -> QueuePage:
-    """Return the next work for these nodes, without quick vectors."""
-    page = QueuePage()
-    for node in nodes:
-        if _is_in_first_stage(connection, node):
-            text = embeddings.read_text(connection, model, node)
-            _add_full(connection, model, page, text)
-            page.nodes.append(QueuedNode(text))
-    return page if page.nodes else second_stage(connection, model, nodes)
+    """Return the next work for these nodes."""
+    queued = [
+        embeddings.read_text(connection, model, node)
+        for node in nodes
+        if _is_in_first_stage(connection, node)
+    ]
+    if queued:
+        return _page_of_digests(connection, model, queued)
+    return second_stage(connection, model, nodes)
 
 
 def store_page(
@@ -161,61 +123,59 @@ def store_page(
     has changed since the page was read, because its former text may have been erased.
     """
     held = page.known | dict(vectors)
-    nodes = [
-        each
-        for each in page.nodes
-        if each.passages is None or not _is_in_first_stage(connection, each.text.node)
-    ]
-    made = {each.text.node: new for each in nodes if (new := _new_vector(each, held))}
-    gone, kept = embeddings.store_vectors(connection, model, [*made.values()])
+    made = [new for each in page.digests if (new := _new_vector(each, held))]
+    gone, kept = embeddings.store_vectors(connection, model, made)
     bodies = {
-        each.text.node: each.passages for each in nodes if each.passages is not None
+        node: hashes
+        for node, hashes in page.passages.items()
+        if not _is_in_first_stage(connection, node)
     }
     change = passages.store_passages(connection, model, bodies, held)
     connection.executemany(
         "DELETE FROM passage_queue WHERE node = ?",
-        [
-            (node,)
-            for node, hashes in bodies.items()
-            if node in made and all(each in held for each in hashes)
-        ],
+        [(node,) for node in page.finished(vectors) if node in bodies],
     )
     return StoredPage(gone, kept, change)
 
 
-def _new_vector(queued: QueuedNode, held: Mapping[bytes, bytes]) -> NewVector | None:
+def _new_vector(node: UnembeddedNode, held: Mapping[bytes, bytes]) -> NewVector | None:
     """Return what to store for a node, None if the vector that it needs is missing."""
-    node, full = queued.text.node, queued.text.text_hash
-    if queued.text.is_known or queued.text.text is None:
-        return NewVector(node, full, None)
-    if full in held:
-        return NewVector(node, full, held[full])
-    if queued.quick_hash is None:
-        return NewVector(node, full, None) if queued.may_wait else None
-    if queued.quick_hash in held:
-        return NewVector(node, full, held[queued.quick_hash], queued.quick_hash)
+    if node.is_known or node.text is None:
+        return NewVector(node.node, node.text_hash, None)
+    if node.text_hash in held:
+        return NewVector(node.node, node.text_hash, held[node.text_hash])
     return None
 
 
-def _add_full(
-    connection: apsw.Connection, model: int, page: QueuePage, node: UnembeddedNode
-) -> None:
-    if node.text is not None and not node.is_known:
-        _add(connection, model, page, {node.text_hash: node.text}, page.missing)
+def _page_of_digests(
+    connection: apsw.Connection, model: int, nodes: list[UnembeddedNode]
+) -> QueuePage:
+    page = QueuePage(digests=nodes)
+    texts = {
+        e.text_hash: e.text for e in nodes if e.text is not None and not e.is_known
+    }
+    # A label has the same vector in all kinds, so an upgrade does not embed it again.
+    tags = {each.number: each.tag for each in embeddings.stored_models(connection)}
+    _add(connection, [e for e in tags if tags[e] == tags.get(model)], page, texts)
+    return page
 
 
 def _add(
     connection: apsw.Connection,
-    model: int,
+    models: Sequence[int],
     page: QueuePage,
     texts: Mapping[bytes, str],
-    unknown: dict[bytes, str],
 ) -> None:
-    """Add the stored vectors of texts to a page, and the other texts to `unknown`."""
+    """Add the stored vectors of texts to a page, and the other texts as missing."""
     page.known |= {each: NO_VECTOR for each, text in texts.items() if not text.strip()}
-    new = [each for each in texts if each not in page.known and each not in unknown]
-    page.known |= known_vectors(connection, model, new)
-    unknown |= {each: texts[each] for each in new if each not in page.known}
+    new = [
+        each for each in texts if each not in page.known and each not in page.missing
+    ]
+    for model in models:
+        page.known |= known_vectors(
+            connection, model, new, of_passages=bool(page.passages)
+        )
+    page.missing |= {each: texts[each] for each in new if each not in page.known}
 
 
 def _is_in_first_stage(connection: apsw.Connection, node: int) -> bool:

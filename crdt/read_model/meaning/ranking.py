@@ -17,7 +17,8 @@ from crdt.graph.scope import NodeScope
 from crdt.index.graph_index import VISIBLE
 from crdt.index.passage_index import PLACE_BITS
 from crdt.read_model.meaning.passages import MODEL_SHIFT
-from crdt.read_model.node_lists import scope_conditions
+from crdt.read_model.meaning.resonance import DIGITS
+from crdt.read_model.node_lists import ChosenNodes, scope_conditions
 
 FEW_VECTORS: Final = 2_000
 """So many are all ranked. Of more, the signs choose candidates."""
@@ -25,8 +26,6 @@ _MOST_CANDIDATES: Final = 10_000
 CANDIDATES: Final = 400
 CANDIDATE_DIVISOR: Final = 1_000
 """The signs choose `CANDIDATES` at first, or one in so many vectors if that is more."""
-_DIGITS: Final = 6
-"""sqlite-vec computes with 32 bits; further digits of a resonance would be noise."""
 _DISTANCE: Final = "ifnull(vec_distance_cosine(vec_int8(v.vector), vec_int8(?)), 1.0)"
 """A vector of zeros has no direction: it is near nothing."""
 
@@ -99,21 +98,23 @@ def nearest_vectors(
     count = max(CANDIDATES, total // CANDIDATE_DIVISOR, 4 * limit)
     enough = count // 2  # among fewer, the signs would miss some of the nearest
     while count <= min(total, _MOST_CANDIDATES):
-        found = rank_vectors(connection, table, query, candidates(count))
+        found = _ranked(connection, table, query, candidates(count), count)
         if len(found) >= limit and sum(each.compared for each in found) >= enough:
             return found[:limit]
         count *= 4
     return _ranked(connection, table, query, "nodes", limit)
 
 
-def rank_vectors(
+def rank_nodes(
     connection: apsw.Connection,
     table: VectorTable,
     query: VectorQuery,
-    numbers: Sequence[int],
-) -> list[RankedVector]:
-    """Return the nearest of these vectors for each node that may be found."""
-    return _ranked(connection, table, query, numbers, len(numbers))
+    nodes: Sequence[int],
+) -> dict[int, RankedVector]:
+    """Return the nearest vector of each of these nodes that has any, by node."""
+    among = VectorQuery(query.vector, query.model, [ChosenNodes(numbers=nodes)])
+    found = _ranked(connection, table, among, "nodes", len(nodes))
+    return {each.number >> table.place_bits: each for each in found}
 
 
 def _ranked(
@@ -153,6 +154,6 @@ def _ranked(
         (query.vector, *chosen, query.without, *names, limit),
     ).fetchall()
     return [
-        RankedVector(number, round(max(0.0, 1.0 - distance), _DIGITS), compared)
+        RankedVector(number, round(max(0.0, 1.0 - distance), DIGITS), compared)
         for number, distance, compared in found
     ]

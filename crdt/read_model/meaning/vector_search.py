@@ -13,15 +13,21 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.graph.records import Node
+from crdt.graph.origin import origin_of
+from crdt.graph.records import MINOR_TYPES, Node
 from crdt.graph.scope import NodeScope
 from crdt.index.clusters import find_clusters
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.passage_index import PLACE_BITS, PassageIndex
-from crdt.index.quantised_vectors import from_bytes
+from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.index.sign_index import SignIndex
-from crdt.read_model.meaning import embeddings, passages, queue_pages
-from crdt.read_model.meaning.embeddings import Backlog, NewVector, StoredModel
+from crdt.read_model.meaning import embeddings, passages, queue_pages, resonance
+from crdt.read_model.meaning.embeddings import (
+    Backlog,
+    NewVector,
+    StoredModel,
+    VectorKind,
+)
 from crdt.read_model.meaning.known_vectors import known_vectors
 from crdt.read_model.meaning.passages import Passage, PassageChange
 from crdt.read_model.meaning.queue_pages import QueuePage, StoredPage
@@ -33,7 +39,7 @@ from crdt.read_model.meaning.ranking import (
     VectorTable,
     load_extension,
     nearest_vectors,
-    rank_vectors,
+    rank_nodes,
 )
 from crdt.read_model.rows import absent_node, read_node
 from crdt.store.database import Database, StoreReader, store_errors
@@ -41,8 +47,12 @@ from crdt.store.database import Database, StoreReader, store_errors
 MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""
 _READ_AT_ONCE: Final = 10_000
+_MORE_CANDIDATES: Final = 20
+"""A note may be among the nearest, though neither its digest nor a passage is."""
 
 _Loaded: TypeAlias = tuple[SignIndex, PassageIndex, StoredModel]
+_Ranked: TypeAlias = dict[int, RankedVector]
+"""By the number of the node."""
 
 
 class SimilarNode(msgspec.Struct, frozen=True):
@@ -50,9 +60,8 @@ class SimilarNode(msgspec.Struct, frozen=True):
 
     node: Node
     resonance: float
-    """That of the label, or of the passage if it is nearer."""
     passage: int | None
-    """The number of the passage that is nearer than the label."""
+    """The number of the passage that raises the resonance above that of the digest."""
 
 
 class VectorSearch(StoreReader):
@@ -85,7 +94,7 @@ class VectorSearch(StoreReader):
             )
 
     def second_stage(self, model: int) -> QueuePage:
-        """Return recent nodes that wait for their full vectors and passages."""
+        """Return recent nodes that wait for the vectors of their passages."""
         with store_errors():
             return queue_pages.second_stage(self._connection, model)
 
@@ -96,11 +105,11 @@ class VectorSearch(StoreReader):
             return queue_pages.page_of(self._connection, model, nodes)
 
     def vectors_by_hash(self, tag: bytes, hashes: Sequence[bytes]) -> list[bytes]:
-        """Return the stored vector of a model for each hash; empty if there is none."""
+        """Return a node's vector for each hash, by a sharing tag; empty if none."""
         found: dict[bytes, bytes] = {}
         with store_errors():
             for model in embeddings.stored_models(self._connection):
-                if model.tag == tag:
+                if model.sharing_tag == tag:
                     found = known_vectors(self._connection, model.number, hashes)
         return [found.get(each, embeddings.NO_VECTOR) for each in hashes]
 
@@ -182,18 +191,11 @@ class VectorSearch(StoreReader):
         ]
 
     def find(self, query: VectorQuery, limit: int) -> list[SimilarNode]:
-        """Return the nodes with the nearest labels or passages, best first."""
-        best: dict[int, tuple[float, int | None]] = {
-            each.number: (each.resonance, None)
-            for each in self._nearest(LABELS, query, limit)
-        }
-        for each in self._nearest(PASSAGES, query, limit):
-            known = best.get(each.number >> PLACE_BITS)
-            if known is None or known[0] < each.resonance:
-                best[each.number >> PLACE_BITS] = each.resonance, each.number
+        """Return the nodes that are nearest by digest and passages, best first."""
+        best = self._resonances(query, *self._candidates(query, limit))
         return [
             SimilarNode(node, *best[number])
-            for number in sorted(best, key=lambda number: -best[number][0])[:limit]
+            for number in sorted(best, key=lambda e: (-best[e][0], e))[:limit]
             for node in self._present(number, query.scopes)
         ]
 
@@ -216,7 +218,8 @@ class VectorSearch(StoreReader):
     ) -> list[tuple[Node, float]] | None:
         """Return the nodes nearest in meaning to a visible node, with their resonance.
 
-        None if the node has not been embedded yet. Raises `NotFoundError`.
+        Notes without text come last. None if the node has not been embedded yet.
+        Raises `NotFoundError`.
         """
         number = self._index.keys.number(key)
         if self._index.states[number] != VISIBLE:
@@ -225,11 +228,28 @@ class VectorSearch(StoreReader):
         if model is None:
             return None
         with store_errors():
-            query = embeddings.vector_of(self._connection, model.number, number)
-        if not query:
-            return None if query is None else []
-        found = self.nearest(VectorQuery(query, model.number, scopes, number), limit)
-        return [(node, near) for node, near in found if near >= threshold]
+            own = embeddings.vector_of(self._connection, model.number, number)
+        if not own:
+            return None if own is None else []
+        whole = self._whole_notes(model, [number]).get(number)
+        if whole is None:
+            return None
+        query = VectorQuery(
+            quantise(whole[None]).tobytes(), model.number, scopes, number
+        )
+        by_digest, by_passage = self._candidates(query, limit)
+        others = self._whole_notes(model, [*by_digest.keys() | by_passage.keys()])
+        near = {e: resonance.between_notes(whole, other) for e, other in others.items()}
+        written: list[tuple[Node, float]] = []
+        blank: list[tuple[Node, float]] = []
+        for each in sorted(near, key=lambda each: (-near[each], each)):
+            if near[each] < threshold or len(written) == limit:
+                break
+            for node in self._present(each, scopes):
+                (blank if self._is_blank(each, node) else written).append(
+                    (node, near[each])
+                )
+        return (written + blank)[:limit]
 
     def regions(self) -> list[tuple[list[Node], list[str]]] | None:
         """Return (central nodes, keys of all nodes) of each cluster, the largest first.
@@ -260,8 +280,65 @@ class VectorSearch(StoreReader):
         """Return the resonance of each of these nodes that has a vector, by key."""
         numbers = {self._index.keys.number(key): key for key in keys}
         with store_errors():
-            found = rank_vectors(self._connection, LABELS, query, [*numbers])
-        return {numbers[each.number]: each.resonance for each in found}
+            by_digest = rank_nodes(self._connection, LABELS, query, [*numbers])
+        found = self._resonances(query, by_digest, {})
+        return {numbers[number]: near for number, (near, _) in found.items()}
+
+    def _candidates(self, query: VectorQuery, limit: int) -> tuple[_Ranked, _Ranked]:
+        """Return the nodes with the nearest digests, and with the nearest passages."""
+        more = limit + _MORE_CANDIDATES
+        return (
+            {each.number: each for each in self._nearest(LABELS, query, more)},
+            {e.number >> PLACE_BITS: e for e in self._nearest(PASSAGES, query, more)},
+        )
+
+    def _resonances(
+        self, query: VectorQuery, by_digest: _Ranked, by_passage: _Ranked
+    ) -> dict[int, tuple[float, int | None]]:
+        """Return (resonance, deciding passage) of the nodes in either ranking."""
+        model = self._loaded()[1]
+        is_static = model is not None and model.kind is VectorKind.STATIC
+        combine = resonance.with_static_passage if is_static else max
+        nodes = by_digest.keys() | by_passage.keys()
+        with store_errors():
+            digests, best_passages = (
+                known
+                | rank_nodes(self._connection, table, query, [*nodes - known.keys()])
+                for table, known in ((LABELS, by_digest), (PASSAGES, by_passage))
+            )
+        found: dict[int, tuple[float, int | None]] = {}
+        for node in nodes:
+            digest = digests[node].resonance if node in digests else 0.0
+            found[node] = digest, None
+            if passage := best_passages.get(node):
+                near = combine(digest, passage.resonance)
+                found[node] = near, passage.number if near > digest else None
+        return found
+
+    def _whole_notes(
+        self, model: StoredModel, nodes: Sequence[int]
+    ) -> dict[int, resonance.Direction]:
+        """Return one vector of digest and passages for each node that has a vector."""
+        with store_errors():
+            numbers, content = embeddings.vectors_of(
+                self._connection, model.number, nodes
+            )
+            parts = {}
+            if model.kind is VectorKind.STATIC:
+                parts = passages.passage_vectors(self._connection, model.number, nodes)
+        return {
+            number: resonance.whole_note(digest.tobytes(), *parts.get(number, (0, b"")))
+            for number, digest in zip(
+                numbers, from_bytes(content, len(numbers)), strict=True
+            )
+        }
+
+    def _is_blank(self, number: int, node: Node) -> bool:
+        """Whether a node is a tag, a placeholder or a file, and has no prose."""
+        if node.type not in MINOR_TYPES and origin_of(node) is None:
+            return False
+        with store_errors():
+            return embeddings.text_of(self._connection, number) == node.label
 
     def _nearest(
         self, table: VectorTable, query: VectorQuery, limit: int

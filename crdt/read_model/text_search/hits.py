@@ -104,9 +104,7 @@ class Search:
         is_strict = len(self._words) == 1 or (all_words and not self._lists_all)
         self._sufficient = [] if is_strict else content_words(self._words, forms)
         """A node with one of these is a partial match."""
-        self._scorer = Scorer(
-            text, self._words, index.states.count(VISIBLE), similarity.weight
-        )
+        self._scorer = Scorer(text, self._words, index.states.count(VISIBLE))
         self._every = " AND ".join(word.expression for word in self._words)
         self._required = ""
         """With operators, a hit by words has all those outside of them."""
@@ -127,7 +125,12 @@ class Search:
 
         def order(each: _Candidate) -> tuple[float, ...]:
             energy = self._index.atp(each.number, now_ms)
-            return each.relevance.tier, each.relevance.score, energy, each.number
+            return (
+                each.relevance.tier,
+                each.relevance.score(weight),
+                energy,
+                each.number,
+            )
 
         similarity = self._similarity
         close = [
@@ -136,13 +139,17 @@ class Search:
             if resonance >= similarity.threshold
         ]
         ranked = self._scored([*dict.fromkeys([*self._by_words(), *close])])
+        weight = similarity.weight
+        if similarity.resonances:
+            weight = self._scorer.raised_weight(weight, (e.relevance for e in ranked))
         ranked.sort(key=order, reverse=True)
         for each in ranked[:_READ_FOR_HEADINGS]:
             if each.relevance.has_all_words and each.found.body:
                 self._scorer.add_headings(each.relevance, self._body(each))
         ranked.sort(key=order, reverse=True)
         shown = [
-            (each, _score(each.relevance)) for each in ranked[page.start : page.stop]
+            (each, _score(each.relevance, weight))
+            for each in ranked[page.start : page.stop]
         ]
         if len(ranked) < page.stop:
             numbers = [
@@ -261,5 +268,6 @@ class Search:
         return file_excerpt(chunk.text, offset - chunk.first_term, matcher, chunk.page)
 
 
-def _score(relevance: Relevance) -> float:
-    return max(LEAST_SCORE, (relevance.tier + min(1.0, relevance.score)) / len(Tier))
+def _score(relevance: Relevance, weight: float) -> float:
+    score = min(1.0, relevance.score(weight))
+    return max(LEAST_SCORE, (relevance.tier + score) / len(Tier))

@@ -41,6 +41,8 @@ _SAME_SPELLING: Final = 0.02
 _AMONG_NOTES: Final = 0.45
 _AMONG_LABELS: Final = 0.85
 """The weight of meaning. A vector tells more of one sentence than of a long note."""
+_WHEN_REWORDED: Final = 0.65
+"""Its least weight if no node has the query as it was typed."""
 _ATTACHMENT_TEXT: Final = 0.7
 _ATTACHMENT_NAME: Final = 0.3
 _EXCERPT_TERMS: Final = 20
@@ -80,11 +82,17 @@ class Relevance(msgspec.Struct):
     """How well a node matches."""
 
     tier: Tier
-    score: float
-    """Between 0 and about 1."""
+    words: float
+    """The score by words, between 0 and about 1."""
+    meaning: float
+    """The score by meaning, between 0 and 1."""
     coverage: float
     """The share of the words that it has, weighted by their IDF."""
     has_all_words: bool
+
+    def score(self, weight: float) -> float:
+        """Return both scores combined; `weight` is that of meaning."""
+        return (1 - weight) * self.words + weight * self.meaning
 
 
 def meaning_weight(nearest: Iterable[Node]) -> float:
@@ -97,15 +105,12 @@ def meaning_weight(nearest: Iterable[Node]) -> float:
 class Scorer:
     """Scores nodes for one query."""
 
-    def __init__(
-        self, text: str, words: Sequence[QueryWord], nodes: int, meaning: float
-    ) -> None:
-        """`nodes` is the size of the graph; for `meaning`, see `meaning_weight`."""
+    def __init__(self, text: str, words: Sequence[QueryWord], nodes: int) -> None:
+        """`nodes` is the size of the graph."""
         self.typed: Final = tuple(term for word in typed_words(text) for term in word)
         self.matcher: Final = Matcher(words)
         self._text = _folded(text)
         self._words = words
-        self._meaning = meaning
         repeats = Counter(word.variants[0] for word in words)
         idfs = [_idf(word, nodes) / repeats[word.variants[0]] for word in words]
         self._weights = [each / (sum(idfs) or 1) for each in idfs]
@@ -131,15 +136,25 @@ class Scorer:
                 in_names[word] = max(in_names.get(word, 0), frequency)
         words = self._bm25(found, in_names, present) + _WHOLE_NAME * whole_name
         words += _SAME_SPELLING * (self._text in _folded(node.label))
-        score = (1 - self._meaning) * words + self._meaning * resonance
         if node.type == "file":
-            score *= _ATTACHMENT_TEXT if found.body else _ATTACHMENT_NAME
+            factor = _ATTACHMENT_TEXT if found.body else _ATTACHMENT_NAME
+            words, resonance = factor * words, factor * resonance
             tier = tier if tier >= Tier.TITLE else Tier.OTHER
         elif node.type in {"placeholder", "tag"}:
             tier = Tier.TAG_OR_PLACEHOLDER
         if node.type != "placeholder" and _folded(node.key) == self._text:
             tier = max(tier, Tier.KEY)
-        return Relevance(tier, score, sum(self._weights[e] for e in present), has_all)
+        coverage = sum(self._weights[each] for each in present)
+        return Relevance(tier, words, resonance, coverage, has_all)
+
+    def raised_weight(self, weight: float, hits: Iterable[Relevance]) -> float:
+        """Return the weight of meaning: more if no hit has the name or the phrase."""
+        is_one_word = len(self._words) == 1
+        is_literal = any(
+            each.tier >= Tier.PHRASE or (is_one_word and each.has_all_words)
+            for each in hits
+        )
+        return weight if is_literal else max(weight, _WHEN_REWORDED)
 
     def add_headings(self, relevance: Relevance, body: str) -> None:
         """Raise a note that has the query as a heading, or as an alias of Logseq."""
@@ -153,7 +168,7 @@ class Scorer:
         if relevance.tier >= Tier.PHRASE and self.typed in map(
             _terms, _HEADING_LINE.findall(body)
         ):
-            relevance.score += (1 - self._meaning) * _HEADING
+            relevance.words += _HEADING
 
     def best_offset(self, column: ColumnMatches) -> int:
         """Return the offset of the phrase, or else of the densest run of matches."""

@@ -1,7 +1,7 @@
 """Routes that search nodes, compare their meaning, and detect changes of activity."""
 
 from collections.abc import Sequence
-from functools import partial
+from functools import cache, partial
 from typing import Final, Literal, TypeAlias
 
 from aiohttp import web
@@ -11,6 +11,7 @@ from consensus.errors import EmbeddingError, NoModelError
 from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
 from crdt.errors import InvalidError
+from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
@@ -47,6 +48,11 @@ _Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
 """Some hits, and whether more follow."""
 _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""
+_LEAST_RELATED: Final = 0.2
+_LEAST_MATCHING: Final = 0.5
+"""The default thresholds for related nodes, and for the posts of a circle."""
+_SPARE_RELATED: Final = 20
+"""So many more related nodes are read, to take the places of templates."""
 _WEAK_MATCH: Final = 0.5
 """With a smaller share of the words, a hit by meaning shows its passage instead."""
 
@@ -109,25 +115,47 @@ async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
     phones=True,
 )
 async def get_resonant(call: ScopedCall, query: shapes.ResonantQuery) -> web.Response:
-    """Return the nodes closest in meaning to a node, the closest first."""
+    """Return the nodes closest in meaning to a node, the closest first.
+
+    Notes without text, templates and excluded files come last.
+    """
     if query.circle is not None:
         return json_response(await _resonant_posts(call, query))
+    least = _LEAST_RELATED if query.threshold is None else query.threshold
     found = list[tuple[Node, float]]()
     for ranked in await ranking_groups(call.service):
         if len(found) < query.limit:
-            found += await call.service.meaning.resonant(
+            near = await call.service.meaning.resonant(
                 call.path["key"],
-                query.limit - len(found),
-                query.threshold,
+                query.limit - len(found) + _SPARE_RELATED,
+                least,
                 NodeScope.of(network=query.network),
                 *ranked,
             )
+            found += _templates_last(call, near)[: query.limit - len(found)]
     shown = documents(call, [node for node, _ in found])
     items = [
         shapes.Resonance(each, near)
         for each, (_, near) in zip(shown, found, strict=True)
     ]
     return json_response(shapes.ResonanceList(items, None))
+
+
+def _templates_last(
+    call: ScopedCall, found: Sequence[tuple[Node, float]]
+) -> list[tuple[Node, float]]:
+    from daemon.notes.moving.places import NewFilePlaces  # these are slow to load
+    from daemon.notes.templates import template_name
+
+    settings_of = cache(NewFilePlaces(call.service.settings_view).vault)
+
+    def is_template(node: Node) -> bool:
+        origin = origin_of(node)
+        return origin is not None and bool(
+            template_name(origin.item, settings_of(origin.source).templates)
+        )
+
+    return sorted(found, key=lambda each: is_template(each[0]))
 
 
 async def _resonant_posts(
@@ -138,7 +166,8 @@ async def _resonant_posts(
     found = await note_matches(call, query.circle)
     if found.cause is not None and not found.items:
         raise NoModelError(found.cause)
-    posts = [each for each in found.items if each.score >= query.threshold]
+    least = _LEAST_MATCHING if query.threshold is None else query.threshold
+    posts = [each for each in found.items if each.score >= least]
     return shapes.ResonanceList([], None, posts[: query.limit], found.pending)
 
 
@@ -297,9 +326,13 @@ async def _by_meaning(
     scopes: Sequence[NodeScope],
     page: range,
 ) -> _Page:
-    nearest = await call.service.meaning.find(question, page.stop, *scopes)
+    nearest = await call.service.meaning.find(
+        question, max(page.stop, _NEAREST), *scopes
+    )
     least = _threshold(query, question)
-    found = [each for each in nearest if each.resonance >= least][page.start :]
+    found = [each for each in nearest if each.resonance >= least][
+        page.start : page.stop
+    ]
     similar = found[: len(page) - 1]
     passages = await _passages(call, question, similar)
     shown = documents(call, [each.node for each in similar])

@@ -377,9 +377,8 @@ def _plain(escaped: str) -> str:
 @click.option(
     "--threshold",
     type=Number(0, 1),
-    default=0.5,
-    show_default=True,
-    help="Minimum cosine similarity: 0 is unrelated, 1 is identical.",
+    help="Minimum cosine similarity: 0 is unrelated, 1 is identical. By default 0.2,"
+    " and 0.5 with --circle.",
 )
 @click.option(
     "--limit",
@@ -398,7 +397,7 @@ def resonant(
     session: Session,
     *,
     key: str,
-    threshold: float,
+    threshold: float | None,
     limit: int,
     circle: str | None = None,
 ) -> None:

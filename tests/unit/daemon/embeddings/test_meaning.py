@@ -155,10 +155,10 @@ async def desk(
             embedded: list[list[str]] = []
 
             class Recording(Embedder):
-                async def embed(self, texts, *, is_urgent=False):
+                async def embed(self, texts, *, is_urgent=False, **options):
                     if not is_urgent:
                         embedded.append([*texts])
-                    return await super().embed(texts, is_urgent=is_urgent)
+                    return await super().embed(texts, is_urgent=is_urgent, **options)
 
             def make_embedder(folder: Path) -> Embedder:
                 opened.append(folder)

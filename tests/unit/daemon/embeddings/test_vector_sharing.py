@@ -1,4 +1,4 @@
-"""Two devices embed each text once, and each goes on alone if it has to."""
+"""Two devices embed each digest once, and each goes on alone if it has to."""
 
 import asyncio
 from contextlib import asynccontextmanager
@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from crdt.graph.commands import PutBody, PutNode
+from crdt.read_model.meaning import queue_pages
 from daemon.embeddings import embedding_queue, vector_sharing
 from daemon.embeddings.vector_samples import FIRST_SAMPLES
 from tests.support.replicas.replicas import scratch_folder
@@ -19,9 +20,9 @@ from transport.space_sync.frames import (
 )
 
 A, B = b"a".ljust(16), b"b".ljust(16)
-NOTES = 60
-TEXTS = 5 * NOTES
-"""Each note has a quick vector, a full one and three passages."""
+NOTES = 200
+LONG = 5
+"""So many of the notes have three passages."""
 
 
 class Wire:
@@ -48,6 +49,8 @@ async def pair(monkeypatch, model_of_b="model", a_on_battery=bool):
     """Yield two connected devices, and the wire from the first to the second."""
     monkeypatch.setattr(embedding_queue, "POLL_SECONDS", 0.02)
     monkeypatch.setattr(embedding_queue, "QUIET_SECONDS", 0.02)
+    for module in (embedding_queue, queue_pages):
+        monkeypatch.setattr(module, "PAGE_TEXTS", NOTES // 10)
     there, back = Wire(A), Wire(B)
     with scratch_folder() as place:
         async with (
@@ -67,12 +70,14 @@ async def write_notes(device, order=iter):
     commands = []
     for n in order(range(NOTES)):
         body = "\n\n".join(f"w{n:02}x{part} " * 30 for part in range(3))
+        body = body if n < LONG else body[:30]
         commands += [PutNode(f"n{n}", f"note {n}"), PutBody(f"n{n}", body)]
     await device.owner.write_all(commands)
 
 
 def computed(device):
-    return sum(map(len, device.embedded))
+    """Count the digests that went through a device's model."""
+    return sum(e.startswith("note") for batch in device.embedded for e in batch)
 
 
 async def stored(device):
@@ -92,10 +97,10 @@ def hold_model(device, monkeypatch, after):
     """Stop a device's model after some texts; return the event that lets it go on."""
     go_on, embed = asyncio.Event(), device.meaning.embedder.embed
 
-    async def held(texts):
+    async def held(texts, **options):
         if computed(device) >= after:
             await go_on.wait()
-        return await embed(texts)
+        return await embed(texts, **options)
 
     monkeypatch.setattr(device.meaning.embedder, "embed", held)
     return go_on
@@ -106,19 +111,23 @@ async def follows(device):
 
 
 async def test_a_second_device_computes_only_a_sample(monkeypatch):
-    """Also if it gets the notes while the first is in the middle of its backlog."""
+    """Also if it gets the notes while the first is in the middle of its backlog.
+
+    Each device embeds the passages itself.
+    """
     async with pair(monkeypatch) as (a, b, _):
-        go_on = hold_model(a, monkeypatch, after=TEXTS // 2)
+        go_on = hold_model(a, monkeypatch, after=NOTES // 2)
         await write_notes(a)
-        await until(lambda: computed(a) >= TEXTS // 2)
+        await until(lambda: computed(a) >= NOTES // 2)
         await write_notes(b, reversed)
         await follows(b)
         go_on.set()
         await a.caught_up()
         await b.caught_up()
 
-        assert computed(a) == TEXTS
-        assert FIRST_SAMPLES <= computed(b) < TEXTS // 10
+        assert computed(a) == NOTES
+        assert FIRST_SAMPLES <= computed(b) < NOTES // 10
+        assert sum(map(len, b.embedded)) - computed(b) == 3 * LONG
         assert await stored(a) == await stored(b)
 
 
@@ -129,7 +138,7 @@ async def test_of_two_that_begin_together_one_computes(monkeypatch):
         await a.caught_up()
         await b.caught_up()
 
-        assert computed(a) + computed(b) < 1.3 * TEXTS
+        assert computed(a) + computed(b) < 1.3 * NOTES
         assert await stored(a) == await stored(b)
 
 
@@ -137,9 +146,9 @@ async def test_of_two_that_begin_together_one_computes(monkeypatch):
 async def test_a_device_goes_on_alone(how, monkeypatch):
     """Meanwhile, a note that is written there is searchable at once."""
     async with pair(monkeypatch) as (a, b, there):
-        hold_model(a, monkeypatch, after=NOTES)
+        hold_model(a, monkeypatch, after=NOTES // 5)
         await write_notes(a)
-        await until(lambda: computed(a) >= NOTES)
+        await until(lambda: computed(a) >= NOTES // 5)
         await write_notes(b)
         await follows(b)
         await b.put(bus="the bus is late")
@@ -161,29 +170,29 @@ async def test_a_device_goes_on_alone(how, monkeypatch):
 
 
 async def test_a_device_on_battery_takes_the_vectors_of_one_that_is_not(monkeypatch):
-    """It computes only the sample."""
+    """It computes only the sample. Its passages wait for mains power."""
     monkeypatch.setattr(embedding_queue, "LONG_BACKLOG", 0)
     async with pair(monkeypatch, a_on_battery=lambda: True) as (a, b, _):
         await write_notes(a)
         await until_answered(a.meaning.status, lambda s: s.waits_for == "power")
         await write_notes(b)
         await b.caught_up()
-        await a.caught_up()
+        await a.queued(LONG)
 
-        assert computed(a) < TEXTS // 10
+        assert computed(a) < NOTES // 10
 
 
 async def test_another_model_is_neither_asked_nor_awaited(monkeypatch):
     """Its vectors are of no use."""
     async with pair(monkeypatch, model_of_b="other") as (a, b, there):
-        hold_model(a, monkeypatch, after=NOTES)
+        hold_model(a, monkeypatch, after=NOTES // 5)
         sent = []
         there.alter = lambda frame: sent.append(frame) or frame
         await write_notes(a)
         await write_notes(b)
         await b.caught_up()
 
-        assert computed(b) == TEXTS
+        assert computed(b) == NOTES
         assert {type(each) for each in sent} == {EmbeddingState}
 
 

@@ -19,7 +19,7 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.read_model.meaning import embeddings
-from crdt.read_model.meaning.embeddings import NewVector, UnembeddedNode
+from crdt.read_model.meaning.embeddings import NewVector, UnembeddedNode, VectorKind
 from crdt.read_model.meaning.passages import PassageChange
 from crdt.read_model.meaning.queue_pages import StoredPage, store_page
 from crdt.read_model.meaning.ranking import VectorQuery
@@ -50,10 +50,10 @@ class Shelf:
     def do(self, *commands: AnyCommand) -> None:
         self.replica.apply(commands, START_MS)
 
-    def model(self, tag: bytes = TAG) -> int:
+    def model(self, tag: bytes = TAG, kind=VectorKind.DIGEST) -> int:
         """Make vectors by the model with a tag from now on."""
         added = self.replica.write_store(
-            lambda connection: embeddings.add_model(connection, tag, "folder")
+            lambda connection: embeddings.add_model(connection, tag, "folder", kind)
         )
         return added.number
 

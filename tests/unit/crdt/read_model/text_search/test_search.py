@@ -156,6 +156,15 @@ def test_meaning_adds_and_reorders_but_hides_nothing(home):
     ]
 
 
+def test_meaning_counts_more_if_no_note_has_the_query_as_typed(home):
+    """A note with the phrase, or with the only word, keeps the weight of words."""
+    write(home, words="spare copies, spare copies of keys", meaning="backup")
+    nearest = Similarity({"meaning": 0.6, "words": 0.2}, 0.35, 0.45)
+
+    for query, first in (("keys spare", "meaning"), ("spare", "words")):
+        assert keys(home, query, similarity=nearest)[0] == first
+
+
 def test_hidden_texts_change_no_result_of_a_scope(home):
     """Else a program could test whether other notes have a word."""
     home.write(PutNode("task", "Feed goats daily", "task"), PutNode("diary", "Diary"))

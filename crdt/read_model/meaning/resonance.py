@@ -1,0 +1,50 @@
+"""Combines the vectors of a note's digest and passages into one resonance.
+
+There is no I/O here. Rule: every resonance has the scale of the cosine of two labels,
+so that a threshold means the same for all nodes. docs/quality/search.md names the vault
+on which the numbers were tuned.
+"""
+
+from typing import Final
+
+import numpy as np
+import numpy.typing as npt
+
+from crdt.index.quantised_vectors import from_bytes
+
+DIGITS: Final = 6
+"""Cosines are computed with 32 bits; further digits of a resonance would be noise."""
+_DIGEST_SHARE: Final = 0.3
+_STATIC_SCALE: Final = 0.7
+"""With a static vector in it, a cosine is so much smaller than that of a label."""
+
+Direction = npt.NDArray[np.float32]
+
+
+def with_static_passage(digest: float, passage: float) -> float:
+    """Return a note's resonance, from the cosines of its digest and best passage."""
+    mixed = _DIGEST_SHARE * digest + (1 - _DIGEST_SHARE) * passage
+    return round(min(1.0, max(digest, mixed / _STATIC_SCALE)), DIGITS)
+
+
+def whole_note(digest: bytes, count: int = 0, passages: bytes = b"") -> Direction:
+    """Return the sum of a note's digest and its mean passage, with the length 1.
+
+    `passages` has `count` vectors, concatenated.
+    """
+    total = _unit(from_bytes(digest, 1).astype(np.float32))[0]
+    if count:
+        rows = _unit(from_bytes(passages, count).astype(np.float32))
+        total += _unit(rows.sum(axis=0))
+    return _unit(total)
+
+
+def between_notes(one: Direction, other: Direction) -> float:
+    """Return the resonance of two notes; see `whole_note`."""
+    return round(min(1.0, max(0.0, float(one @ other))), DIGITS)
+
+
+def _unit(vectors: Direction) -> Direction:
+    length = np.linalg.norm(vectors, axis=-1, keepdims=True)
+    unit: Direction = vectors / np.where(length > 0, length, np.float32(1))
+    return unit
