@@ -3,6 +3,7 @@
 Rules of this file:
 
 1. Each space runs in a task of its own. If it fails, it closes, and all else goes on.
+   After a fault of the disk, it is opened again.
 2. A folder gets the id as its name only when its store is complete and durable.
 3. Before a space closes, the requests that use it have ended.
 """
@@ -24,6 +25,7 @@ from typing import Final, Generic, TypeVar
 from crdt.errors import (
     ConflictError,
     DamagedError,
+    DiskFullError,
     FractalityError,
     NotFoundError,
     StoreError,
@@ -35,11 +37,14 @@ from daemon.core.home.space_folders import SPACES_NAME, space_folders
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 from transport.lifetime import RunningPart
+from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
 Served = TypeVar("Served")
 
 MAX_SPACES: Final = 32
+_FIRST_RETRY_SECONDS: Final = 5.0
+_LONGEST_RETRY_SECONDS: Final = 300.0
 _UNFINISHED: Final = "unfinished-"
 """Begins the name of a folder that is being made or deleted."""
 UNKNOWN_SPACE: Final = Message(
@@ -233,16 +238,27 @@ class SharedSpaces(RunningPart, Generic[Served]):
     ) -> None:
         space = self._spaces[folder.name] = SharedSpace[Served](folder)
         self._tasks[space.id] = asyncio.create_task(
-            _run(space, opening or self._open_space(folder))
+            self._keep_open(space, opening or self._open_space(folder))
         )
+
+    async def _keep_open(
+        self, space: SharedSpace[Served], opening: AbstractAsyncContextManager[Served]
+    ) -> None:
+        seconds = _FIRST_RETRY_SECONDS
+        while type(await _run(space, opening)) in (StoreError, DiskFullError):
+            if await wait_at_most(space.stop, seconds):
+                return
+            seconds = min(2 * seconds, _LONGEST_RETRY_SECONDS)
+            opening = self._open_space(space.folder)
 
 
 async def _run(
     space: SharedSpace[Served], opening: AbstractAsyncContextManager[Served]
-) -> None:
+) -> Exception | None:
+    """Keep a space open until it is stopped; return the error that ends it earlier."""
     try:
         async with opening as served:
-            space.served = served
+            space.served, space.cause = served, _STOPPED
             space.is_settled.set()
             try:
                 await space.stop.wait()
@@ -253,8 +269,10 @@ async def _run(
         error = _first(group)
         space.cause = _cause(error)
         logger.error("shared space %s was closed: %s", space.id, logged(error))  # noqa: TRY400  # no content
+        return error
     finally:
         space.is_settled.set()
+    return None
 
 
 def _cause(error: Exception) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from crdt.errors import StoreError
+from crdt.errors import DamagedError, DiskFullError, StoreError
 from daemon.spaces.spaces import SharedSpaces
 from transport.lifetime import run_with
 
@@ -53,3 +53,23 @@ async def test_a_fault_in_one_part_closes_only_its_space(
             pass
     assert BROKEN.upper() not in caplog.text
     assert {x.name for x in (tmp_path / "spaces").iterdir()} == {BROKEN, WHOLE}
+
+
+async def test_a_space_opens_once_its_disk_has_room(tmp_path, monkeypatch) -> None:
+    """A damaged one is not tried again."""
+    monkeypatch.setattr("daemon.spaces.spaces._FIRST_RETRY_SECONDS", 0)
+    errors = {BROKEN: [DamagedError("")], WHOLE: [StoreError(""), DiskFullError("")]}
+
+    @asynccontextmanager
+    async def opening(folder: Path):
+        if errors[folder.name]:
+            raise errors[folder.name].pop()
+        yield folder.name
+
+    for name in errors:
+        (tmp_path / "spaces" / name).mkdir(parents=True)
+    async with asyncio.timeout(60), SharedSpaces(tmp_path, b"", opening) as spaces:
+        while not spaces.opened:  # noqa: ASYNC110
+            await asyncio.sleep(0)
+
+        assert spaces.opened == [WHOLE]
