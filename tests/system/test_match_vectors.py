@@ -1,9 +1,13 @@
 """The vectors of matches outlast a restart, but not their texts."""
 
+from contextlib import closing
+
 import pytest
 
-from crdt.read_model.meaning.model_input import text_hash
+from crdt.read_model.meaning.model_input import digest, text_hash
+from crdt.store.database import DATABASE_NAME, connect
 from daemon.circles.publishing.note_excerpts import compared_text
+from daemon.core.home.setup import open_key
 from tests.support.daemons.circle import circle_of
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import QUIET
@@ -29,11 +33,18 @@ def compare(circle):
 def stored(circle, notes):
     """Return the titles of those notes of which any page of the store has a vector."""
     pages = all_in_home(circle.members[ME].home)[-1]
+    embedded = compared_text if notes is POSTS else digest
     return {
-        title
-        for title, text in notes.items()
-        if text_hash(compared_text(title, text)) in pages
+        title for title in notes if text_hash(embedded(title, notes[title])) in pages
     }
+
+
+def count_of_notes(circle):
+    """Return how many vectors of notes there are beside those of search."""
+    home = circle.members[ME].home
+    key = open_key(home, None, environment={}).key
+    with closing(connect(home / DATABASE_NAME, key, is_read_only=True)) as store:
+        return store.execute("SELECT count(*) FROM match_vector").get
 
 
 @pytest.fixture
@@ -47,7 +58,7 @@ def circle():
         for word in ("frames", "children"):
             wait_until(lambda word=word: api.get("/v1/search/posts", q=word)["items"])
         wait_until(lambda: compare(made) or stored(made, POSTS) == {*POSTS})
-        assert stored(made, NOTES) == {*NOTES}
+        assert count_of_notes(made) == 2 * len(NOTES)  # search has another model
         yield made
 
 
@@ -81,4 +92,4 @@ def test_vectors_go_with_a_withdrawn_post_and_with_the_circle(circle):
     wait_until(lambda: stored(circle, POSTS) == {"Paging"})
 
     assert circle.members[ME].api.request("DELETE", circle.route).status < 300
-    wait_until(lambda: not stored(circle, POSTS) and not stored(circle, NOTES))
+    wait_until(lambda: not stored(circle, POSTS) and not count_of_notes(circle))

@@ -1,7 +1,7 @@
 -- The vectors by which the notes of this person are matched with the posts of circles.
 -- See crdt.store.circles.match_vectors.
 
--- model: its tag. is_title: the vector is of the title alone, not of title and prose.
+-- model: its tag. is_title: the vector is of the title alone, not of the digest.
 CREATE TABLE match_vector (
     node INTEGER NOT NULL,
     model BLOB NOT NULL,

@@ -23,6 +23,7 @@ import msgspec
 
 from consensus.errors import EmbeddingError
 from consensus.views.matches import similar_posts
+from crdt.errors import StoreError
 from crdt.ids import CircleId, NodeKey
 from crdt.store.circles.match_vectors import ExcerptRowId, NoteTextId
 from daemon.circles.matching.comparison import (
@@ -176,13 +177,19 @@ class Matching:
 
     async def _embed(self, model: CircleModel, texts: Sequence[str]) -> list[bytes]:
         """Return the vectors of texts, once they are stored."""
-        vectors = await model.embed_approximately(texts)
-        made = dict(zip(texts, vectors, strict=True))
-        await self._of_models[model].stored.save(made)
+        of_notes = self._of_models[model].stored
+        try:
+            found = await of_notes.of_search(texts)  # search may have got there first
+        except StoreError:
+            found = {}
+        missing = [text for text in texts if text not in found]
+        vectors = await model.embed_approximately(missing) if missing else []
+        found |= zip(missing, vectors, strict=True)
+        await of_notes.save(found)
         for each in [*self._circles.values()]:
             if self._models.of(each.index.records.preset) is model:
-                await each.stored.save(made)
-        return vectors
+                await each.stored.save(found)
+        return [found[text] for text in texts]
 
     def _changed(self, *_: object) -> None:
         self._has_news.set()
@@ -190,8 +197,9 @@ class Matching:
     def _of(self, circle: Circle) -> _OfCircle:
         known = self._circles.get(circle.id)
         if known is None or known.index.records is not circle.records:
+            tag = self._models.of(circle.preset).tag
             known = self._circles[circle.id] = _OfCircle(
-                PostIndex(circle.records), vectors_of_posts(self._store, circle.id)
+                PostIndex(circle.records), vectors_of_posts(self._store, tag, circle.id)
             )
             circle.records.on_change(self._changed)
         return known

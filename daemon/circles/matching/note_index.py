@@ -14,16 +14,13 @@ from crdt.graph.energy import SETTINGS_TYPE
 from crdt.graph.records import MINOR_TYPES, OTHER_VERSION
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.meaning.model_input import digest
 from crdt.read_model.node_lists import RecentQuery
 from crdt.replica.results import Committed
 from crdt.store.circles.match_vectors import NoteTextId
 from daemon.circles.matching.saved_notes import SavedPosts, saved_posts
 from daemon.circles.publishing import asking_map, kept_nodes
-from daemon.circles.publishing.note_excerpts import (
-    compared_text,
-    excerpt_of,
-    says_nothing,
-)
+from daemon.circles.publishing.note_excerpts import says_nothing
 from daemon.core.writer.graph import Graph
 
 MOST_NOTES: Final = 20_000
@@ -46,7 +43,7 @@ class IndexedNote(msgspec.Struct, frozen=True):
     key: NodeKey
     title: str
     compared: str
-    """Empty if it has no prose."""
+    """Its digest, which search embeds too; empty if it has no prose."""
     is_named: bool
     saved: SavedPosts | None = None
     """Set if it was saved from a circle. It would match every post that it quotes."""
@@ -60,11 +57,10 @@ class IndexedNote(msgspec.Struct, frozen=True):
         }
 
 
-def indexed_note(key: NodeKey, title: str, body: str) -> IndexedNote:
+def indexed_note(key: NodeKey, label: str, body: str) -> IndexedNote:
     """Return what is compared of a note."""
-    title = " ".join(title[:MAX_TEXT_BYTES].split())
-    prose = excerpt_of(body, 2 * MAX_TEXT_BYTES)
-    compared = prose and compared_text(title, prose)
+    title, text = " ".join(label[:MAX_TEXT_BYTES].split()), digest(label, body)
+    compared = "" if text == label else text
     return IndexedNote(key, title, compared, not says_nothing(title), saved_posts(body))
 
 

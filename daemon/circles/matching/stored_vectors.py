@@ -1,18 +1,23 @@
 """Keeps the stored vectors of matches in step with the texts that are compared.
 
-Rule: a vector is written only if the store still has its text in that transaction.
-Else a vector that was being computed during an erasure would outlast its text.
+Rules of this file:
+
+1. A vector is written only if the store still has its text in that transaction. Else a
+   vector that was being computed during an erasure would outlast its text.
+2. A vector that search has by the same model is taken from there, and not stored again.
 """
 
 import asyncio
 import logging
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Final, Generic, TypeVar
 
 from crdt.errors import StoreError
 from crdt.ids import CircleId, NodeKey
+from crdt.read_model.meaning.embeddings import stored_models
+from crdt.read_model.meaning.known_vectors import known_vectors
 from crdt.read_model.meaning.model_input import text_hash
 from crdt.store.bodies import load_body
 from crdt.store.circles import match_vectors
@@ -26,7 +31,7 @@ logger = logging.getLogger(__name__)
 TextId = TypeVar("TextId", bound=Hashable)
 
 _AT_ONCE: Final = 100
-"""So many vectors are written in one transaction; other writes run in between."""
+"""So many vectors are written or looked up at once; other work runs in between."""
 
 
 class StoredVectors(Generic[TextId]):
@@ -35,10 +40,12 @@ class StoredVectors(Generic[TextId]):
     def __init__(
         self,
         store: CircleStore,
+        model: bytes,
         read: Callable[[Connection], Mapping[TextId, HashedVector]],
         write: Callable[[Connection, Mapping[TextId, HashedVector | None]], None],
     ) -> None:
         self._store = store
+        self._model = model
         self._read = read
         self._write = write
         self._texts: Mapping[TextId, str] | None = None
@@ -48,11 +55,12 @@ class StoredVectors(Generic[TextId]):
     async def follow(self, texts: Mapping[TextId, str], vectors: TextVectors) -> None:
         """Replace the texts, and delete the stored vectors of former ones.
 
-        The first call adds the stored vectors to `vectors`. A new text whose vector is
-        already among them is saved at once.
+        Adds to `vectors` those that the store has. A new text whose vector is already
+        among them is saved at once.
         """
         texts = {name: text for name, text in texts.items() if text}
-        if (former := self._texts) is None:
+        former = self._texts or {}
+        if self._texts is None:
             stored = await self._store.read(self._read)
             former, found = await asyncio.to_thread(_recognised, stored, texts)
             vectors.add(found)
@@ -63,11 +71,22 @@ class StoredVectors(Generic[TextId]):
                 names.discard(name)
                 if not names:
                     del self._unsaved[former[name]]
-        for name, text in texts.items():
-            if former.get(name) != text:
-                self._unsaved[text].add(name)
+        new = {name: text for name, text in texts.items() if former.get(name) != text}
+        for name, text in new.items():
+            self._unsaved[text].add(name)
+        vectors.add(await self.of_search([*new.values()]))
         await self._put(dict.fromkeys(gone))
         await self.save({text: vectors.get(text) for text in self._unsaved})
+
+    async def of_search(self, texts: Sequence[str]) -> dict[str, bytes]:
+        """Return the vectors that search has of some texts, which are not saved."""
+        found: dict[str, bytes] = {}
+        for start in range(0, len(texts), _AT_ONCE):
+            some = texts[start : start + _AT_ONCE]
+            found |= await self._store.read(partial(_of_search, self._model, some))
+        for text in found:
+            self._unsaved.pop(text, None)
+        return found
 
     async def save(self, vectors: Mapping[str, bytes]) -> None:
         """Store the vectors of those texts that are followed and have none yet."""
@@ -115,11 +134,11 @@ def vectors_of_notes(store: CircleStore, model: bytes) -> StoredVectors[NoteText
         match_vectors.write_note_vectors(connection, model, current)
 
     read = partial(match_vectors.read_note_vectors, model=model)
-    return StoredVectors(store, read, write)
+    return StoredVectors(store, model, read, write)
 
 
 def vectors_of_posts(
-    store: CircleStore, circle: CircleId
+    store: CircleStore, model: bytes, circle: CircleId
 ) -> StoredVectors[ExcerptRowId]:
     """Return the stored vectors of the excerpts of a circle."""
 
@@ -129,7 +148,18 @@ def vectors_of_posts(
         match_vectors.write_excerpt_vectors(connection, circle, vectors)
 
     read = partial(match_vectors.read_excerpt_vectors, circle=circle)
-    return StoredVectors(store, read, write)
+    return StoredVectors(store, model, read, write)
+
+
+def _of_search(
+    model: bytes, texts: Iterable[str], connection: Connection
+) -> dict[str, bytes]:
+    by_hash = {text_hash(text): text for text in texts}
+    found: dict[bytes, bytes] = {}
+    for each in stored_models(connection):
+        if each.tag == model:
+            found |= known_vectors(connection, each.number, by_hash, of_passages=False)
+    return {by_hash[hashed]: vector for hashed, vector in found.items() if vector}
 
 
 def _recognised(

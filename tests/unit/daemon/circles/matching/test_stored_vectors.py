@@ -4,6 +4,7 @@ import pytest
 
 from crdt.errors import StoreError
 from crdt.graph.commands import PutBody, PutNode
+from crdt.read_model.meaning import embeddings
 from crdt.store.circles.circles import (
     CircleMembershipState,
     StoredCircle,
@@ -86,6 +87,27 @@ async def test_a_start_finds_unchanged_texts_of_its_own_model(store):
 
     assert (memory.get("Tea"), of_other_model.get("Tea")) == (b"Tea", b"")
     assert store.vectors() == {("a", "Tea"), ("b", "Tea")}
+
+
+@pytest.mark.parametrize("model_of_search", [MODEL, b"other..."])
+async def test_search_lends_its_vectors_of_the_same_model(store, model_of_search):
+    """They are not stored a second time."""
+    texts = store.put("a", "Tea", "It is green.")
+    _, digest = texts.values()
+
+    def embed(connection):
+        model = embeddings.add_model(connection, model_of_search, "folder").number
+        (node,) = embeddings.next_in_queue(connection, model, 1)
+        made = embeddings.NewVector(node.node, node.text_hash, b"of search")
+        embeddings.store_vectors(connection, model, [made])
+
+    store.replica.write_store(embed)
+    stored, memory = await started(store, texts)
+    await stored.save(embedded(texts))
+
+    is_same = model_of_search == MODEL
+    assert memory.get(digest) == (b"of search" if is_same else b"")
+    assert (("a", digest) not in store.vectors()) == is_same
 
 
 async def test_a_text_that_went_while_it_was_embedded_gets_no_vector(store):
