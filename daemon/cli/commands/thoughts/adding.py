@@ -1,6 +1,7 @@
 """The command that adds a thought, with its tags and links."""
 
 import json
+import re
 import secrets
 from collections.abc import Iterable
 from typing import IO, Any, Final
@@ -20,6 +21,9 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""
+_SHARED_WORDS: Final = 0.6
+"""A passage is nearly the same only with this share of the words of both texts."""
+_COMPARED_HITS: Final = 10
 _HINT_SECONDS: Final = "0.3"
 """The longest wait for the model; then the hint is left out."""
 _QUERY_CHARACTERS: Final = 1000
@@ -172,7 +176,7 @@ def _tell_alike(client: Client, key: str, text: str) -> None:
         query: dict[str, str | int] = {
             "q": text[:_QUERY_CHARACTERS],
             "mode": "vector",
-            "limit": 2,
+            "limit": _COMPARED_HITS,
             "wait": _HINT_SECONDS,
         }
         hits = items(client.get("/v1/search", query))
@@ -180,8 +184,22 @@ def _tell_alike(client: Client, key: str, text: str) -> None:
         return
     for hit in hits:
         node = node_of(hit)
-        if node["key"] != key and hit["resonance"] >= _ALIKE:
+        if node["key"] != key and _is_alike(hit, text):
             hint(f"A similar note exists: {safe_line(node['key'])}  {label_of(node)}")
+            return
+
+
+def _is_alike(hit: Document, text: str) -> bool:
+    """Whether a hit of a search by meaning says nearly the same as the text."""
+    if hit["resonance"] < _ALIKE:
+        return False
+    if (passage := hit.get("passage")) is None:
+        return True
+    # A static vector is close to any short text that names its subject.
+    own, other = (
+        set(re.findall(r"\w+", e.casefold())) for e in (text, passage["text"])
+    )
+    return len(own & other) >= _SHARED_WORDS * len(own | other)
 
 
 def _refuse_taken(client: Client, key: str) -> None:

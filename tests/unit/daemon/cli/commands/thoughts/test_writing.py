@@ -91,6 +91,17 @@ def test_add_tells_of_a_near_duplicate(
     told = command_line.run("add", "Bees need a garden")
 
     assert told.stderr == "A similar note exists: garden  A garden for bees\n"
+
+    hives = {"node": daemon.put("hives", "Hives"), "resonance": 1.0}
+    for passage, named in (
+        ("All bees need a garden.", "hives"),
+        ("Bees fly from one garden to the next, and make honey.", "garden"),
+    ):
+        hits = [hives | {"passage": {"text": passage}}, *near]
+        daemon.answers["GET", "/v1/search"] = ok({"items": hits, "next": None})
+        told = command_line.run("add", "Bees need a garden")
+        assert told.stderr.startswith(f"A similar note exists: {named} ")
+        assert told.stderr.count("\n") == 1
     assert told.exit_code == 0
     daemon.answers["GET", "/v1/search"] = problem(503, "The model is gone.")
     assert command_line.run("add", "Bees need a garden").exit_code == 0
