@@ -67,12 +67,14 @@ def main() -> int:
         if encoder is None:
             return 1
         fastest = cache(partial(_fastest, encoder, first, opened))
-        static = cache(partial(_static, encoder))
+        static = cache(
+            lambda is_exact: _static(encoder, encoder if is_exact else fastest())
+        )
         while (request := _read(sys.stdin.buffer)) is not None:
             if not isinstance(request, EmbedTexts):
                 return 2
             if isinstance(request, StaticTexts):
-                chosen = static(encoder if request.is_exact else fastest())
+                chosen = static(request.is_exact)
             else:
                 chosen = fastest() if isinstance(request, ApproximateTexts) else encoder
             _write(responses, _embed(request, chosen))

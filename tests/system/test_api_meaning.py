@@ -24,7 +24,8 @@ MINUTES = "\n\n".join(
         "The council met at noon and heard the accounts of last year. " * 6,
         "Then the members spoke about the budget for roads and bridges. " * 6,
         "The mayor thanked everybody who had repaired the town hall. " * 6,
-        ZEBRA,
+        f"{ZEBRA} One animal of the herd stays awake, and watches for lions while the"
+        " others are resting.",
         "At last the date of the next meeting was chosen by all of them. " * 6,
     )
 )

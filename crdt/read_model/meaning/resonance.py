@@ -14,17 +14,16 @@ from crdt.index.quantised_vectors import from_bytes
 
 DIGITS: Final = 6
 """Cosines are computed with 32 bits; further digits of a resonance would be noise."""
-_DIGEST_SHARE: Final = 0.3
-_STATIC_SCALE: Final = 0.7
-"""With a static vector in it, a cosine is so much smaller than that of a label."""
+_DIGEST_WEIGHT: Final = 1 / 3
+"""A static vector has smaller cosines than the transformer's; the digest adds the rest.
+"""
 
 Direction = npt.NDArray[np.float32]
 
 
 def with_static_passage(digest: float, passage: float) -> float:
     """Return a note's resonance, from the cosines of its digest and best passage."""
-    mixed = _DIGEST_SHARE * digest + (1 - _DIGEST_SHARE) * passage
-    return round(min(1.0, max(digest, mixed / _STATIC_SCALE)), DIGITS)
+    return round(min(1.0, max(digest, passage + _DIGEST_WEIGHT * digest)), DIGITS)
 
 
 def whole_note(digest: bytes, count: int = 0, passages: bytes = b"") -> Direction:
@@ -46,5 +45,6 @@ def between_notes(one: Direction, other: Direction) -> float:
 
 def _unit(vectors: Direction) -> Direction:
     length = np.linalg.norm(vectors, axis=-1, keepdims=True)
-    unit: Direction = vectors / np.where(length > 0, length, np.float32(1))
+    unit = np.zeros_like(vectors)
+    np.divide(vectors, length, out=unit, where=length > 0)
     return unit
