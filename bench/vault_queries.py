@@ -112,6 +112,56 @@ class Vault:
             self.notes[key] = _LINK.sub(bare, self.notes[key])
         return queries
 
+    def take_links(self, most: int) -> list[Query]:
+        """Return a sample of sentences with one link, without the words of the link.
+
+        The sentences are removed, and so are all links between their two notes.
+        """
+        found = [
+            Query("context", _shown(_LINK.sub("", each.written)), *each[2:])
+            for key, text in self.notes.items()
+            for each in self._from_links(key, _CODE.sub("", _FRONT.sub("", text)))
+            if each.kind == "sentence"
+        ]
+        by_source = {each.source: each for each in found if self._is_usable(each)}
+        queries = _sample([*by_source.values()], most)
+        for each in queries:
+            self.notes[each.source] = self.notes[each.source].replace(each.written, "")
+        for each in queries:
+            self._unlink(each.source, each.note)
+            self._unlink(each.note, each.source)
+        return queries
+
+    def linked(self) -> set[frozenset[str]]:
+        """Return the pairs of notes of which one links to the other."""
+        return {
+            frozenset((key, self._target(link)))
+            for key, text in self.notes.items()
+            for link in _LINK.finditer(text)
+        }
+
+    def described_by(self, other: "Vault") -> Iterator[Query]:
+        """Yield the first sentences of another vault's notes with the same names.
+
+        The words of the name are left out.
+        """
+        for key, text in other.notes.items():
+            own = self._named.get(_letters(name_of(key)), [])
+            name = "|".join(rf"\b{word[:5]}\w*" for word in terms(name_of(key)))
+            lines = _SENTENCE_END.split(_CODE.sub("", _FRONT.sub("", text)))
+            prose = (
+                re.sub(f"(?i){name}", "", _shown(e)) for e in lines if e[:1] != "#"
+            )
+            first = next((e for e in prose if len(terms(e)) >= _SENTENCE_WORDS), "")
+            if len(own) == 1 and self._is_usable(query := Query("other", first, *own)):
+                yield query
+
+    def _unlink(self, key: str, target: str) -> None:
+        self.notes[key] = _LINK.sub(
+            lambda link: "" if self._target(link) == target else link[0],
+            self.notes[key],
+        )
+
     def _is_usable(self, query: Query) -> bool:
         return (
             len(_letters(query.text).encode()) >= _QUERY_BYTES
