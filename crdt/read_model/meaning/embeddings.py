@@ -215,16 +215,6 @@ def read_text(connection: apsw.Connection, model: int, node: int) -> UnembeddedN
     return UnembeddedNode(node, text, text_hash, is_known)
 
 
-def queued_among(connection: apsw.Connection, nodes: Sequence[int]) -> set[int]:
-    """Return those of the nodes that wait in either stage."""
-    rows: Iterable[Any] = connection.execute(
-        "SELECT value FROM json_each(?) WHERE value IN embedding_queue"
-        " OR value IN (SELECT node FROM passage_queue)",
-        (json.dumps(nodes),),
-    )
-    return {node for (node,) in rows}
-
-
 def text_of(connection: apsw.Connection, node: int) -> str | None:
     """Return the digest of a node, None if the node is not visible."""
     written = _label_and_body(connection, node)
