@@ -147,24 +147,21 @@ def test_lists_by_time_have_everything_once(
 
 
 def test_a_changed_body_is_a_change_of_its_node() -> None:
-    """It is noted once a minute, on other devices and after an import as well."""
-    minute = 60_000
+    """Each whole text sets the time, unless it is imported with a time of its own."""
     with running() as home:
         home.write(PutNode("old", "Old"), PutNode("new", "New"))
         first = home.reader.node("old").updated_ms
 
         home.write(PutBody("old", "text"))
-        assert home.reader.node("old").updated_ms == first
-        home.device.now_ms += minute
+        assert home.reader.node("old").updated_ms == first + 1
         home.write(PutBody("old", "texts"))
-        home.write(PutBody("old", "text"))
         home.write(PutBody("new", "imported", keeps_time=True))
 
         query = RecentQuery("updated", 0, home.device.now_ms + 1)
         found = [node for _, node in home.reader.recent_nodes(query, limit=9)]
         assert [node.key for node in found] == ["old", "new"]
-        assert found[0].updated_ms == home.device.now_ms - 2
-        assert (found[0].version, found[1].version) == (2, 1)
+        assert found[0].updated_ms == home.device.now_ms - 1
+        assert (found[0].version, found[1].version) == (3, 1)
         figures = home.reader.figures(["nobody", "old", "nobody"], home.device.now_ms)
         assert [each.author for each in figures] == [None, "local", None]
 

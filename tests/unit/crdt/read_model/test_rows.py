@@ -14,7 +14,7 @@ _LOG_HEADER, _FRAME_HEADER = 32, 24
 @pytest.mark.parametrize(
     ("command", "indexes"),
     [
-        (PutBody("mill", "It turns."), {"arrival"}),
+        (PutBody("mill", "It turns."), {"change"}),
         (PatchNode("mill", label="Weir"), {"change"}),
         (PatchNode("mill", type="river"), {"change", "type"}),
         (PatchNode("mill", network="home"), {"change", "network"}),

@@ -96,6 +96,7 @@ READS: Final[dict[str, Callable[[GraphReader, str], Any]]] = {
     "path": lambda reader, key: reader.path("mill", key, LATE, None),
     "search": lambda reader, _: reader.search("water", limit=99, now_ms=LATE),
     "body": lambda reader, key: reader.body(key),
+    "file_text": lambda reader, key: reader.file_text(key),
     "body_updates_since": lambda reader, key: reader.body_updates_since(key, b"\0"),
     "stream": lambda reader, key: reader.stream(
         key, since_ms=0, until_ms=LATE, bucket="raw", limit=99

@@ -434,8 +434,12 @@ def test_a_damaged_store_gives_no_backup(folder: Path) -> None:
     with device.running() as replica:
         replica.apply([PutNode("a", "A"), PutBody("a", "b" * 50_000)], device.now_ms)
     with device.running(clean=False) as replica:
+        writer = device.database.writer
+        # Free pages and those of the pointer map are not copied.
+        used = writer.execute("SELECT max(pageno) FROM dbstat").get
+        writer.pragma("shrink_memory")
         with (device.home / "store.db").open("r+b") as store:
-            store.seek(-2000, 2)
+            store.seek(used * writer.pragma("page_size") - 500)
             store.write(b"damage")
         with pytest.raises(DamagedError):
             replica.back_up(folder / "backup", 0)

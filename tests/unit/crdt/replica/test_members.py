@@ -27,6 +27,7 @@ from tests.support.hostile.forging import Letter, letters
 from tests.support.replicas.exchanging import checkpoint_of, give, missing
 from tests.support.replicas.members import members, tell_roster
 from tests.support.replicas.replicas import SPACE_KEYS, dice
+from tests.support.replicas.yjs_clients import YjsClient
 
 YEAR_MS = 365 * DAY_MS
 
@@ -261,13 +262,15 @@ def test_old_changes_keep_their_authors():
 
 
 def test_a_text_edit_soon_after_another_member_s_names_its_author():
-    """On all devices. Further edits of the same member are noted once a minute."""
+    """On all devices. Further typing of the same member is noted once a minute."""
     with members(Role.WRITER) as (admin, writer):
         do(admin, PutNode("a", "A"), PutBody("a", "one"))
         sync(admin, writer)
         first_ms = writer.now_ms = admin.now_ms + 3_000
+        editor, number = YjsClient(1001), writer.replica.index.keys.number("a")
+        editor.hear(load_body(writer.database.writer, number, 1).snapshot())
         for new in ("two", "three"):
-            do(writer, PutBody("a", new))
+            do(writer, EditBody(key="a", updates=(editor.insert(0, new),)))
             writer.now_ms += 3_000
         sync(writer, admin)
 

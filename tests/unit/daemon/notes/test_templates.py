@@ -5,6 +5,7 @@ import pytest
 
 from daemon.notes.moving.obsidian import (
     TEMPLATES_FILE,
+    DailySettings,
     VaultSettings,
     read_settings,
 )
@@ -33,6 +34,8 @@ def test_settings_of_templates_add_only_their_own_fields() -> None:
     """Older devices ignore those fields, and find the others as they read them."""
     content = b'{"folder": "/Forms/", "dateFormat": "D.M.", "timeFormat": 3}'
     found = msgspec.to_builtins(read_settings({TEMPLATES_FILE: content}))
-    assert found == {"templates": "Forms", "date_format": "D.M."}
+    assert found == {"templates": "Forms", "date_format": "D.M.", "daily_plugin": {}}
     for broken in (b"[", b'{"folder": "../Forms"}'):
-        assert read_settings({TEMPLATES_FILE: broken}) == VaultSettings()
+        assert read_settings({TEMPLATES_FILE: broken}) == VaultSettings(
+            daily_plugin=DailySettings()
+        )
