@@ -504,7 +504,7 @@ def test_one_node_of_many_leaves_the_text_index_and_the_vectors():
         others = (PutNode(f"n{number}", f"Label {number}") for number in range(200))
         do(laptop, PutNode("a", TEXT), *others)
         store, number = laptop.database.writer, laptop.replica.index.keys.number("a")
-        model = add_model(store, b"tag", "folder").number
+        model = add_model(store, b"tag.....", "folder").number
         (queued,) = (e for e in next_in_queue(store, model, 999) if e.node == number)
         store_vectors(
             store, model, [NewVector(number, queued.text_hash, TEXT.encode())]
