@@ -110,6 +110,17 @@ class EmbeddedQuestion(msgspec.Struct, frozen=True):
     """The number of the model in the store."""
     least: float
     """A text with less resonance has nothing to do with the question."""
+    tag: bytes = b""
+    """That of the model."""
+
+    def model_in(self, reader: VectorSearch) -> int:
+        """Return the number of the model's vectors, which changes in an upgrade."""
+        now = reader.answering_model()
+        return now.number if now is not None and now.tag == self.tag else self.model
+
+    def query(self, reader: VectorSearch, *scopes: NodeScope) -> VectorQuery:
+        """Return the query for nodes that are in each of the scopes."""
+        return VectorQuery(self.vector, self.model_in(reader), scopes)
 
 
 class Meaning(RunningPart):
@@ -260,8 +271,7 @@ class Meaning(RunningPart):
         self, question: EmbeddedQuestion, limit: int
     ) -> list[tuple[Node, float]]:
         """Return (node, resonance) of the nodes nearest in meaning, best first."""
-        query = VectorQuery(question.vector, question.model)
-        return await self.read(lambda reader: reader.nearest(query, limit))
+        return await self.read(lambda r: r.nearest(question.query(r), limit))
 
     async def find(
         self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
@@ -270,8 +280,7 @@ class Meaning(RunningPart):
 
         They are in each of the scopes.
         """
-        query = VectorQuery(question.vector, question.model, scopes)
-        return await self.read(lambda reader: reader.find(query, limit))
+        return await self.read(lambda r: r.find(question.query(r, *scopes), limit))
 
     async def passages(
         self, question: EmbeddedQuestion, found: Sequence[SimilarNode]
@@ -281,7 +290,7 @@ class Meaning(RunningPart):
         if not keys:
             return {}
         read = await self.read(
-            lambda reader: reader.read_passages(question.model, [*keys])
+            lambda reader: reader.read_passages(question.model_in(reader), [*keys])
         )
         return {keys[number]: passage for number, passage in read.items()}
 
@@ -289,8 +298,7 @@ class Meaning(RunningPart):
         self, question: EmbeddedQuestion, keys: Sequence[str]
     ) -> dict[str, float]:
         """Return the resonance of some nodes; those without vectors are absent."""
-        query = VectorQuery(question.vector, question.model)
-        return await self.read(lambda reader: reader.resonances(query, keys))
+        return await self.read(lambda r: r.resonances(question.query(r), keys))
 
     async def resonant(
         self, key: str, limit: int, threshold: float, *scopes: NodeScope
@@ -352,4 +360,4 @@ class Meaning(RunningPart):
 
 
 def _question(vector: bytes, model: StoredModel) -> EmbeddedQuestion:
-    return EmbeddedQuestion(vector, model.number, near_enough(model.tag))
+    return EmbeddedQuestion(vector, model.number, near_enough(model.tag), model.tag)

@@ -26,6 +26,7 @@ from crdt.store.database import Database
 from daemon.circles.publishing.thoughts import Job, Thoughts
 from daemon.core.clocks import Clocks
 from daemon.core.writer.owner import Owner
+from daemon.embeddings import embedding_queue
 from daemon.embeddings.meaning import TURNED_OFF, Meaning, MeaningStatus
 from daemon.embeddings.power import PowerSource
 from daemon.embeddings.vector_sharing import VectorSharing
@@ -351,6 +352,26 @@ async def test_the_former_model_answers_until_the_new_one_is_through() -> None:
             await it.answered_by(other_than=old)
             await it.caught_up()
             assert await it.near("late bus") == ["bus"]
+
+
+async def test_a_question_from_before_the_end_of_an_upgrade_is_answered(monkeypatch):
+    """The model is the same, so its vector fits the new kind of vectors, too."""
+    with scratch_folder() as place:
+        async with desk(place / "home", model_folder(place)) as it:
+            await it.put(bus="the bus is late")
+            await it.caught_up()
+            question = await it.meaning.question("late bus", 30)
+
+        monkeypatch.setattr(embedding_queue, "is_published", lambda _: True)
+        async with desk(place / "home", model_folder(place)) as it:
+            await until_answered(
+                lambda: it.meaning.read(VectorSearch.answering_model),
+                lambda model: model.number != question.model,
+            )
+            await it.put(bread="bake bread")
+            await it.caught_up()
+
+            assert (await it.meaning.find(question, 1))[0].node.key == "bus"
 
 
 async def test_the_model_changes_while_all_goes_on() -> None:
