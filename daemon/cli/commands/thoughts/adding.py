@@ -23,6 +23,9 @@ _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""
 _SHARED_WORDS: Final = 0.6
 """A passage is nearly the same only with this share of the words of both texts."""
+_QUOTED_WORDS: Final = 8
+_QUOTED_SHARE: Final = 0.9
+"""A text of `_QUOTED_WORDS` or more repeats a passage that has this share of them."""
 _COMPARED_HITS: Final = 10
 _HINT_SECONDS: Final = "0.3"
 """The longest wait for the model; then the hint is left out."""
@@ -191,15 +194,16 @@ def _tell_alike(client: Client, key: str, text: str) -> None:
 
 def _is_alike(hit: Document, text: str) -> bool:
     """Whether a hit of a search by meaning says nearly the same as the text."""
-    if hit["resonance"] < _ALIKE:
-        return False
+    is_close = bool(hit["resonance"] >= _ALIKE)
     if (passage := hit.get("passage")) is None:
-        return True
+        return is_close
     # A static vector is close to any short text that names its subject.
     own, other = (
         set(re.findall(r"\w+", e.casefold())) for e in (text, passage["text"])
     )
-    return len(own & other) >= _SHARED_WORDS * len(own | other)
+    shared = len(own & other)
+    is_quoted = len(own) >= _QUOTED_WORDS and shared >= _QUOTED_SHARE * len(own)
+    return is_quoted or (is_close and shared >= _SHARED_WORDS * len(own | other))
 
 
 def _refuse_taken(client: Client, key: str) -> None:

@@ -102,6 +102,12 @@ def test_add_tells_of_a_near_duplicate(
         told = command_line.run("add", "Bees need a garden")
         assert told.stderr.startswith(f"A similar note exists: {named} ")
         assert told.stderr.count("\n") == 1
+    sentence = "Bees fly from one garden to the next all day"
+    quoted = {"resonance": 0.7, "passage": {"text": f"{sentence}. {'So ' * 9}we eat."}}
+    page = {"items": [hives | quoted], "next": None}
+    daemon.answers["GET", "/v1/search"] = ok(page)
+    told = command_line.run("add", sentence)
+    assert told.stderr.startswith("A similar note exists: hives ")
     assert told.exit_code == 0
     daemon.answers["GET", "/v1/search"] = problem(503, "The model is gone.")
     assert command_line.run("add", "Bees need a garden").exit_code == 0
