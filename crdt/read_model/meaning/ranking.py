@@ -16,8 +16,8 @@ import msgspec
 from crdt.graph.scope import NodeScope
 from crdt.index.graph_index import VISIBLE
 from crdt.index.passage_index import PLACE_BITS
+from crdt.index.resonance import DIGITS
 from crdt.read_model.meaning.passages import MODEL_SHIFT
-from crdt.read_model.meaning.resonance import DIGITS
 from crdt.read_model.node_lists import ChosenNodes, scope_conditions
 
 FEW_VECTORS: Final = 2_000

@@ -16,12 +16,13 @@ import msgspec
 from crdt.graph.origin import origin_of
 from crdt.graph.records import MINOR_TYPES, Node
 from crdt.graph.scope import NodeScope
+from crdt.index import resonance
 from crdt.index.clusters import find_clusters
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.passage_index import PLACE_BITS, PassageIndex
 from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.index.sign_index import SignIndex
-from crdt.read_model.meaning import embeddings, passages, queue_pages, resonance
+from crdt.read_model.meaning import embeddings, passages, queue_pages
 from crdt.read_model.meaning.embeddings import (
     Backlog,
     NewVector,
