@@ -1,7 +1,7 @@
 """Lets a folder join that may be an old copy: it brings nothing back that is gone."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import TypeAlias
@@ -17,7 +17,7 @@ from crdt.graph.origin import (
 )
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import any_node
+from crdt.read_model.graph_view import any_node, body_text
 from crdt.read_model.origins import item_key, item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
@@ -37,6 +37,7 @@ from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.versions import had_file
+from daemon.notes.imports.renames import BY_LINES, similar
 
 BasedFile: TypeAlias = tuple[BaselineEntry, bytes | None]
 """The baseline entry of a note with its content, which is None if that is unknown."""
@@ -77,19 +78,19 @@ def possible_nodes(
 def old_notes(
     in_owner: InOwner,
     possible: Mapping[str, list[NodeKey]],
-    read: Callable[[Collection[str]], Mapping[str, Iterable[bytes]]],
+    read: Callable[[Collection[str]], Mapping[str, Sequence[bytes]]],
     paired: Collection[NodeKey],
 ) -> Iterator[list[BasedFile]]:
     """Yield entries for notes, so that each follows its node as after a long pause.
 
     `read` returns the contents that files have and had, the newest first. The first one
     that a node had too is the base. Without any, a file belongs to the visible node
-    that has its name, and has no base.
+    that has its name, or that had it and has most of its lines. It then has no base.
     """
     taken = {*paired}
 
     def pair(
-        replica: Replica, path: str, contents: Iterable[bytes]
+        replica: Replica, path: str, contents: Sequence[bytes]
     ) -> BasedFile | None:
         keys = (key for key in possible[path] if key not in taken)
         nodes = [
@@ -104,10 +105,15 @@ def old_notes(
         for node in nodes[:1]:
             if node.deleted_ms is None and item_in(node.metadata) == item_at(path):
                 return based_file(node, path, None)
+        renamed = {e.key: e for e in nodes if e.deleted_ms is None}
+        texts = {key: body_text(replica, key) for key in renamed}
+        file = {path: contents[0].decode(errors="replace")}
+        for key in similar(texts, file, BY_LINES):
+            return based_file(renamed[key], path, None)
         return None
 
     def pair_all(
-        replica: Replica, files: Mapping[str, Iterable[bytes]]
+        replica: Replica, files: Mapping[str, Sequence[bytes]]
     ) -> list[BasedFile]:
         found = []
         for path, contents in files.items():

@@ -203,6 +203,27 @@ def test_an_edited_copy_has_no_base(three: list[Mirrored]) -> None:
     }
 
 
+def test_an_edited_copy_follows_a_rename(three: list[Mirrored]) -> None:
+    """Another text under a former name is a new note."""
+    laptop, phone, _ = three
+    for name in ("dose", "Untitled"):
+        laptop.write(f"{name}.md", f"Shake the {name}.\n")
+        laptop.settle()
+        rename(laptop, f"{name}.md", f"{name} 2.md")
+        laptop.settle()
+    edited = "Shake the dose.\nKeep it cold.\n"
+    phone.write("dose.md", edited)
+    phone.write("Untitled.md", "Buy milk.\n")
+    wanted = laptop.read() | {"dose 2.md": edited, "Untitled.md": "Buy milk.\n"}
+    give(laptop.device, phone.device)
+
+    join(phone)
+    exchange(laptop, phone)
+
+    assert laptop.read() == wanted == phone.read()
+    assert [each.sides for each in laptop.conflicts()] == [("", "Keep it cold.\n")]
+
+
 def test_a_device_without_history_knows_an_old_copy(
     three: list[Mirrored], monkeypatch: pytest.MonkeyPatch
 ) -> None:
