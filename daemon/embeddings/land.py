@@ -4,7 +4,7 @@ Rules of this file:
 1. The event loop never works out places. One thread answers, and another one lays out a
    new plan, which takes seconds.
 2. A plan holds until the thoughts have doubled. So places stay.
-3. A plan is made only when somebody looks at the land or at its regions.
+3. A plan is made only when somebody asks for the land, its regions or a place.
 """
 
 import asyncio
@@ -151,6 +151,7 @@ class Land(RunningPart):
 
     async def place_of(self, question: EmbeddedQuestion) -> Spot | None:
         """Return where a thought with this text will stand, None if nobody knows."""
+        self.look()
         return await self._read(
             lambda reader: reader.place_of(question.vector, question.model)
         )

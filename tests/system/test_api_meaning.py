@@ -24,8 +24,7 @@ MINUTES = "\n\n".join(
         "The council met at noon and heard the accounts of last year. " * 6,
         "Then the members spoke about the budget for roads and bridges. " * 6,
         "The mayor thanked everybody who had repaired the town hall. " * 6,
-        f"{ZEBRA} One animal of the herd stays awake, and watches for lions while the"
-        " others are resting.",
+        f"{ZEBRA} One animal of the herd stays awake, and watches for lions at night.",
         "At last the date of the next meeting was chosen by all of them. " * 6,
     )
 )
