@@ -75,7 +75,7 @@ class StaticEncoder:
         return [piece for word in words for piece in self._split(word)]
 
     def _learn(self, pieces: set[int]) -> None:
-        """Compute the vectors of those pieces that have none yet."""
+        """Compute and keep the vector of each word piece that is new."""
         if len(self._vectors) > MOST_PIECES:
             self._vectors.clear()
         if new := sorted(each for each in pieces if each not in self._vectors):

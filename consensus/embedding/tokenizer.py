@@ -75,7 +75,7 @@ class Tokenizer:
         return self.framed(islice(self._inner(text), self._limit - 2))
 
     def framed(self, pieces: Iterable[int]) -> list[int]:
-        """Return the numbers of pieces between those of a text's begin and end."""
+        """Return word pieces with a start token before and an end token after."""
         return [self._first, *pieces, self._last]
 
     def _inner(self, text: str) -> Iterator[int]:

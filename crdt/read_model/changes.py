@@ -34,7 +34,7 @@ _POSITION: Final = re.compile(r"[A-Za-z0-9_-]{56}")
 _IS_SEEN: Final = "EXISTS (SELECT 1 FROM node WHERE id = changed.id)"
 """`node` is the view of a program's scope, if a program reads."""
 _ERASURE: Final = -1
-"""In place of a state: the node exists, but what it was before is erased."""
+"""Stands for a node's state if the node exists, but its versions are erased."""
 _ENTRIES: Final = f"""
     SELECT feed_sequence, id, key, state, changed_by
     FROM main.node AS changed INDEXED BY node_by_sequence

@@ -27,7 +27,7 @@ async def excluded_nodes(service: ScopedService) -> set[NodeKey]:
 
 
 async def ranking_groups(service: ScopedService) -> list[list[ChosenNodes]]:
-    """Return the scopes of the nodes that rank first and, if any, of those after."""
+    """Return a scope of the ordinary nodes, then one of any excluded files."""
     keys = await excluded_nodes(service)
     if not keys:
         return [[]]

@@ -111,7 +111,7 @@ def write_excerpt_vectors(
 
 
 def delete_vectors_of_left_circles(connection: apsw.Connection) -> None:
-    """Delete the vectors of their excerpts; after the last circle, those of notes."""
+    """Delete the vectors of posts in left circles, and of notes if none is active."""
     before = connection.total_changes()
     connection.execute(
         "UPDATE circle_item SET text_hash = NULL, vector = NULL"

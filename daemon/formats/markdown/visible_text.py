@@ -210,7 +210,7 @@ class _Reader:
         return " " if span.lower().startswith("<br") else ""
 
     def _bracketed(self, opened: str, text: str, end: int) -> tuple[str, int]:
-        """Return the visible form of `[words]` and what follows it, and its end."""
+        """Return the visible form and the end of a link, an image or `[words]`."""
         words = opened.partition("[")[2]
         target = self._definitions.get(reference_name(words))
         if inline := LINK_TARGET.match(text, end):
