@@ -117,7 +117,13 @@ class FolderGraph:
         """On a folder's first sync, pair old copies and exports with their nodes."""
         if not self._settings.is_joining:
             return
-        self._drop_outdated(disk, [e for e in self.load() if e.file != UNMARKED])
+        # A backup has no mark of a file that was just written. A given base has none.
+        backed_up = [
+            each
+            for each in self.load()
+            if each.file != UNMARKED or (each.planned and not disk.mark(each.path))
+        ]
+        self._drop_outdated(disk, backed_up)
         if not self._is_read_only():
             adopt_exported(self._in_owner, self._source, disk)
         self.pair_old_copies(disk, disk.scan(is_synced))

@@ -224,6 +224,26 @@ def test_an_edited_copy_follows_a_rename(three: list[Mirrored]) -> None:
     assert [each.sides for each in laptop.conflicts()] == [("", "Keep it cold.\n")]
 
 
+def test_a_restore_forgets_a_written_file_that_is_gone(three: list[Mirrored]) -> None:
+    """Its entry has no mark yet, and would keep the note from its renamed file."""
+    laptop, phone, _ = three
+    laptop.write("dose.md", "Stir it.\n")
+    exchange(laptop, phone)
+    laptop.write("dose.md", "Shake it.\n")
+    for names in (("dose.md", "drops.md"), ("drops.md", "syrup.md")):
+        laptop.settle()
+        rename(laptop, *names)
+    laptop.settle()
+    (phone.folder / "dose.md").unlink()
+    phone.write("drops.md", "Shake it.\nKeep it cold.\n")
+    give(laptop.device, phone.device)
+
+    join(phone)
+    exchange(laptop, phone)
+
+    assert laptop.read() == {"syrup.md": "Shake it.\nKeep it cold.\n"} == phone.read()
+
+
 def test_a_device_without_history_knows_an_old_copy(
     three: list[Mirrored], monkeypatch: pytest.MonkeyPatch
 ) -> None:
