@@ -127,6 +127,7 @@ class SyncSession:
         self.greeted: Greeted | None = None
         """The peer's Hello, None before it came."""
         self._conditions = Conditions(condition, Condition.READY)
+        self._condition_in_hello = condition
         self._holdings = holdings
         self._roster = RosterExchange(roster)
         self._is_relay_here = is_relay_here
@@ -154,6 +155,7 @@ class SyncSession:
 
         `now_ms` is from a monotonic clock, here and in all other methods.
         """
+        self._condition_in_hello = self._conditions.here
         hello = Hello(
             space=self.name.space,
             run=self.name.run,
@@ -255,8 +257,10 @@ class SyncSession:
         self._stall.note_progress(now_ms)
         self.greeted = Greeted(hello.condition)
         self._sender.note_peer_holds(hello.vector)
+        here = self._conditions.here
         return [
             Report(self.greeted),
+            *([Send(Changed(here))] if here is not self._condition_in_hello else []),
             NoteAcknowledged(hello.vector),
             self._receiver.answer_hello(self._holdings.vector),
             *self._roster.begin(hello.roster, now_ms),

@@ -105,6 +105,16 @@ def test_a_pause_here_holds_back() -> None:
     assert of_kind(session.condition_changed(Condition.READY, 0), Load)
 
 
+def test_a_change_between_the_two_hellos_is_told() -> None:
+    """Else the peer would go by the condition in our Hello for the whole session."""
+    session = started()
+    session.condition_changed(Condition.PAUSED, 0)
+
+    told = of_kind(session.receive(hello({}), 0), Changed)
+
+    assert told == [Changed(Condition.PAUSED)]
+
+
 def test_a_pause_there_holds_back() -> None:
     """A paused peer is given nothing until it goes on."""
     session = opened()
