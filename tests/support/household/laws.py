@@ -220,7 +220,8 @@ class Model:
             mine, other = (self.states[e].get(line) for e in (person, PARTNER[person]))
             if note in own & theirs:
                 state = REMOVED if REMOVED in (mine, other) else mine or other
-            elif note in own | theirs:
+            elif (note in own and mine) or (note in theirs and other):
+                # A line of a copy outside the folder does not cross.
                 state = OPEN if other and mine else mine or other
             else:
                 continue
