@@ -166,12 +166,14 @@ class Household:
     @contextmanager
     def editing(self, one):
         """Change the files of a computer in one instant."""
+        listed = one.conflicts() if one.is_on and not one.is_full else []
         with one.daemon.standing_still():
             before, folders = one.files(), self.top_folders(one)
             yield
             after = one.files()
             self.renamed.update(map(folder_of, {*folders} - {*self.top_folders(one)}))
             self.model.hear(one.name, before, after, one.left_out)
+            self.model.settle_by_edit(one.name, before, after, listed)
             if one.is_old:  # it may not mark a note that it moves to another space
                 moves = (e for e in self.model.edits if e.computer == one.name)
                 self.model.doubled.update(e.note for e in moves if e.leaves_folder)

@@ -175,6 +175,16 @@ class Model:
         folders = (folder_of(path),) * 2
         self.edits.append(Edit(computer, note_of(path), folders, undecided={*lines}))
 
+    def settle_by_edit(self, computer, before, after, conflicts):
+        """A person who removes one side of a listed conflict writes the other anew."""
+        for path in before.keys() & after.keys():
+            old, new = {*lines_of(before[path])}, {*lines_of(after[path])}
+            for each in conflicts:
+                sides = {*lines_of(each["first"]), *lines_of(each["second"])}
+                if sides & (old - new):
+                    folders, chosen = (folder_of(path),) * 2, sides & new
+                    self.edits.append(Edit(computer, note_of(path), folders, chosen))
+
     def erase(self, computer, path, text, *, is_apart):
         """The command takes a moment, in which the lines of others may arrive."""
         added = (
