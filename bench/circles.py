@@ -36,7 +36,7 @@ LARGEST: Final = 10_000
 _BATCH: Final = 64
 """About as many as one message of a session has."""
 _KIND: Final = ItemKind.CONTRIBUTION
-_CLOCKS: Final = Clocks(
+CLOCKS: Final = Clocks(
     wall_ms=lambda: time.time_ns() // 1_000_000,
     steady_ms=lambda: 0,
     awake_ms=lambda: 0,
@@ -46,7 +46,7 @@ _CLOCKS: Final = Clocks(
 _TICK_SECONDS: Final = 0.001
 
 
-class _Store:
+class UnservedStore:
     """The store that `CircleRecords` reads and writes, without the owner's thread."""
 
     def __init__(self, connection: Connection) -> None:
@@ -72,7 +72,7 @@ def measure_circle(count: int, seed: int) -> Iterator[Figure]:
 
 
 async def _measured(home: Path, count: int, seed: int) -> list[Figure]:
-    own = _person(0, seed)
+    own = made_up_person(0, seed)
     encoded, keys = found_circle(
         own, SpaceId(bytes(16)), bytes(32), name="bench", preset=0
     )
@@ -81,7 +81,7 @@ async def _measured(home: Path, count: int, seed: int) -> list[Figure]:
     membership = CircleMembership.of(founder.author, keys, [founding])
     members: list[CircleIdentity] = []
     for number in range(1, 1 + -(-count // QUOTA)):
-        member = circle_identity(_person(number, seed), founding)
+        member = circle_identity(made_up_person(number, seed), founding)
         applicant = apply_to_circle(member.author, founding.space)
         membership = membership.with_own_statement(
             lambda roster, author, keys, applicant=applicant: invite(  # type: ignore[misc]  # bound at once
@@ -91,13 +91,13 @@ async def _measured(home: Path, count: int, seed: int) -> list[Figure]:
         members.append(member)
     contents = [_content(members[n % len(members)], n) for n in range(count)]
     with Database(home, bytes(32)) as database:
-        store = _Store(database.writer)
+        store = UnservedStore(database.writer)
         await begin_circle(store, encoded, membership)
         (stored,) = read_circles(database.writer)
-        records = await open_circle(store, stored, own, _CLOCKS)
+        records = await open_circle(store, stored, own, CLOCKS)
         figures = await _measure_keeping(records, contents)
         started = time.perf_counter()
-        records = await open_circle(store, stored, own, _CLOCKS)
+        records = await open_circle(store, stored, own, CLOCKS)
         seconds = time.perf_counter() - started
         figures.append(Figure("a circle opened", count, "s", seconds))
         started = time.perf_counter()
@@ -137,7 +137,8 @@ async def _tick(stalls: list[float]) -> None:
         stalls.append((time.perf_counter() - started - _TICK_SECONDS) * 1000)
 
 
-def _person(number: int, seed: int) -> Identity:
+def made_up_person(number: int, seed: int) -> Identity:
+    """Return the same identity for the same number and seed."""
     entropy = (seed << 32 | number).to_bytes(32)
     return new_identity(entropy, entropy + entropy, "bench", "bench")
 

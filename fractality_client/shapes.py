@@ -228,7 +228,7 @@ class Resonance(msgspec.Struct, frozen=True):
 
 
 class CirclePost(msgspec.Struct, frozen=True):
-    """A post in a circle. Its texts are plain text that another person wrote."""
+    """A post in a circle. Another person wrote its texts: do not trust them."""
 
     id: str
     circle: str
@@ -237,7 +237,15 @@ class CirclePost(msgspec.Struct, frozen=True):
     mine: bool
     title: str
     excerpt: str
-    """Empty if its author sent the title alone."""
+    """Markdown. Empty if its author sent the title alone."""
+    whole: bool = False
+    """Whether this device has the whole note, too."""
+    new: bool = False
+    """Whether it is another member's, and was not marked as seen on this device."""
+    arrived: str | None = None
+    """When it arrived on this device; null if 0.8.0 or an older version received it."""
+    author: str = ""
+    """The id of the member."""
 
 
 class PostMatch(msgspec.Struct, frozen=True):

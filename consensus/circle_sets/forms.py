@@ -34,6 +34,12 @@ from consensus.records.vote import (
     decode_vote,
     verify_vote,
 )
+from consensus.records.whole_note import (
+    MAX_WHOLE_NOTE_RECORD_BYTES,
+    WholeNote,
+    decode_whole_note,
+    verify_whole_note,
+)
 from crdt.circle_records.card import (
     MAX_CARD_BYTES,
     MAX_CARD_DEVICES,
@@ -46,7 +52,8 @@ from crdt.circle_records.lww_map import LwwEntry
 from crdt.ids import AuthorKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 
-Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | Excerpt
+TextRecord: TypeAlias = Excerpt | WholeNote
+Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | TextRecord
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
 """Contributions and retractions that are kept; half of them can take part in consensus.
@@ -129,16 +136,31 @@ def _read_moderation(content: bytes) -> Written:
     )
 
 
-def place_of_excerpt(excerpt: Excerpt) -> LwwEntry:
-    """Return where an excerpt stands among those of its author."""
-    author, name = AuthorKey(excerpt.author), ItemName(0, excerpt.id)
-    return LwwEntry(author, excerpt.reference, excerpt.sequence, name)
+class TextAnchors(msgspec.Struct, frozen=True):
+    """The records that an excerpt or a whole note names as its own."""
+
+    post: LwwEntry
+    """Its week is not known."""
+    excerpt: LwwEntry | None
+    """Only for a whole note."""
 
 
-def place_of_post(excerpt: Excerpt) -> LwwEntry:
-    """Return where an excerpt says that its post stands; the week is not known."""
-    author, name = AuthorKey(excerpt.author), ItemName(0, excerpt.post)
-    return LwwEntry(author, excerpt.reference, excerpt.post_sequence, name)
+def place_of_text(text: TextRecord) -> LwwEntry:
+    """Return where an excerpt or a whole note stands among those of its author."""
+    return _in_slot_of(text, text.sequence, text.id)
+
+
+def anchors_of(text: TextRecord) -> TextAnchors:
+    """Return where a text says that its post and its excerpt stand."""
+    post = _in_slot_of(text, text.post_sequence, text.post)
+    if isinstance(text, Excerpt):
+        return TextAnchors(post, None)
+    return TextAnchors(post, _in_slot_of(text, text.sequence, text.excerpt))
+
+
+def _in_slot_of(text: TextRecord, sequence: int, identity: bytes) -> LwwEntry:
+    name = ItemName(0, identity)
+    return LwwEntry(AuthorKey(text.author), text.reference, sequence, name)
 
 
 def _read_excerpt(content: bytes) -> Written:
@@ -146,9 +168,20 @@ def _read_excerpt(content: bytes) -> Written:
     excerpt = decode_excerpt(record)
     return Written(
         excerpt.circle,
-        place_of_excerpt(excerpt),
+        place_of_text(excerpt),
         excerpt,
         lambda: verify_excerpt(excerpt, signature),
+    )
+
+
+def _read_whole_note(content: bytes) -> Written:
+    record, signature = _split(content)
+    note = decode_whole_note(record)
+    return Written(
+        note.circle,
+        place_of_text(note),
+        note,
+        lambda: verify_whole_note(note, signature),
     )
 
 
@@ -179,11 +212,17 @@ FORMS: Final[Mapping[ItemKind, Form]] = {
         _REFILL_MS,
         _read_moderation,
     ),
-    # As many as posts, so no excerpt of a post that stands is ever beyond the bound.
+    # As many as posts, so no text of a post that stands is ever beyond the bound.
     ItemKind.EXCERPT: Form(
         MAX_EXCERPT_RECORD_BYTES + SIGNATURE_BYTES,
         RECORDS_OF_AN_AUTHOR,
         _REFILL_MS,
         _read_excerpt,
+    ),
+    ItemKind.WHOLE_NOTE: Form(
+        MAX_WHOLE_NOTE_RECORD_BYTES + SIGNATURE_BYTES,
+        RECORDS_OF_AN_AUTHOR,
+        _REFILL_MS,
+        _read_whole_note,
     ),
 }

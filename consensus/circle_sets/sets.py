@@ -5,8 +5,10 @@ Rules of this file:
 1. Only members have records here. When somebody stops being a member, their records
    leave the sets, on every device that knows the same statements; if that is undone,
    the records come back. The same holds for founders and their moderation records.
-2. Contributions and excerpts stay in the store. Other records are needed all the time.
-3. An excerpt leaves its set when its post leaves or is hidden.
+2. Contributions, excerpts and whole notes stay in the store. Other records are needed
+   all the time.
+3. An excerpt leaves its set when its post leaves or is hidden, and a whole note leaves
+   with its excerpt.
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence
@@ -19,7 +21,7 @@ from consensus.records.contribution import Contribution
 from consensus.records.moderation import Moderation, ModerationRecord, moderation_of
 from consensus.records.vote import Vote
 from crdt.circle_records.card import Card
-from crdt.circle_records.items import ItemKind, ItemName, SetSum
+from crdt.circle_records.items import DEPENDENT_KINDS, ItemKind, ItemName, SetSum
 from crdt.circle_records.lww_map import LwwEntry, LwwMap, LwwMapChange, StoredItem
 from crdt.ids import AuthorKey
 from crdt.roster.circle_membership import CircleMembership
@@ -93,11 +95,16 @@ class RecordSets:
         """The ids of the contributions that stand and are not hidden."""
         return _Visible(self.maps[ItemKind.CONTRIBUTION], self.moderation.hidden)
 
-    def excerpts_of(self, posts: Iterable[LwwEntry]) -> list[LwwEntry]:
-        """Return the excerpts in the slots of these contributions."""
-        held = self.maps[ItemKind.EXCERPT]
+    def in_slots_of(self, posts: Iterable[LwwEntry], kind: ItemKind) -> list[LwwEntry]:
+        """Return the records of a kind with the authors and slots of these posts."""
+        held = self.maps[kind]
         found = (held.get(each.author, each.slot) for each in posts)
         return [each for each in found if each is not None]
+
+    def has_whole_note(self, post: bytes) -> bool:
+        """Whether the contribution with this id stands and has a whole note."""
+        placed = self.maps[ItemKind.CONTRIBUTION].find(post)
+        return bool(placed and self.in_slots_of([placed], ItemKind.WHOLE_NOTE))
 
     def authors(self, kind: ItemKind) -> frozenset[AuthorKey]:
         """Return who may have records of a kind."""
@@ -149,10 +156,9 @@ class RecordSets:
                     pass
         for identity in plan.rejected:
             self.ignore(identity)
-        if kind is ItemKind.CONTRIBUTION:
-            self._drop_excerpts(plan.leaving)
-        elif kind is ItemKind.MODERATION:
-            self._drop_hidden_excerpts()
+        self._drop_dependents(kind, plan.leaving)
+        if kind is ItemKind.MODERATION:
+            self._drop_hidden_texts()
 
     def change_membership(self, membership: CircleMembership) -> None:
         """Use a membership with more statements; drop the records of former members."""
@@ -163,7 +169,7 @@ class RecordSets:
             for author in former[kind] - self.authors(kind):
                 self._drop_contents(held.entries_of(author))
                 held.remove_author(author)
-        self._drop_hidden_excerpts()
+        self._drop_hidden_texts()
 
     def ignore(self, identity: bytes) -> None:
         """Do not ask for an item again, for some time."""
@@ -178,14 +184,16 @@ class RecordSets:
             del self.quarantined[oldest]
         self._ignored.clear()
         self.maps[ItemKind.CONTRIBUTION].remove(each.name.id for each in places)
-        self._drop_excerpts(places)
+        self._drop_dependents(ItemKind.CONTRIBUTION, places)
 
     def load_places(
         self, places: Iterable[LwwEntry], kind: ItemKind = ItemKind.CONTRIBUTION
     ) -> None:
-        """Add contributions or excerpts from the store, without their contents."""
+        """Add contributions or their texts from the store, without their contents."""
         held = self.maps[kind]
-        held.apply(held.plan(places))
+        plan = held.plan(places)
+        held.apply(plan)
+        self._drop_dependents(kind, plan.leaving)
 
     def load(self, stored: Iterable[StoredItem]) -> list[Contribution]:
         """Add records from the store; return the contributions among them.
@@ -218,14 +226,16 @@ class RecordSets:
         for each in hashes:
             self._statement_sum = self._statement_sum.plus(each)
 
-    def _drop_excerpts(self, posts: Iterable[LwwEntry]) -> None:
-        gone = self.excerpts_of(posts)
-        self.maps[ItemKind.EXCERPT].remove(each.name.id for each in gone)
+    def _drop_dependents(self, kind: ItemKind, gone: Sequence[LwwEntry]) -> None:
+        for dependent in DEPENDENT_KINDS.get(kind, ()):
+            places = self.in_slots_of(gone, dependent)
+            self.maps[dependent].remove(each.name.id for each in places)
 
-    def _drop_hidden_excerpts(self) -> None:
+    def _drop_hidden_texts(self) -> None:
         if self.maps[ItemKind.EXCERPT]:
             posts = map(self.maps[ItemKind.CONTRIBUTION].find, self.moderation.hidden)
-            self._drop_excerpts(each for each in posts if each is not None)
+            hidden = [each for each in posts if each is not None]
+            self._drop_dependents(ItemKind.CONTRIBUTION, hidden)
 
     def _drop_contents(self, gone: Iterable[LwwEntry]) -> None:
         for placed in gone:

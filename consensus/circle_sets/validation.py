@@ -5,8 +5,9 @@ Rules of this file:
 1. The order of checks is size, format, duplicates, membership, signature. The cheapest
    come first, so that invalid records cost little.
 2. Whether a record belongs to a circle's sets depends only on its format, its author's
-   membership and its signature, and for an excerpt on its post. A record that is a
-   duplicate, superseded or over the rate limit is not the sender's fault.
+   membership and its signature, and for an excerpt on its post; for a whole note, also
+   on its excerpt. A record that is a duplicate, superseded or over the rate limit is
+   not the sender's fault.
 """
 
 from collections import Counter
@@ -15,11 +16,17 @@ from enum import StrEnum
 
 import msgspec
 
-from consensus.circle_sets.forms import FORMS, Value, Written, place_of_post
+from consensus.circle_sets.forms import (
+    FORMS,
+    TextAnchors,
+    TextRecord,
+    Value,
+    Written,
+    anchors_of,
+)
 from consensus.circle_sets.sets import RecordSets
 from consensus.errors import InvalidRecordError
 from consensus.records.contribution import Contribution
-from consensus.records.excerpt import Excerpt
 from crdt.circle_records.items import Item, ItemKind, ItemName
 from crdt.circle_records.lww_map import LwwEntry
 from crdt.errors import ForgedError, MalformedError
@@ -55,9 +62,9 @@ class RecordFault(StrEnum):
     STATEMENT = "statement"
     """The roster does not accept it, or has no room for it."""
     EARLY = "early"
-    """No known statement adds its author yet, or an excerpt's post is missing."""
+    """No statement adds its author yet, or a text's post or excerpt is missing."""
     HIDDEN = "hidden"
-    """It is the excerpt of a hidden post."""
+    """It is the excerpt or the whole note of a hidden post."""
     DUPLICATE = "duplicate"
     SUPERSEDED = "superseded"
     BEYOND_BOUND = "beyond_bound"
@@ -116,7 +123,7 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
         return RecordFault.VECTOR
     if placed.name.id in sets.quarantined:
         return RecordFault.QUARANTINED
-    if isinstance(value, Excerpt) and (fault := post_fault(sets, place_of_post(value))):
+    if isinstance(value, TextRecord) and (fault := text_fault(sets, anchors_of(value))):
         return fault
     fall = sets.maps[kind].rejection_of(placed)
     if fall is not None:
@@ -130,7 +137,20 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
     return None
 
 
-def post_fault(sets: RecordSets, post: LwwEntry) -> RecordFault | None:
+def text_fault(sets: RecordSets, anchors: TextAnchors) -> RecordFault | None:
+    """Return why its post or excerpt keeps a text out of its set now, or None."""
+    fault, excerpt = _post_fault(sets, anchors.post), anchors.excerpt
+    if fault is not None or excerpt is None:
+        return fault
+    excerpts = sets.maps[ItemKind.EXCERPT]
+    held = excerpts.find(excerpt.name.id)
+    if held is None:
+        is_replaced = excerpts.rejection_of(excerpt) is not None
+        return RecordFault.SUPERSEDED if is_replaced else RecordFault.EARLY
+    return None if held == excerpt else RecordFault.FORM
+
+
+def _post_fault(sets: RecordSets, post: LwwEntry) -> RecordFault | None:
     """Return why a post cannot have an excerpt now, or None if it can."""
     posts, identity = sets.maps[ItemKind.CONTRIBUTION], post.name.id
     held = posts.find(identity)

@@ -10,8 +10,8 @@ Specification: docs/protocol/excerpt.md. Rules of this file:
 
 import hashlib
 import re
-from collections.abc import Sequence
-from typing import Annotated, Final, Literal, TypeAlias
+from collections.abc import Callable, Sequence
+from typing import Annotated, Final, Literal, Protocol, TypeAlias, TypeVar
 
 import msgspec
 
@@ -36,10 +36,10 @@ MAX_EXCERPT_RECORD_BYTES: Final = 3328
 """More than any record needs; longer ones are refused before decoding."""
 POST_IN_RECORD: Final = slice(90, 122)
 """Where the id of the post is in every record: all before it has a fixed size."""
-_CONTROLS: Final = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
+CONTROLS: Final = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
 """All control characters but tab and line feed, and surrogates, which are not UTF-8."""
 
-_Reference: TypeAlias = Annotated[
+WireReference: TypeAlias = Annotated[
     bytes, msgspec.Meta(min_length=REFERENCE_BYTES, max_length=REFERENCE_BYTES)
 ]
 
@@ -72,18 +72,30 @@ class _Wire(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=
     version: Literal[1]
     circle: Bytes32
     author: Bytes32
-    reference: _Reference
+    reference: WireReference
     post: Bytes32
     post_sequence: int
     sequence: int
     text: str
-    parent: _Reference | None
-    links: Annotated[tuple[_Reference, ...], msgspec.Meta(max_length=MAX_LINKS)]
+    parent: WireReference | None
+    links: Annotated[tuple[WireReference, ...], msgspec.Meta(max_length=MAX_LINKS)]
+
+
+class _TextWire(Protocol):
+    @property
+    def sequence(self) -> int: ...
+    @property
+    def post_sequence(self) -> int: ...
+    @property
+    def text(self) -> str: ...
+
+
+_Decoded = TypeVar("_Decoded", bound=_TextWire)
 
 
 def check_excerpt_text(text: str) -> None:
     """Raise `InvalidError` unless `text` may be the text of an excerpt."""
-    if found := _CONTROLS.search(text):
+    if found := CONTROLS.search(text):
         detail = Message(
             "circle.excerpt_control",
             "character {position} is a control character ({code}), which an excerpt"
@@ -131,17 +143,13 @@ def decode_excerpt(encoded: bytes) -> Excerpt:
 
     Raises `InvalidRecordError`, also if `encoded` is not the canonical encoding.
     """
-    if len(encoded) > MAX_EXCERPT_RECORD_BYTES:
-        detail = "An excerpt is larger than any can be"
-        raise InvalidRecordError(ContributionFault.SIZE, detail)
-    try:
-        wire = _DECODER.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
-        raise form_error(encoded, "An excerpt", VERSION) from None
-    _check(wire)
-    if msgspec.msgpack.encode(wire) != encoded:
-        detail = "An excerpt is not in its only valid encoding"
-        raise InvalidRecordError(ContributionFault.ENCODING, detail)
+    wire = decode_text_record(
+        encoded, _DECODER, "An excerpt", MAX_EXCERPT_RECORD_BYTES, check_excerpt_text
+    )
+    links = set(wire.links)
+    if len(links) < len(wire.links) or wire.reference in {wire.parent, *links}:
+        detail = "An excerpt repeats a link, or refers to its own post"
+        raise InvalidRecordError(ContributionFault.FORM, detail)
     return Excerpt(
         circle=wire.circle,
         author=wire.author,
@@ -167,19 +175,36 @@ def verify_excerpt(excerpt: Excerpt, signature: bytes) -> None:
     verify_signature(Domain.EXCERPT, excerpt.author, signature, excerpt.encoded)
 
 
-def _check(wire: _Wire) -> None:
-    if min(wire.sequence, wire.post_sequence) < 0:
-        detail = "An excerpt's sequence is below 0"
-        raise InvalidRecordError(ContributionFault.SEQUENCE, detail)
-    links = set(wire.links)
-    if len(links) < len(wire.links) or wire.reference in {wire.parent, *links}:
-        detail = "An excerpt repeats a link, or refers to its own post"
-        raise InvalidRecordError(ContributionFault.FORM, detail)
+def decode_text_record(
+    encoded: bytes,
+    decoder: "msgspec.msgpack.Decoder[_Decoded]",
+    noun: str,
+    most_bytes: int,
+    check_text: Callable[[str], None],
+) -> _Decoded:
+    """Decode an excerpt or a whole note; check its size, sequences, text and encoding.
+
+    Raises `InvalidRecordError`, whose message begins with `noun`.
+    """
+    if len(encoded) > most_bytes:
+        detail = f"{noun} is larger than any can be"
+        raise InvalidRecordError(ContributionFault.SIZE, detail)
     try:
-        check_excerpt_text(wire.text)
+        wire = decoder.decode(encoded)
+    except (msgspec.DecodeError, UnicodeDecodeError):
+        raise form_error(encoded, noun, VERSION) from None
+    if min(wire.sequence, wire.post_sequence) < 0:
+        detail = f"{noun}'s sequence is below 0"
+        raise InvalidRecordError(ContributionFault.SEQUENCE, detail)
+    try:
+        check_text(wire.text)
     except InvalidError:
-        detail = "An excerpt's text is too long or has control characters"
+        detail = f"{noun}'s text is too long or has control characters"
         raise InvalidRecordError(ContributionFault.TEXT, detail) from None
+    if msgspec.msgpack.encode(wire) != encoded:
+        detail = f"{noun} is not in its only valid encoding"
+        raise InvalidRecordError(ContributionFault.ENCODING, detail)
+    return wire
 
 
 _DECODER: Final = msgspec.msgpack.Decoder(_Wire)

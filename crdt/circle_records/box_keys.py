@@ -28,6 +28,7 @@ PADDED_BYTES: Final = 512
 SEAL_BYTES: Final = 16
 """An encrypted item is so much longer."""
 _LASTING_BIT: Final = 0x80
+_TAG_BYTES: Final = 4
 _END: Final = b"\x80"
 """Ends the content; zeros follow it (ISO/IEC 7816-4)."""
 
@@ -94,6 +95,15 @@ class BoxKeys(Confidential, frozen=True):
         named = hmac.digest(self.name_key, bytes([kind]) + identity, sha256)
         first = named[0] | _LASTING_BIT if is_lasting else named[0] & ~_LASTING_BIT
         return bytes([first]) + named[1:NAME_BYTES]
+
+    def deferred(self, name: bytes) -> bytes:
+        """Return the name with a tag at its end, by which readers fetch it last."""
+        start = name[:-_TAG_BYTES]
+        return start + hmac.digest(self.name_key, start, sha256)[:_TAG_BYTES]
+
+    def is_deferred(self, name: bytes) -> bool:
+        """Whether a name has the tag of `deferred`. A relay cannot tell."""
+        return name == self.deferred(name)
 
     def seal(
         self, name: bytes, kind: int, content: bytes, step: int = PADDED_BYTES

@@ -5,6 +5,7 @@ is opaque here.
 """
 
 import hashlib
+from collections.abc import Mapping
 from enum import IntEnum
 from typing import Final
 
@@ -26,6 +27,17 @@ class ItemKind(IntEnum):
     """A decision of a founder. Devices and relays of 0.5.0 do not know this set."""
     EXCERPT = 5
     """The text, parent and links of a post. Devices of 0.7.0 do not know this set."""
+    WHOLE_NOTE = 6
+    """The full text behind an excerpt. Devices of 0.8.0 do not know this set."""
+
+
+TEXT_KINDS: Final = (ItemKind.EXCERPT, ItemKind.WHOLE_NOTE)
+"""The texts behind the title of a post. They are erased when the post goes."""
+DEPENDENT_KINDS: Final[Mapping[ItemKind, tuple[ItemKind, ...]]] = {
+    ItemKind.CONTRIBUTION: TEXT_KINDS,
+    ItemKind.EXCERPT: (ItemKind.WHOLE_NOTE,),
+}
+"""When a record goes, so do the records of these kinds with its author and slot."""
 
 
 class ItemName(msgspec.Struct, frozen=True, order=True):

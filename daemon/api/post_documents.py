@@ -1,5 +1,6 @@
 """Posts and matches as documents, for the routes of nodes and those of circles."""
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -7,6 +8,7 @@ import msgspec
 from crdt.ids import AuthorKey
 from daemon.api.routing import ScopedCall
 from daemon.circles.members.circle import Circle
+from daemon.formats.timestamps import format_time
 from fractality_client.shapes import CirclePost, PostMatch
 
 if TYPE_CHECKING:
@@ -43,14 +45,40 @@ async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
 
 def post_document(circle: Circle, post: "IndexedPost") -> CirclePost:
     """Return a post with its excerpt."""
+    return _document(circle, post.id, post.author, post.title, post.excerpt)
+
+
+async def stored_post_documents(
+    circle: Circle, ids: Sequence[bytes]
+) -> list[CirclePost]:
+    """Read posts and their excerpts in this order; skip withdrawn or hidden ones."""
+    records = circle.records
+    posts = await records.contributions_by_id(ids)
+    texts = {post: each.text for post, each in (await records.excerpts(ids)).items()}
+    return [
+        _document(circle, each.id, each.author, each.text, texts.get(each.id, ""))
+        for each in posts
+        if records.arrivals.is_readable(each.id)
+    ]
+
+
+def _document(
+    circle: Circle, post: bytes, author: bytes, title: str, excerpt: str
+) -> CirclePost:
+    records = circle.records
+    arrived_ms = records.arrivals.time_ms(post)
     return CirclePost(
-        id=post.id.hex(),
+        id=post.hex(),
         circle=circle.id.hex(),
         circle_name=circle.name,
-        alias=circle.alias(AuthorKey(post.author)),
-        mine=post.author == circle.records.author,
-        title=post.title,
-        excerpt=post.excerpt,
+        alias=circle.alias(AuthorKey(author)),
+        mine=author == records.author,
+        title=title,
+        excerpt=excerpt,
+        whole=records.sets.has_whole_note(post),
+        new=records.arrivals.is_unseen(post),
+        arrived=None if arrived_ms is None else format_time(arrived_ms),
+        author=author.hex(),
     )
 
 

@@ -36,6 +36,7 @@ from daemon.api.circles import (
     note_posts,
     opinions,
     post_lists,
+    reading,
     topics,
 )
 from daemon.api.devices import (
@@ -83,7 +84,7 @@ def _declared(*modules: ModuleType) -> list[Route]:
 
 _OF_CIRCLES: Final = (
     *_declared(circles, contributions, consensus, opinions, moderation),
-    *_declared(matches, topics),
+    *_declared(matches, reading, topics),
     *_declared(guests, collective, post_lists, note_posts),
 )
 _DECLARED: Final = (

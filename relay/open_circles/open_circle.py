@@ -110,7 +110,7 @@ class OpenCircle:
         """Store the valid ones of some records, durably.
 
         Cards are ignored: they have addresses, which a relay does not need. So are
-        excerpts, which are for members only.
+        excerpts and whole notes, which are for members only.
         """
         if kind not in SHARED:
             return KeptRecords(0, Counter())

@@ -87,6 +87,8 @@ class CircleSetState(_Frame, frozen=True):
     """None if the sender does not know that set: then no frame may name it."""
     excerpts: SetSummary | None = None
     """The same for excerpts, which 0.7.0 does not know."""
+    whole_notes: SetSummary | None = None
+    """The same for whole notes, which 0.8.0 does not know."""
 
     def summary(self, kind: ItemKind) -> SetSummary | None:
         """Return the summary of a set, None if the sender does not know it."""
@@ -94,6 +96,8 @@ class CircleSetState(_Frame, frozen=True):
             return self.moderation.summary if self.moderation else None
         if kind is ItemKind.EXCERPT:
             return self.excerpts
+        if kind is ItemKind.WHOLE_NOTE:
+            return self.whole_notes
         return self.sets[kind]
 
     def count(self, kind: ItemKind) -> int:
@@ -206,10 +210,11 @@ CircleFrame: TypeAlias = (
 
 def encode(frame: CircleFrame) -> bytes:
     """Return the bytes of a frame."""
-    if isinstance(frame, Hello | StateChanged) and frame.state.excerpts is None:
-        unknown = 2 if frame.state.moderation is None else 1
-        shorter = msgspec.structs.astuple(frame.state)[:-unknown]
-        frame = msgspec.structs.replace(frame, state=shorter)
+    if isinstance(frame, Hello | StateChanged):
+        fields = msgspec.structs.astuple(frame.state)
+        while fields[-1] is None:  # sets that the sender does not know
+            fields = fields[:-1]
+        frame = msgspec.structs.replace(frame, state=fields)
     return encode_message(VERSION, frame)
 
 

@@ -55,6 +55,8 @@ REST_MS: Final = 60_000
 """The same while neither device says anything or waits for the other."""
 _OF_POSTS: Final = frozenset({ItemKind.CONTRIBUTION, ItemKind.MODERATION})
 """The sets that decide which posts can have an excerpt."""
+_OF_EXCERPTS: Final = frozenset({ItemKind.EXCERPT})
+"""The set that decides which posts can have a whole note."""
 
 ActionsOrEnd: TypeAlias = list[CircleAction] | CircleEnd
 
@@ -183,11 +185,12 @@ class CircleSession:
         changed = [k for k in ItemKind if before.summary(k) != after.summary(k)]
         for kind in changed:
             self._comparison.note_change(kind, now_ms)
-        if _OF_POSTS.intersection(changed) and all(
-            map(self._status.is_set_equal, _OF_POSTS)
-        ):
-            # Both sides now accept the same excerpts.
-            self._comparison.retry_soon(after=ItemKind.MODERATION)
+        for deciding in (_OF_POSTS, _OF_EXCERPTS):
+            if deciding.intersection(changed) and all(
+                map(self._status.is_set_equal, deciding)
+            ):
+                # Both sides now accept the same texts.
+                self._comparison.retry_soon(after=max(deciding))
         if before.sets[ItemKind.STATEMENT] != after.sets[ItemKind.STATEMENT]:
             # A device that has learned of a member accepts items of that member.
             self._comparison.retry_soon(after=ItemKind.STATEMENT)

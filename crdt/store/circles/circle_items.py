@@ -10,14 +10,20 @@ from typing import Final
 
 import apsw
 
-from crdt.circle_records.items import Item, ItemKind, ItemName
+from crdt.circle_records.items import (
+    DEPENDENT_KINDS,
+    TEXT_KINDS,
+    Item,
+    ItemKind,
+    ItemName,
+)
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.ids import AuthorKey, CircleId
 from crdt.store.circles.circles import CIRCLE_NUMBER
 from crdt.store.circles.remains import note_remains
 
 _SEQUENCE_BYTES: Final = 8
-_SLOT: Final = f"circle = {CIRCLE_NUMBER} AND kind = ? AND author = ? AND slot = ?"
+IN_SLOT: Final = f"circle = {CIRCLE_NUMBER} AND kind = ? AND author = ? AND slot = ?"
 
 
 def read_items(
@@ -77,7 +83,7 @@ def read_contents_in(
         slot: content
         for slot in slots
         for (content,) in connection.execute(
-            f"SELECT content FROM circle_item WHERE {_SLOT}",
+            f"SELECT content FROM circle_item WHERE {IN_SLOT}",
             (circle, int(kind), author, slot),
         )
     }
@@ -101,7 +107,7 @@ def count_large_items(
 def read_items_of(
     connection: apsw.Connection, circle: CircleId, authors: Iterable[AuthorKey]
 ) -> list[StoredItem]:
-    """Return all records of some authors, except excerpts."""
+    """Return all records of some authors, except excerpts and whole notes."""
     return [
         StoredItem(
             ItemKind(kind), _placed(author, slot, sequence, epoch, identity), content
@@ -125,7 +131,7 @@ def read_items_at(
     found: list[Item] = []
     for placed in entries:
         row = connection.execute(
-            f"SELECT hash, content FROM circle_item WHERE {_SLOT}",
+            f"SELECT hash, content FROM circle_item WHERE {IN_SLOT}",
             (circle, int(kind), placed.author, placed.slot),
         ).fetchone()
         if row is not None and row[0] == placed.name.id:
@@ -167,26 +173,33 @@ def delete_items(
 ) -> None:
     """Delete the records of these entries; records that replaced them stay.
 
-    The excerpt of a contribution is deleted with it.
+    A contribution's excerpt is deleted with it, and so is an excerpt's whole note.
     """
-    if kind is ItemKind.CONTRIBUTION:
-        delete_excerpts(connection, circle, entries)
-    elif kind is ItemKind.EXCERPT and entries:
+    if kind in DEPENDENT_KINDS:
+        delete_texts(connection, circle, DEPENDENT_KINDS[kind], entries)
+    if kind in TEXT_KINDS and entries:
         note_remains(connection)
     connection.executemany(
-        f"DELETE FROM circle_item WHERE {_SLOT} AND hash = ?",
+        f"DELETE FROM circle_item WHERE {IN_SLOT} AND hash = ?",
         [(circle, int(kind), each.author, each.slot, each.name.id) for each in entries],
     )
 
 
-def delete_excerpts(
-    connection: apsw.Connection, circle: CircleId, entries: Iterable[LwwEntry]
+def delete_texts(
+    connection: apsw.Connection,
+    circle: CircleId,
+    kinds: Iterable[ItemKind],
+    entries: Collection[LwwEntry],
 ) -> None:
-    """Delete the excerpts in the slots of these entries."""
+    """Delete the excerpts or whole notes in the slots of these entries."""
     before = connection.total_changes()
     connection.executemany(
-        f"DELETE FROM circle_item WHERE {_SLOT}",
-        [(circle, int(ItemKind.EXCERPT), each.author, each.slot) for each in entries],
+        f"DELETE FROM circle_item WHERE {IN_SLOT}",
+        [
+            (circle, int(kind), each.author, each.slot)
+            for kind in kinds
+            for each in entries
+        ],
     )
     if connection.total_changes() != before:
         note_remains(connection)

@@ -127,6 +127,8 @@ class ContributionDocument(msgspec.Struct, frozen=True):
     """Whether a founder has hidden it. Then it has no `votes`."""
     by_guest: bool = False
     """Whether a guest proposed it. Then `author` and `alias` are empty."""
+    excerpt: str = ""
+    """Its excerpt as Markdown; only in a list, and not if it is hidden."""
 
 
 class ContributionList(msgspec.Struct, frozen=True):

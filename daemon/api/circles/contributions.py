@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from consensus.opinions.report import Opinions
 from consensus.records.contribution import Contribution, epoch_start_ms
+from consensus.records.excerpt import Excerpt
 from consensus.records.moderation import AcceptText, guest_text_id
 from consensus.rule.result import ConsensusNode
 from crdt.errors import ConflictError
@@ -34,6 +35,7 @@ from daemon.circles.publishing.publishing import (
     WITH_GUESTS,
     WITHDRAWN,
 )
+from daemon.circles.records.arrivals import PostArrivals
 from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
@@ -145,14 +147,22 @@ async def list_contributions(
         told += _accepted_texts(circle, call.service.publishing.wall_ms())
     opinions = await call.service.bridge.reporting.opinions(circle)
     found = await asyncio.to_thread(
-        _chosen, told, _listable(circle, opinions, query), opinions, query
+        _chosen,
+        told,
+        circle.records.arrivals,
+        _listable(circle, opinions, query),
+        opinions,
+        query,
     )
     page, following = page_of(
         found, lambda text: _told(text).id.hex(), query.limit, query.cursor
     )
     look = await call.service.bridge.refresh(circle)
-    places = look.places([_told(text).id for text in page])
-    items = [_document(circle, text, places) for text in page]
+    ids = [_told(text).id for text in page]
+    places, excerpts = look.places(ids), await circle.records.excerpts(ids)
+    items = [
+        _document(circle, text, places, excerpts.get(_told(text).id)) for text in page
+    ]
     items = await asyncio.to_thread(_with_votes, items, opinions, circle.records.author)
     return json_response(shapes.ContributionList(items, following))
 
@@ -184,22 +194,32 @@ def _listable(
 
 def _chosen(
     told: Sequence[_Listed],
+    arrivals: PostArrivals,
     ids: set[bytes],
     opinions: Opinions,
     query: shapes.ContributionsQuery,
 ) -> list[_Listed]:
-    words = unicodedata.normalize("NFC", query.q or "").casefold().split()
     found = [
         each
         for each in told
-        if _told(each).id in ids
-        and all(word in _told(each).text.casefold() for word in words)
+        if _told(each).id in ids and has_words(_told(each).text, query.q or "")
     ]
     found.sort(key=lambda each: (-each.since_ms, _told(each).id))
+    if not query.mine:
+        found.sort(
+            key=lambda each: -(arrivals.time_ms(_told(each).id) or each.since_ms)
+        )
     if query.order == "agreement":
         ranks = {id_: rank for rank, id_ in enumerate(opinions.ranked())}
         found.sort(key=lambda each: ranks.get(_told(each).id, len(ranks)))
     return found
+
+
+def has_words(text: str, search: str) -> bool:
+    """Whether a text contains all words of a search, in any case."""
+    words = unicodedata.normalize("NFC", search).casefold().split()
+    folded = unicodedata.normalize("NFC", text).casefold()
+    return all(word in folded for word in words)
 
 
 def _with_votes(
@@ -217,7 +237,10 @@ def _with_votes(
 
 
 def _document(
-    circle: Circle, text: _Listed, places: Mapping[bytes, ConsensusNode]
+    circle: Circle,
+    text: _Listed,
+    places: Mapping[bytes, ConsensusNode],
+    excerpt: Excerpt | None = None,
 ) -> shapes.ContributionDocument:
     """Return a published text as a document, with its consensus node."""
     is_hidden = _told(text).id in circle.records.sets.moderation.hidden
@@ -248,6 +271,7 @@ def _document(
         consensus=None if place is None else place.key.hex(),
         label=None if place is None else place.label,
         hidden=is_hidden,
+        excerpt="" if excerpt is None else excerpt.text,
     )
 
 

@@ -180,6 +180,12 @@ class CircleDocument(WithMessages, frozen=True):
     """Whether founders may let anybody with a link read all texts and vote."""
     shows_guest_votes: bool = False
     """Whether this person may read the report with guests' votes."""
+    new_posts: int = 0
+    """Number of other members' posts that were not marked as seen on this device."""
+    has_votes: bool = False
+    """Whether a member has a vote that is not withdrawn."""
+    connecting: bool = False
+    """Whether this device has just joined, and waits for its first connection."""
 
 
 class WaitingCircleDocument(WithMessages, frozen=True):

@@ -3,7 +3,7 @@
 Specification: docs/protocol/circle-box.md. Rules of this file:
 
 1. A device uses the box of the present epoch. In the boxes of former epochs it only
-   leaves the statements that lead on from there, and removes the excerpts.
+   leaves the statements that lead on from there, and removes the texts of posts.
 2. A fault at one relay does not concern the others. It is tried again, more and more
    rarely.
 """
@@ -30,10 +30,10 @@ from daemon.circles.boxes.exchange import (
     bring,
     bring_in_step,
     read_new,
-    remove_excerpts,
+    remove_texts,
 )
 from daemon.circles.boxes.former_epochs import former_epochs, ways_on
-from daemon.circles.boxes.read_excerpts import ReadExcerpts
+from daemon.circles.boxes.read_texts import ReadTexts
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.sync.store_and_forward.box_client import (
@@ -139,8 +139,8 @@ class RelayVisitor:
         self._use = use
         self._stepped = stepped
         self._views: defaultdict[EpochKey, BoxView] = defaultdict(BoxView)
-        self._excerpts: defaultdict[EpochKey, ReadExcerpts] = defaultdict(
-            lambda: ReadExcerpts(records.sets)
+        self._texts: defaultdict[EpochKey, ReadTexts] = defaultdict(
+            lambda: ReadTexts(records.sets)
         )
         self._latest: EpochKey | None = None
         """The epoch whose box this device wanted to use last."""
@@ -235,7 +235,7 @@ class RelayVisitor:
             self._records,
             keys,
             lambda: kinds or self._use().kinds,
-            self._excerpts[epoch],
+            self._texts[epoch],
         )
 
     def _entered(self, keys: BoxKeys) -> AbstractAsyncContextManager[BoxClient]:
@@ -257,7 +257,7 @@ class RelayVisitor:
         ]
 
     async def _leave_ways_on(self) -> None:
-        """Leave in the boxes of former epochs what leads on, and no excerpts."""
+        """Leave in the boxes of former epochs what leads on, and no texts of posts."""
         for epoch, hashes in ways_on(self._records.membership).items():
             if (epoch, hashes) in self._left:
                 continue
@@ -268,12 +268,12 @@ class RelayVisitor:
                 await client.list(view)
                 places = await contents.places()
                 way = {name: each for name, each in places.items() if each[1] in hashes}
-                # First, so that no member who is still there brings excerpts back.
+                # First, so that no member who is still there brings texts back.
                 with suppress(BoxRefusedError):
                     await bring(client, view, contents, way)
                 with suppress(BoxRefusedError):  # it is tried again after a change
                     if ItemKind.EXCERPT in self._use().kinds:
-                        await remove_excerpts(client, view, self._contents(epoch))
+                        await remove_texts(client, view, self._contents(epoch))
                     await bring(client, view, contents, way)
                     self._left.add((epoch, hashes))
 

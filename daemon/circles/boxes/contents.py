@@ -9,14 +9,13 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Final, TypeAlias
 
-from consensus.circle_sets.forms import FORMS
-from consensus.records.excerpt import Excerpt
+from consensus.circle_sets.forms import FORMS, TextRecord
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.circle_records.items import ItemKind, SetSum
 from crdt.circle_records.lww_map import RejectionReason
 from crdt.errors import PeerError
 from crdt.keys.crypto import device_id
-from daemon.circles.boxes.read_excerpts import ReadExcerpts
+from daemon.circles.boxes.read_texts import ReadTexts
 from daemon.circles.records.records import CircleRecords
 
 ItemPlaces: TypeAlias = Mapping[bytes, tuple[ItemKind, bytes]]
@@ -32,10 +31,10 @@ class BoxContents:
         records: CircleRecords,
         keys: BoxKeys,
         kinds: Callable[[], Collection[ItemKind]],
-        excerpts: ReadExcerpts,
+        texts: ReadTexts,
     ) -> None:
         """Exchange the records of the kinds that `kinds` returns."""
-        self.excerpts: Final = excerpts
+        self.texts: Final = texts
         self._records = records
         self._keys = keys
         self._kinds = kinds
@@ -48,6 +47,12 @@ class BoxContents:
         for kind in self._kinds():
             found.update(await self._places_of(kind))
         return found
+
+    async def whole_notes_among(self, names: Collection[bytes]) -> set[bytes]:
+        """Return the names that are tagged as those of whole notes."""
+        if not names:
+            return set()
+        return await asyncio.to_thread(lambda: {*filter(self._keys.is_deferred, names)})
 
     async def sealed(
         self, names: Sequence[bytes], places: ItemPlaces
@@ -68,7 +73,7 @@ class BoxContents:
         """Store the valid ones of some items from the box.
 
         Return the names of those that can never stand again: newer ones replace them.
-        Excerpts of posts that are withdrawn or hidden are among them.
+        The texts of posts that are withdrawn or hidden are among them.
         """
         opened: defaultdict[ItemKind, dict[bytes, bytes]] = defaultdict(dict)
         for item in items:
@@ -94,8 +99,8 @@ class BoxContents:
             written = FORMS[kind].read(content)
         except PeerError:
             return False
-        if isinstance(written.value, Excerpt):
-            return self.excerpts.note(name, written.value)
+        if isinstance(written.value, TextRecord):
+            return self.texts.note(name, kind, written.value)
         return self._records.sets.maps[kind].rejection_of(written.placed) in _FINAL
 
     async def _places_of(self, kind: ItemKind) -> ItemPlaces:
@@ -109,8 +114,8 @@ class BoxContents:
         return known[1]
 
     def _name_all(self, kind: ItemKind, ids: Iterable[bytes]) -> ItemPlaces:
-        is_lasting = kind is ItemKind.STATEMENT
-        return {
-            self._keys.name(kind, each, is_lasting=is_lasting): (kind, each)
-            for each in ids
-        }
+        return {self._name(kind, each): (kind, each) for each in ids}
+
+    def _name(self, kind: ItemKind, identity: bytes) -> bytes:
+        name = self._keys.name(kind, identity, is_lasting=kind is ItemKind.STATEMENT)
+        return self._keys.deferred(name) if kind is ItemKind.WHOLE_NOTE else name

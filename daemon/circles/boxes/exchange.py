@@ -7,15 +7,16 @@ Specification: docs/protocol/circle-box.md. Rules of this file:
 2. What a relay has lost, or somebody has removed, is brought again.
 3. What newer items replace goes after these have come: so a break leaves others one of
    them. Only a full relay makes room first.
-4. Excerpts come last, and give way to other records at a full relay. None is left in a
-   box that the circle no longer uses: nobody would remove it when it is withdrawn.
+4. Texts come last, whole notes after excerpts, and give way in reverse order at a full
+   relay. None is left in a box that the circle no longer uses: nobody would remove it
+   when it is withdrawn.
 """
 
 from collections.abc import Callable
 from functools import partial
 
 from crdt.circle_records.box_keys import is_lasting
-from crdt.circle_records.items import ItemKind
+from crdt.circle_records.items import TEXT_KINDS, ItemKind
 from daemon.circles.boxes.contents import BoxContents, ItemPlaces
 from daemon.sync.store_and_forward.box_client import (
     ITEMS_AT_ONCE,
@@ -36,7 +37,7 @@ async def bring_in_step(
     """Read what is new in a box, and bring what it lacks; return whether all is there.
 
     `is_over` tells whether the circle no longer uses this box, and `is_wanted` whether
-    it still uses its relay. Raises the errors of `BoxClient`, except for excerpts that
+    it still uses its relay. Raises the errors of `BoxClient`, except for texts that
     do not fit.
     """
     unknown, gone = await read_new(client, view, contents)
@@ -44,37 +45,34 @@ async def bring_in_step(
         return False
     places = await contents.places()
     view.refused |= unknown - places.keys() - gone
-    excerpts = _excerpts_among(places)
-    others = {name: each for name, each in places.items() if name not in excerpts}
+    texts = _texts_among(places)
+    others = {name: each for name, each in places.items() if name not in texts}
     if not is_wanted():
-        gone |= view.names & excerpts.union(contents.excerpts.names)
+        gone |= view.names & texts.union(contents.texts.names)
         places = others
     bringing = partial(_bring_if_room, client, view, contents)
     has_all = await bringing(others) and await bringing(places)
     await client.remove(view, gone)
     if has_all:
         return True
-    spare = list(excerpts & view.names)
-    while not await bringing(others):
-        if not spare:
-            raise BoxRefusedError(BoxRefusal.FULL)
-        await client.remove(view, spare[:ITEMS_AT_ONCE])
-        del spare[:ITEMS_AT_ONCE]
-    return await bringing(places)
+    if not await _bring_evicting(client, view, contents, others, texts):
+        raise BoxRefusedError(BoxRefusal.FULL)
+    notes = {name for name, (kind, _) in places.items() if kind is ItemKind.WHOLE_NOTE}
+    shorter = {name: each for name, each in places.items() if name not in notes}
+    has_excerpts = await _bring_evicting(client, view, contents, shorter, notes)
+    return has_excerpts and await bringing(places)
 
 
-async def remove_excerpts(
-    client: BoxClient, view: BoxView, contents: BoxContents
-) -> None:
-    """Read what is new in a box, then remove all excerpts; list it before."""
+async def remove_texts(client: BoxClient, view: BoxView, contents: BoxContents) -> None:
+    """Read what is new in a box, then remove all texts; list it before."""
     if all(map(is_lasting, view.names)):
         return
-    before = _excerpts_among(await contents.places())
+    before = _texts_among(await contents.places())
     unknown, _ = await read_new(client, view, contents)
     places = await contents.places()
-    excerpts = before.union(_excerpts_among(places), contents.excerpts.names)
-    await client.remove(view, excerpts & view.names)
-    view.refused |= unknown - places.keys() - excerpts
+    texts = before.union(_texts_among(places), contents.texts.names)
+    await client.remove(view, texts & view.names)
+    view.refused |= unknown - places.keys() - texts
 
 
 async def read_new(
@@ -86,12 +84,25 @@ async def read_new(
     """
     await client.list(view)
     places = await contents.places()
-    gone: set[bytes] = set()
-    view.refused -= contents.excerpts.take_changed(view.refused)
+    view.refused -= contents.texts.take_changed(view.refused)
     unknown = view.names - places.keys() - view.refused
-    async for items in client.fetch(unknown):
-        gone |= await contents.keep(items)
+    notes = await contents.whole_notes_among(unknown)
+    gone = await _read(client, contents, unknown - notes)
+    if notes:
+        # Excerpts that came before their posts: their whole notes would be refused too.
+        gone |= await _read(client, contents, contents.texts.acceptable_now())
+        gone |= await _read(client, contents, notes)
     return unknown, gone
+
+
+async def _read(
+    client: BoxClient, contents: BoxContents, names: set[bytes]
+) -> set[bytes]:
+    """Fetch and store items; return the names of those that can never stand again."""
+    gone: set[bytes] = set()
+    async for items in client.fetch(names):
+        gone |= await contents.keep(items)
+    return gone
 
 
 async def bring(
@@ -102,6 +113,24 @@ async def bring(
     for start in range(0, len(lacking), ITEMS_AT_ONCE):
         names = lacking[start : start + ITEMS_AT_ONCE]
         await client.store(view, await contents.sealed(names, places))
+
+
+async def _bring_evicting(
+    client: BoxClient,
+    view: BoxView,
+    contents: BoxContents,
+    places: ItemPlaces,
+    evictable: set[bytes],
+) -> bool:
+    """Bring records, removing texts to make room; return whether all records fit."""
+    present = evictable & view.names
+    notes = await contents.whole_notes_among(present)
+    for spare in ([*notes], [*present - notes]):
+        for start in range(0, len(spare), ITEMS_AT_ONCE):
+            if await _bring_if_room(client, view, contents, places):
+                return True
+            await client.remove(view, spare[start : start + ITEMS_AT_ONCE])
+    return await _bring_if_room(client, view, contents, places)
 
 
 async def _bring_if_room(
@@ -116,5 +145,5 @@ async def _bring_if_room(
     return True
 
 
-def _excerpts_among(places: ItemPlaces) -> set[bytes]:
-    return {name for name, (kind, _) in places.items() if kind is ItemKind.EXCERPT}
+def _texts_among(places: ItemPlaces) -> set[bytes]:
+    return {name for name, (kind, _) in places.items() if kind in TEXT_KINDS}

@@ -1,7 +1,7 @@
 """Runs one circle of this person on this device, and changes its members."""
 
 import asyncio
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import Executor
 from contextlib import nullcontext
 from typing import Final
@@ -238,6 +238,11 @@ class Circle:
         return result_hash, await bring_anchor(
             self.records, result_hash, now_ms, address, self.sharing
         )
+
+    async def mark_seen(self, posts: Collection[bytes]) -> None:
+        """Mark posts as seen on this device, and notify its event subscribers."""
+        if await self.records.mark_seen(posts):
+            self._deps.changed(self)
 
     def overview(self) -> CircleView:
         """Return the state of the circle, as people are shown it."""

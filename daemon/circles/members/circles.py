@@ -274,6 +274,7 @@ class Circles(RunningPart, MeshListener):
     async def _enter(self, joined: JoinedCircle) -> Circle:
         """Take part in a circle that this person has joined."""
         circle = await self._begin(joined.founding, joined.membership)
+        circle.participation.note_joined()
         circle.participation.receive_own_cards((joined.card,))
         await circle.records.keep(ItemKind.CARD, joined.provisioning.cards)
         return circle

@@ -11,7 +11,13 @@ from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import circle_name, circle_preset, founding_of, person
 from crdt.roster.rules import Member
 from daemon.circles.members.participation import Participation
-from daemon.circles.members.status import CircleHealth, Facts, HealthReport, health
+from daemon.circles.members.status import (
+    CONNECTING,
+    CircleHealth,
+    Facts,
+    HealthReport,
+    health,
+)
 from daemon.circles.records.records import CircleRecords
 from transport.circle_sync.actions import CircleEnd
 
@@ -55,6 +61,7 @@ class CircleView(msgspec.Struct, frozen=True):
     hidden: int = 0
     """Texts that exist and are hidden, including those of guests."""
     own_hidden: int = 0
+    is_connecting: bool = False
 
     def member(self, author: AuthorKey) -> MemberView | None:
         """Return a present or former member, None if there is no such person."""
@@ -98,6 +105,7 @@ def circle_view(
         sync=found.state,
         hidden=len(hidden) + len(moderation.hidden & moderation.accepted.keys()),
         own_hidden=sum(each.author == records.author for each in hidden),
+        is_connecting=found == CONNECTING,
     )
 
 
@@ -115,6 +123,7 @@ def circle_health(
             devices=len(participation.known.keys() - {records.identity.device.device}),
             sessions=participation.sessions.health,
             is_at_relay=participation.boxes.has_all,
+            has_just_joined=participation.has_just_joined,
             lacks_key=records.membership.present_epoch is None,
             do_results_differ=participation.do_results_differ,
             is_disk_full=participation.sessions.last_end is CircleEnd.DISK_FULL,

@@ -60,6 +60,8 @@ FAREWELL_MS: Final = 3_000
 """How long the device of a removed member keeps its link, to learn of it."""
 TURN_MS: Final = 2_000
 """How long to wait for each member who is ahead of us in the turn order."""
+CONNECTING_MS: Final = 30_000
+"""How long after joining it is normal that no member has answered yet."""
 _CHECK_SECONDS: Final = 2.0
 _REST_SECONDS: Final = 60.0
 """The same while nothing is pending."""
@@ -110,6 +112,7 @@ class Participation(RunningPart):
         self._leaving: dict[DeviceId, int] = {}
         self._owed: dict[Duty, int] = {}
         self._differing: set[DeviceId] = set()
+        self._joined_ms: int | None = None
         self.is_paused = False
         self.ended: Final = asyncio.Event()
         """Set once this person is gone, and another member or device knows it."""
@@ -177,6 +180,17 @@ class Participation(RunningPart):
         """Whether a linked device computed another consensus from equal sets."""
         return bool(self._differing & self.sessions.peers)
 
+    @property
+    def has_just_joined(self) -> bool:
+        """Whether this device joined moments ago, and has had no session yet."""
+        joined_ms, now_ms = self._joined_ms, self._deps.clocks.steady_ms()
+        return joined_ms is not None and now_ms - joined_ms < CONNECTING_MS
+
+    def note_joined(self) -> None:
+        """Note that this device has joined the circle just now."""
+        if not any(each.is_greeted for each in self.sessions.health):
+            self._joined_ms = self._deps.clocks.steady_ms()
+
     def ticket_addresses(self) -> tuple[str, ...]:
         """Return where somebody with a ticket reaches this device, relays last."""
         return with_relays(self._deps.addresses(), self._ticket_relays())
@@ -189,7 +203,7 @@ class Participation(RunningPart):
     def state(self) -> CircleSetState:
         """Return the state of this device, as sessions send it to peers."""
         sums = (self._records.sets.sum(kind) for kind in ItemKind)
-        statements, cards, contributions, votes, moderation, excerpts = (
+        statements, cards, contributions, votes, moderation, excerpts, whole_notes = (
             SetSummary(each.count, each.total.to_bytes(_SUM_BYTES)) for each in sums
         )
         result, is_hiding = self._result_hash(), self._records.sets.moderation.hidden
@@ -199,6 +213,7 @@ class Participation(RunningPart):
             self.is_paused,
             ModerationState(moderation, result if is_hiding else None),
             excerpts,
+            whole_notes,
         )
 
     def pause(self, *, is_paused: bool) -> None:
@@ -283,6 +298,7 @@ class Participation(RunningPart):
         return BoxUse(kinds, self.is_paused)
 
     def _report(self, device: DeviceId, news: CircleNews) -> None:
+        self._joined_ms = None
         self.sessions.report(device, news)
 
     def _is_gone(self) -> bool:

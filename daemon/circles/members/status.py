@@ -49,6 +49,8 @@ class Facts(msgspec.Struct, frozen=True):
     sessions: Sequence[SessionHealth] = ()
     is_at_relay: bool = False
     """Whether a relay has everything that this device has."""
+    has_just_joined: bool = False
+    """Whether this device joined moments ago, and has had no session yet."""
     lacks_key: bool = False
     is_disk_full: bool = False
     do_results_differ: bool = False
@@ -64,6 +66,11 @@ class HealthReport(msgspec.Struct, frozen=True):
     fix: str | None = None
 
 
+CONNECTING: Final = HealthReport(
+    CircleHealth.SYNCING,
+    Message("circle_sync.connecting", "connecting to the other members"),
+    Message("circle_sync.connecting.fix", "Nothing to do: this takes a few seconds."),
+)
 _PASSING: Final = (
     CircleEnd.STOPPED,
     CircleEnd.PEER_LEFT,
@@ -81,6 +88,8 @@ def health(facts: Facts) -> HealthReport:
     if fault is not None:
         return fault
     sessions = [each for each in facts.sessions if each.is_greeted]
+    if facts.has_just_joined and not facts.is_at_relay:
+        return CONNECTING
     if not facts.sessions:
         return _alone(facts)
     taking = [each for each in sessions if not each.is_paused_there]

@@ -1,10 +1,10 @@
-"""Reads and writes the excerpts of one circle, and erases those whose post is hidden.
+"""Reads, writes and erases the texts of one circle: excerpts and their whole notes.
 
-Specification: docs/protocol/excerpt.md. Rules of this file:
+Specification: docs/protocol/excerpt.md and whole-note.md. Rules of this file:
 
-1. The set has an excerpt only while its post stands and is not hidden. An excerpt is
-   deleted in the transaction that deletes its post.
-2. Other people's excerpts are stored only while they are in the set. This person's own
+1. The sets have a text only while its post stands and is not hidden. A text is deleted
+   in the transaction that deletes its post, and a whole note also with its excerpt.
+2. Other people's texts are stored only while they are in the sets. This person's own
    stay with their post, so that they return when a hiding or a removal is undone.
 3. Only `CircleRecords` calls the methods that write, one after the other.
 """
@@ -12,11 +12,12 @@ Specification: docs/protocol/excerpt.md. Rules of this file:
 import asyncio
 import logging
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Final
+from operator import attrgetter
+from typing import Final, TypeVar
 
 import msgspec
 
-from consensus.circle_sets.forms import place_of_excerpt
+from consensus.circle_sets.forms import place_of_text
 from consensus.circle_sets.sets import RecordSets
 from consensus.records.contribution import (
     MOST_RETRACTION_BYTES,
@@ -33,17 +34,25 @@ from consensus.records.excerpt import (
     sign_excerpt,
     write_excerpt,
 )
-from crdt.circle_records.items import Item, ItemKind
+from consensus.records.whole_note import (
+    WholeNote,
+    check_whole_note_text,
+    decode_whole_note,
+    sign_whole_note,
+    write_whole_note,
+)
+from crdt.circle_records.items import TEXT_KINDS, Item, ItemKind
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.errors import StoreError
 from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.roster.circle_keys import CircleIdentity
 from crdt.store.circles.circle_items import (
-    delete_excerpts,
     delete_items,
+    delete_texts,
     read_content_parts,
     read_contents_in,
     read_items_at,
+    read_lww_entries,
     write_items,
 )
 from crdt.store.database import Connection
@@ -52,9 +61,10 @@ from daemon.circles.records.store import CircleStore
 
 logger = logging.getLogger(__name__)
 
-_KIND: Final = ItemKind.EXCERPT
+_Text = TypeVar("_Text", Excerpt, WholeNote)
+
 _AT_ONCE: Final = 500
-"""How many excerpts are read at once; other requests are served in between."""
+"""How many texts are read at once; other requests are served in between."""
 
 
 class ExcerptDraft(msgspec.Struct, frozen=True):
@@ -64,10 +74,12 @@ class ExcerptDraft(msgspec.Struct, frozen=True):
     text: str
     parent: Reference | None = None
     links: Sequence[Reference] = ()
+    whole: str | None = None
+    """The whole note; None or an empty text takes a former one back."""
 
 
-class StoredExcerpts:
-    """The excerpts of one circle in the store."""
+class StoredTexts:
+    """The excerpts and whole notes of one circle in the store."""
 
     def __init__(
         self,
@@ -83,15 +95,15 @@ class StoredExcerpts:
         self._followed: tuple[frozenset[bytes], frozenset[bytes]] | None = None
         """The members and the hidden ids with which the store agrees."""
 
-    async def read(self, posts: Iterable[bytes]) -> dict[bytes, Excerpt]:
+    async def excerpts(self, posts: Iterable[bytes]) -> dict[bytes, Excerpt]:
         """Return the excerpts of live, visible posts, by the id of the post."""
-        sets, identities = self._sets, list(posts)
-        found: dict[bytes, Excerpt] = {}
-        for start in range(0, len(identities), _AT_ONCE):
-            found |= await self._read(identities[start : start + _AT_ONCE])
-        # A post may have gone while the others were read.
-        visible = sets.visible
-        return {post: each for post, each in found.items() if post in visible}
+        found = await self._read(posts, ItemKind.EXCERPT, _excerpt)
+        return {each.post: each for each in found if not each.is_empty}
+
+    async def whole_notes(self, posts: Iterable[bytes]) -> dict[bytes, str]:
+        """Return the whole notes of live, visible posts, by the id of the post."""
+        found = await self._read(posts, ItemKind.WHOLE_NOTE, _whole_note)
+        return {each.post: each.text for each in found}
 
     async def put(self, drafts: Iterable[ExcerptDraft], now_ms: int) -> None:
         """Sign and store what differs from before; all posts must be own and stand."""
@@ -100,54 +112,47 @@ class StoredExcerpts:
         named = {*by_slot}
         for each in by_slot.values():
             check_excerpt_text(each.text)
+            check_whole_note_text(each.whole or "")
             named.update(each.links, () if each.parent is None else [each.parent])
 
-        def read(connection: Connection) -> tuple[set[bytes], dict[bytes, bytes]]:
-            posts = read_contents_in(
+        def read(connection: Connection) -> list[dict[bytes, bytes]]:
+            return [
+                read_contents_in(connection, circle, kind, author, by_slot)
+                for kind in TEXT_KINDS
+            ]
+
+        posts = await self._store.read(
+            lambda connection: read_contents_in(
                 connection, circle, ItemKind.CONTRIBUTION, author, named
             )
-            live = {slot for slot, content in posts.items() if _is_live(content)}
-            return live, read_contents_in(connection, circle, _KIND, author, by_slot)
-
-        live, former = await self._store.read(read)
+        )
+        live = {slot for slot, content in posts.items() if _is_live(content)}
+        excerpts, notes = await self._store.read(read)
         rows = await asyncio.to_thread(
-            self._signed, by_slot.values(), live, former, now_ms
+            self._signed, by_slot.values(), live, excerpts, notes, now_ms
         )
         if not rows:
             return
 
         def write(connection: Connection) -> None:
-            delete_excerpts(connection, circle, (each.entry for each in rows))
+            delete_texts(connection, circle, TEXT_KINDS, [each.entry for each in rows])
             write_items(connection, circle, rows)
 
         await self._store.write(write)
         visible = self._sets.visible
         shown = [each for each in rows if by_slot[each.entry.slot].post.id in visible]
-        self._sets.load_places((each.entry for each in shown), _KIND)
-        self._announce([Item(_KIND, each.entry.name, each.content) for each in shown])
+        for kind in TEXT_KINDS:
+            new = [each for each in shown if each.kind is kind]
+            self._sets.load_places((each.entry for each in new), kind)
+            self._announce([Item(kind, each.entry.name, each.content) for each in new])
 
     async def follow(self) -> None:
-        """Make set and store agree with the present members and hidden posts."""
-        sets, circle = self._sets, self._identity.circle
-        now = sets.members, sets.moderation.hidden
+        """Make sets and store agree with the present members and hidden posts."""
+        now = self._sets.members, self._sets.moderation.hidden
         if now == self._followed:
             return
         try:
-            rows = await self._store.read(
-                lambda each: read_content_parts(each, circle, _KIND, POST_IN_RECORD)
-            )
-            back, stray = self._sorted_out(rows)
-            sets.load_places(back, _KIND)
-            if back and self._followed is not None:
-                self._announce(
-                    await self._store.read(
-                        lambda each: read_items_at(each, circle, _KIND, back)
-                    )
-                )
-            if stray:
-                await self._store.write(
-                    lambda each: delete_items(each, circle, _KIND, stray)
-                )
+            await self._follow()
         except StoreError as error:
             # The change that led here is durable, so it must not be reported as failed.
             # This is tried again after the next one.
@@ -155,12 +160,33 @@ class StoredExcerpts:
         else:
             self._followed = now
 
+    async def _follow(self) -> None:
+        store, circle, kind = self._store, self._identity.circle, ItemKind.EXCERPT
+        rows = await store.read(
+            lambda each: read_content_parts(each, circle, kind, POST_IN_RECORD)
+        )
+        back, stray = self._sorted_out(rows)
+        if back:
+            notes = await store.read(
+                lambda each: read_lww_entries(each, circle, ItemKind.WHOLE_NOTE)
+            )
+            version = attrgetter("author", "slot", "sequence")
+            excerpts = set(map(version, back))
+            notes = [each for each in notes if version(each) in excerpts]
+            self._sets.load_places(back, kind)
+            self._sets.load_places(notes, ItemKind.WHOLE_NOTE)
+            if self._followed is not None:
+                await self._announce_stored(kind, back)
+                await self._announce_stored(ItemKind.WHOLE_NOTE, notes)
+        if stray:
+            await store.write(lambda each: delete_items(each, circle, kind, stray))
+
     def _sorted_out(
         self, rows: Iterable[tuple[LwwEntry, bytes]]
     ) -> tuple[list[LwwEntry], list[LwwEntry]]:
         """Return the stored excerpts that the set lacks, and those to be erased."""
         sets, me = self._sets, self._identity.author_key
-        held, posts = sets.maps[_KIND], sets.maps[ItemKind.CONTRIBUTION]
+        held, posts = sets.maps[ItemKind.EXCERPT], sets.maps[ItemKind.CONTRIBUTION]
         hidden = sets.moderation.hidden
         back: list[LwwEntry] = []
         stray: list[LwwEntry] = []
@@ -175,52 +201,88 @@ class StoredExcerpts:
                 stray.append(entry)
         return back, stray
 
-    async def _read(self, identities: Sequence[bytes]) -> dict[bytes, Excerpt]:
+    async def _read(
+        self, posts: Iterable[bytes], kind: ItemKind, decode: Callable[[bytes], _Text]
+    ) -> list[_Text]:
+        identities = list(posts)
+        found: list[_Text] = []
+        for start in range(0, len(identities), _AT_ONCE):
+            some = identities[start : start + _AT_ONCE]
+            found += await self._read_batch(some, kind, decode)
+        # A post may have gone while the others were read.
+        visible = self._sets.visible
+        return [each for each in found if each.post in visible]
+
+    async def _read_batch(
+        self, posts: Sequence[bytes], kind: ItemKind, decode: Callable[[bytes], _Text]
+    ) -> list[_Text]:
         sets, circle = self._sets, self._identity.circle
-        posts = map(sets.maps[ItemKind.CONTRIBUTION].find, identities)
-        standing = [each for each in posts if each is not None]
-        places = sets.excerpts_of(standing)
+        found = map(sets.maps[ItemKind.CONTRIBUTION].find, posts)
+        standing = [each for each in found if each is not None]
+        places = sets.in_slots_of(standing, kind)
         if not places:
-            return {}
+            return []
 
         def read(connection: Connection) -> tuple[list[Item], list[Item]]:
             return (
                 read_items_at(connection, circle, ItemKind.CONTRIBUTION, standing),
-                read_items_at(connection, circle, _KIND, places),
+                read_items_at(connection, circle, kind, places),
             )
 
-        return await asyncio.to_thread(_by_post, *await self._store.read(read))
+        contributions, items = await self._store.read(read)
+        live = {each.name.id for each in contributions if _is_live(each.content)}
+        texts = await asyncio.to_thread(lambda: [decode(e.content) for e in items])
+        return [each for each in texts if each.post in live]
 
     def _signed(
         self,
         drafts: Iterable[ExcerptDraft],
         live: Collection[Reference],
-        former: Mapping[Reference, bytes],
+        excerpts: Mapping[Reference, bytes],
+        notes: Mapping[Reference, bytes],
         now_ms: int,
     ) -> list[StoredItem]:
+        """Return the records of drafts that differ from the stored texts."""
         key = self._identity.author.signing_key()
         rows = []
         for draft in drafts:
-            content = former.get(draft.post.reference)
-            before = None if content is None else _decoded(content)
-            excerpt = _next_excerpt(draft, live, before, now_ms)
-            if excerpt is not None:
-                signed = excerpt.encoded + sign_excerpt(key, excerpt)
-                rows.append(StoredItem(_KIND, place_of_excerpt(excerpt), signed))
+            slot = draft.post.reference
+            before = _excerpt(excerpts[slot]) if slot in excerpts else None
+            whole_before = _whole_note(notes[slot]).text if slot in notes else ""
+            excerpt = _next_excerpt(draft, live, before, whole_before, now_ms)
+            if excerpt is None:
+                continue
+            signed = excerpt.encoded + sign_excerpt(key, excerpt)
+            rows.append(StoredItem(ItemKind.EXCERPT, place_of_text(excerpt), signed))
+            if draft.whole:
+                note = write_whole_note(excerpt, draft.whole)
+                signed = note.encoded + sign_whole_note(key, note)
+                rows.append(
+                    StoredItem(ItemKind.WHOLE_NOTE, place_of_text(note), signed)
+                )
         return rows
+
+    async def _announce_stored(self, kind: ItemKind, places: list[LwwEntry]) -> None:
+        store, circle = self._store, self._identity.circle
+        items = await store.read(lambda each: read_items_at(each, circle, kind, places))
+        self._announce(items)
 
     def _announce(self, items: Sequence[Item]) -> None:
         if items:
-            self._notify(RecordsChange(_KIND, items))
+            self._notify(RecordsChange(items[0].kind, items))
 
 
 def _next_excerpt(
     draft: ExcerptDraft,
     live: Collection[Reference],
     before: Excerpt | None,
+    whole_before: str,
     now_ms: int,
 ) -> Excerpt | None:
-    """Return the record that a draft needs, None if it changes nothing."""
+    """Return the excerpt that a draft needs, None if the draft changes nothing.
+
+    Each change of the whole note needs a new excerpt, which withdraws the former one.
+    """
     own = draft.post.reference
     if own not in live:
         return None
@@ -228,23 +290,20 @@ def _next_excerpt(
     posted = (each for each in draft.links if each in live and each != own)
     links = list(dict.fromkeys(posted))[:MAX_LINKS]
     said = (before.text, before.parent, sorted(before.links)) if before else None
-    if (draft.text, parent, sorted(links)) == (said or ("", None, [])):
+    is_same = (draft.text, parent, sorted(links)) == (said or ("", None, []))
+    if is_same and (draft.whole or "") == whole_before:
         return None
     # By the clock, so that the later edit wins if two devices were apart.
     sequence = max(next_sequence(before.sequence if before else 0), now_ms)
     return write_excerpt(draft.post, sequence, draft.text, parent, links)
 
 
-def _by_post(posts: Iterable[Item], excerpts: Iterable[Item]) -> dict[bytes, Excerpt]:
-    live = {each.name.id for each in posts if _is_live(each.content)}
-    decoded = (_decoded(each.content) for each in excerpts)
-    return {
-        each.post: each for each in decoded if each.post in live and not each.is_empty
-    }
-
-
-def _decoded(content: bytes) -> Excerpt:
+def _excerpt(content: bytes) -> Excerpt:
     return decode_excerpt(content[:-SIGNATURE_BYTES])
+
+
+def _whole_note(content: bytes) -> WholeNote:
+    return decode_whole_note(content[:-SIGNATURE_BYTES])
 
 
 def _is_live(contribution: bytes) -> bool:

@@ -76,5 +76,5 @@ async def open_circle(
         return sets
 
     records = CircleRecords(own, await store.read(read), store, clocks)
-    await records.load_excerpts()
+    await records.finish_opening()
     return records

@@ -1,9 +1,9 @@
 """Reads and changes the records of one circle, and notifies listeners of changes.
 
 The records form one set per kind: roster statements, contributions (posts), excerpts,
-votes and moderation. Except for statements, the sets merge by last-writer-wins. Local
-and remote records pass the same validation. The *ledger* is this device's private list
-of which node each of the user's posts came from.
+whole notes, votes and moderation. Except for statements, the sets merge by
+last-writer-wins. Local and remote records pass the same validation. The *ledger* is
+this device's private list of which node each of the user's posts came from.
 
 Specification: docs/protocol/circle-items.md. Rules of this file:
 
@@ -61,6 +61,7 @@ from crdt.roster.circle_roster import circle_preset, present_founders, present_m
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import MAX_STATEMENTS_OF_AN_AUTHOR, Roster
 from crdt.roster.statement import statement_hash
+from crdt.store.circles.arrivals import read_arrivals, write_arrivals, write_seen
 from crdt.store.circles.circle_items import (
     count_large_items,
     delete_items,
@@ -77,9 +78,10 @@ from crdt.store.circles.circle_notes import (
 )
 from crdt.store.circles.circles import write_circle_keys, write_circle_statements
 from crdt.store.database import Connection
+from daemon.circles.records.arrivals import PostArrivals
 from daemon.circles.records.changes import KeepResult, RecordsChange, entered
 from daemon.circles.records.deciding import signed_decisions
-from daemon.circles.records.excerpts import ExcerptDraft, StoredExcerpts
+from daemon.circles.records.excerpts import ExcerptDraft, StoredTexts
 from daemon.circles.records.store import CircleStore
 from daemon.core.clocks import Clocks
 from daemon.core.serial_tasks import SerialTasks, serial
@@ -90,6 +92,8 @@ Taken = TypeVar("Taken")
 
 _AT_ONCE: Final = 500
 """The batch size for reading contributions; other requests run between batches."""
+_LEAST_LIVE_BYTES: Final = MOST_RETRACTION_BYTES + SIGNATURE_BYTES + 1
+"""A signed contribution of this size is no retraction."""
 _STATEMENTS_PER_SECOND: Final = 0.1
 """The rate limit for each author's statements, including those that are refused.
 
@@ -128,6 +132,7 @@ class CircleRecords:
         self.identity: Final = identity
         self.sets: Final = sets
         """The current records, in memory. Only this class changes them."""
+        self.arrivals: Final = PostArrivals(sets, identity.author_key)
         self.refused: Final = Counter[RecordFault]()
         """How many records were refused since the circle was opened, by fault."""
         self.changes: Final = SerialTasks()
@@ -142,7 +147,7 @@ class CircleRecords:
             MAX_STATEMENTS_OF_AN_AUTHOR, _STATEMENTS_PER_SECOND
         )
         self._live: tuple[SetSum, Mapping[AuthorKey, int]] | None = None
-        self._excerpts = StoredExcerpts(identity, sets, store, self._notify)
+        self._texts = StoredTexts(identity, sets, store, self._notify)
 
     @property
     def circle(self) -> CircleId:
@@ -243,10 +248,9 @@ class CircleRecords:
         """Return how many contributions of each author are not withdrawn."""
         total, circle = self.sets.sum(ItemKind.CONTRIBUTION), self.circle
         if self._live is None or self._live[0] != total:
-            least = MOST_RETRACTION_BYTES + SIGNATURE_BYTES + 1
             counts = await self._store.read(
                 lambda connection: count_large_items(
-                    connection, circle, ItemKind.CONTRIBUTION, least
+                    connection, circle, ItemKind.CONTRIBUTION, _LEAST_LIVE_BYTES
                 )
             )
             self._live = total, counts
@@ -254,12 +258,31 @@ class CircleRecords:
 
     async def excerpts(self, posts: Iterable[bytes]) -> dict[bytes, Excerpt]:
         """Return the excerpts of live posts that are not hidden, by post id."""
-        return await self._excerpts.read(posts)
+        return await self._texts.excerpts(posts)
+
+    async def whole_notes(self, posts: Iterable[bytes]) -> dict[bytes, str]:
+        """Return the whole notes of live posts that are not hidden, by post id."""
+        return await self._texts.whole_notes(posts)
 
     @serial
-    async def load_excerpts(self) -> None:
-        """Add the stored excerpts to their set, when the circle is opened."""
-        await self._excerpts.follow()
+    async def finish_opening(self) -> None:
+        """Add the stored texts to their sets, and read when the posts arrived."""
+        await self._texts.follow()
+        circle = self.circle
+        rows = await self._store.read(
+            lambda connection: read_arrivals(connection, circle, _LEAST_LIVE_BYTES)
+        )
+        self.arrivals.load(rows)
+
+    @serial
+    async def mark_seen(self, posts: Collection[bytes]) -> int:
+        """Durably mark posts as seen, on this device; return how many were unseen."""
+        circle = self.circle
+        places = [each for each in self.arrivals.unseen() if each.name.id in posts]
+        if places:
+            await self._store.write(lambda each: write_seen(each, circle, places))
+            self.arrivals.mark_seen(places)
+        return len(places)
 
     async def put_excerpt(
         self,
@@ -273,7 +296,7 @@ class CircleRecords:
 
     @serial
     async def put_excerpts(self, drafts: Sequence[ExcerptDraft]) -> None:
-        """Sign, store and announce the user's changed excerpts, all or none.
+        """Sign, store and announce changed excerpts and whole notes, all or none.
 
         An empty excerpt withdraws the former one. A parent or link is dropped unless it
         is another live post of this user, and so are links beyond `MAX_LINKS`. Raises
@@ -285,7 +308,7 @@ class CircleRecords:
         for each in drafts:
             if each.post.author != self.author or each.post.id not in held:
                 raise ConflictError(_NEWER)
-        await self._excerpts.put(drafts, self._clocks.wall_ms())
+        await self._texts.put(drafts, self._clocks.wall_ms())
 
     @serial
     async def contribute(
@@ -401,6 +424,7 @@ class CircleRecords:
 
         await self._store.write(write)
         self.sets.quarantine(places)
+        self.arrivals.remove(places)
         self._notify(RecordsChange(ItemKind.CONTRIBUTION, has_lost=True))
 
     async def close(self) -> None:
@@ -513,10 +537,13 @@ class CircleRecords:
         circle = self.circle
         rows = [StoredItem(kind, each.placed, each.item.content) for each in new]
         withdrawn = [each.placed.slot for each in new if self._is_own_retraction(each)]
+        posts = [each.placed for each in new if _is_live_post(each)]
+        arrived_ms = self.arrivals.next_time_ms(self._clocks.wall_ms())
 
         def write(connection: Connection) -> None:
             delete_items(connection, circle, kind, plan.leaving)
             write_items(connection, circle, rows)
+            write_arrivals(connection, circle, posts, arrived_ms, self.author)
             for reference in withdrawn:
                 delete_published(connection, circle, reference)
             for each in published:
@@ -528,8 +555,10 @@ class CircleRecords:
             kind, plan, {id_: each.value for id_, each in by_id.items()}
         )
         if new:
+            self.arrivals.remove(plan.leaving)
+            self.arrivals.add(posts, arrived_ms)
             self._notify(entered(kind, new, plan, origin))
-            await self._excerpts.follow()
+            await self._texts.follow()
         faults = Counter(RecordFault(fall) for fall in plan.rejected.values())
         faults += Counter({RecordFault.DUPLICATE: len(valid) - len(by_id)})
         return [each.item for each in new], faults
@@ -597,7 +626,7 @@ class CircleRecords:
                 are_members_changed=bool(items),
             )
         )
-        await self._excerpts.follow()
+        await self._texts.follow()
         return items
 
     async def _load(self, kind: ItemKind, places: Sequence[LwwEntry]) -> list[Item]:
@@ -622,6 +651,10 @@ class CircleRecords:
     def _notify(self, change: RecordsChange) -> None:
         for listener in self._listeners:
             listener(change)
+
+
+def _is_live_post(record: ValidRecord) -> bool:
+    return isinstance(record.value, Contribution) and record.value.is_live
 
 
 def _decoded(

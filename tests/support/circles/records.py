@@ -7,6 +7,8 @@ from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
+from msgspec.structs import replace
+
 from consensus.records.contribution import (
     Contribution,
     contribute,
@@ -14,9 +16,10 @@ from consensus.records.contribution import (
     retract,
     sign_contribution,
 )
-from consensus.records.excerpt import sign_excerpt, write_excerpt
+from consensus.records.excerpt import decode_excerpt, sign_excerpt, write_excerpt
 from consensus.records.moderation import Decision, decide, sign_moderation
 from consensus.records.vote import Choice, cast_vote, sign_vote
+from consensus.records.whole_note import sign_whole_note, write_whole_note
 from crdt.circle_records.card import make_card
 from crdt.circle_records.items import Item, ItemKind
 from crdt.ids import NodeKey
@@ -176,6 +179,12 @@ class Writer:
         post = decode_contribution(said[:-SIGNATURE_BYTES])
         excerpt = write_excerpt(post, sequence, text)
         return excerpt.encoded + sign_excerpt(self.who.author.signing_key(), excerpt)
+
+    def completes(self, quoted: bytes, text: str, **altered: object) -> bytes:
+        """Return a signed whole note of a signed excerpt, with `altered` fields."""
+        excerpt = replace(decode_excerpt(quoted[:-SIGNATURE_BYTES]), **altered)
+        note = write_whole_note(excerpt, text)
+        return note.encoded + sign_whole_note(self.who.author.signing_key(), note)
 
     def is_at(self, *addresses: str, sequence: int = 1) -> bytes:
         """Return a signed card."""

@@ -663,7 +663,9 @@ EXAMPLES: Final = {
         document={"folder": "notes", "tag": "mill", "headings": True},
         broken={
             **_NOTE_SELECTION,
-            **dict.fromkeys(("headings", "changed"), (1, None, "yes")),
+            **dict.fromkeys(
+                ("headings", "changed", "whole", "with_new"), (1, None, "yes")
+            ),
             **dict.fromkeys(("ticked", "unticked"), (1, None, "a")),
         },
     ),
@@ -673,8 +675,15 @@ EXAMPLES: Final = {
             "items": [{"key": "absent", "title": "A bench", "excerpt": "Of oak."}],
             "with_excerpts": True,
         },
-        broken={"items": (1, None, []), "with_excerpts": (1, None, "yes")},
+        broken={
+            "items": (1, None, []),
+            **dict.fromkeys(("with_excerpts", "with_whole_notes"), (1, None, "yes")),
+            **dict.fromkeys(("folders", "declined"), (1, None, "a")),
+        },
         refusal=404,
+    ),
+    "POST /v1/note-posts/find": Example(
+        document={"keys": ["absent"]}, broken=_NOTE_SELECTION
     ),
     "GET /v1/circles/{id}/note-posts": Example(CIRCLE),
     "POST /v1/circles/{id}/note-posts/withdraw": Example(
@@ -687,6 +696,14 @@ EXAMPLES: Final = {
     ),
     "GET /v1/circles/{id}/consensus": Example(CIRCLE),
     "GET /v1/circles/{id}/consensus/{key}": Example(CIRCLE, refusal=404),
+    "GET /v1/circles/{id}/posts": Example(CIRCLE),
+    "GET /v1/circles/{id}/posts/{post}": Example(CIRCLE, refusal=404),
+    "POST /v1/circles/{id}/posts/{post}/note": Example(CIRCLE, refusal=404),
+    "POST /v1/circles/{id}/posts/seen": Example(
+        CIRCLE,
+        document={"ids": ["0" * 64]},
+        broken={"ids": (1, None, ["a"]), "up_to": (-1, "a", 1)},
+    ),
     "GET /v1/circles/{id}/matches": Example(CIRCLE, refusal=404),
     "GET /v1/circles/{id}/topics": Example(CIRCLE, refusal=404),
     "GET /v1/circles/{id}/topics/{key}": Example(CIRCLE, refusal=404),

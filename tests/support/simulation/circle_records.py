@@ -57,12 +57,12 @@ class SimRecords:
 
     def state(self) -> CircleSetState:
         """Return how this device stands."""
-        statement, card, contribution, vote, moderation, excerpts = (
+        statement, card, contribution, vote, moderation, *texts = (
             self.sets[kind].summary for kind in ItemKind
         )
         sets = (statement, card, contribution, vote)
         return CircleSetState(
-            sets, self.result, self.is_paused, ModerationState(moderation), excerpts
+            sets, self.result, self.is_paused, ModerationState(moderation), *texts
         )
 
     def make(self, kind: ItemKind, size: int) -> ItemName:

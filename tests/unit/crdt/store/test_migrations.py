@@ -66,6 +66,8 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             " CREATE TABLE given_edge (edge); ALTER TABLE given_text ADD request BLOB;"
             " DROP TABLE match_vector; ALTER TABLE circle_item DROP COLUMN vector;"
             " ALTER TABLE circle_item DROP COLUMN text_hash;"
+            " ALTER TABLE circle_item DROP COLUMN arrived_ms;"
+            " ALTER TABLE circle_item DROP COLUMN is_unseen;"
             " PRAGMA user_version = 8"
         )
 

@@ -8,10 +8,11 @@ import msgspec
 import pytest
 
 from consensus.rule.parameters import Preset
-from crdt.circle_records.items import ItemKind, ItemName
+from crdt.circle_records.items import TEXT_KINDS, ItemKind, ItemName
 from crdt.ids import CircleId, DeviceId, NodeKey
 from daemon.circles.members import open_sharing
 from daemon.circles.members.visit_pace import VisitPace
+from daemon.circles.records.excerpts import ExcerptDraft
 from relay.collective.collective_map import map_code, sponsor_of
 from relay.open_circles import held_circle, open_circles
 from relay.open_circles.receipts import CircleAdmission, admission_by, receipt_of
@@ -232,14 +233,15 @@ async def test_another_member_brings_what_its_author_did_not(
         assert await run_sql(dsn, VOTES) == 2
 
 
-async def test_the_relay_gets_no_excerpt(tmp_path: Path, dsn: str, asked) -> None:
+@pytest.mark.parametrize("kind", TEXT_KINDS)
+async def test_the_relay_gets_no_excerpt(tmp_path: Path, dsn: str, asked, kind) -> None:
     """A device sends none, and the relay ignores one that is sent all the same."""
     async with relay_at(tmp_path, dsn) as relay, homes(tmp_path, "ada") as (ada,):
         circle = await opened(ada, relay, relay.code)
-        records, kind = circle.records, ItemKind.EXCERPT
+        records = circle.records
         await publish(circle)
         (post,) = await records.contributions()
-        await records.put_excerpt(post, "for members", None, ())
+        await records.put_excerpts([ExcerptDraft(post, "for members", whole="all")])
         await records.keep(ItemKind.VOTE, [Writer(records.identity).votes(1)])
         await until(lambda: circle.sharing.has_everything)
         kinds = {getattr(request, "kind", None) for request, _ in asked}

@@ -262,12 +262,14 @@ def test_after_a_pause_devices_look_again() -> None:
     assert len(said(came, Compare)) == 1
 
 
-@pytest.mark.parametrize("kind", [ItemKind.MODERATION, ItemKind.EXCERPT])
+@pytest.mark.parametrize(
+    "kind", [ItemKind.MODERATION, ItemKind.EXCERPT, ItemKind.WHOLE_NOTE]
+)
 def test_later_kinds_go_only_to_a_peer_that_announces_them(kind: ItemKind) -> None:
     """Neither before its Hello nor to a release, for which the set counts as equal."""
     there = SimRecords(9).state()
-    known = there.moderation if kind is ItemKind.EXCERPT else None
-    released = msgspec.structs.replace(there, moderation=known, excerpts=None)
+    unknown = ("moderation", "excerpts", "whole_notes")[kind - ItemKind.MODERATION :]
+    released = msgspec.structs.replace(there, **dict.fromkeys(unknown))
     for state in (there, released):
         side = Side()
         side.make(kind)
@@ -282,12 +284,21 @@ def test_later_kinds_go_only_to_a_peer_that_announces_them(kind: ItemKind) -> No
         assert progress[-1].is_equal is (state is not there)
 
 
-def test_refused_excerpts_are_compared_again_when_the_posts_are_equal() -> None:
-    """An excerpt that came before its post does not wait for the end of a backoff."""
+@pytest.mark.parametrize(
+    ("anchor", "text"),
+    [
+        (ItemKind.CONTRIBUTION, ItemKind.EXCERPT),
+        (ItemKind.EXCERPT, ItemKind.WHOLE_NOTE),
+    ],
+)
+def test_refused_texts_are_compared_again_when_their_anchors_are_equal(
+    anchor: ItemKind, text: ItemKind
+) -> None:
+    """A text that came before its post or excerpt does not wait for a backoff."""
     peer = SimRecords(9)
     side = Side()
-    side.make(ItemKind.EXCERPT)
-    post = side.records.make(ItemKind.CONTRIBUTION, 1)
+    side.make(text)
+    post = side.records.make(anchor, 1)
     side.do(
         side.session.changed(side.records.state(), ItemKind.VOTE, [], 0, is_own=True)
     )
@@ -302,12 +313,12 @@ def test_refused_excerpts_are_compared_again_when_the_posts_are_equal() -> None:
                 side.hear(Compare(waiting[0].kind, waiting[0].number, ()))
         return [each.kind for each in said(side.actions, Compare)[first:]]
 
-    assert ItemKind.EXCERPT in comparisons(40)
+    assert text in comparisons(40)
     assert not comparisons(5)
-    peer.sets[ItemKind.CONTRIBUTION].add(post)
+    peer.sets[anchor].add(post)
     side.hear(StateChanged(peer.state()))
 
-    assert comparisons(2) == [ItemKind.EXCERPT]
+    assert comparisons(2) == [text]
 
 
 def test_results_with_hidden_texts_are_compared() -> None:

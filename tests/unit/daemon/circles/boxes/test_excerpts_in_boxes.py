@@ -1,4 +1,4 @@
-"""Excerpts reach members through a mailbox, and leave it with their posts."""
+"""Excerpts and whole notes pass through a mailbox, and leave it with their posts."""
 
 from collections import Counter
 from hashlib import sha256
@@ -11,6 +11,7 @@ from crdt.circle_records.items import ItemKind
 from crdt.ids import NodeKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 from daemon.circles.boxes import exchange
+from daemon.circles.records.excerpts import ExcerptDraft
 from relay.database.stored_space import QuotaError
 from tests.support.circles.box_relay import RELAY, BoxesInMemory, BoxRelay
 from tests.support.circles.people import Circle
@@ -228,3 +229,58 @@ async def test_excerpts_give_way_at_a_full_relay(relay, members, monkeypatch):
         relay.store.room += 1
         await until(lambda: boxes.has_all)
         assert (boxed(relay), relay.visits) == (3, 2)
+
+
+async def post_whole(keeper, node):
+    """Post a note of which only the whole text is large."""
+    said = await keeper.publish(node)
+    await keeper.records.put_excerpts([ExcerptDraft(said, "short", whole=LONG)])
+    return said
+
+
+@pytest.mark.parametrize("how", ["withdrawn", "taken back", "hidden"])
+async def test_a_whole_note_leaves_the_mailbox(relay, members, how):
+    """A member who still has it does not bring it back."""
+    ada, ben, _ = members
+    said = await post_whole(ada, "mill")
+    await visit(relay, ada, ben)
+    assert await ben.records.whole_notes([said.id]) == {said.id: LONG}
+    match how:
+        case "withdrawn":
+            await ada.records.retract(NodeKey("mill"))
+        case "taken back":
+            await ada.records.put_excerpt(said, "short", None, ())
+        case "hidden":
+            await ada.records.decide(HideText(said.id, is_hidden=True))
+
+    for each in (ada, ben):
+        await visit(relay, each)
+        assert (boxed(relay), await each.records.whole_notes([said.id])) == (0, {})
+
+
+async def test_whole_notes_are_fetched_last_and_once(relay, members):
+    """A new member has all titles and excerpts before the first whole note."""
+    ada, ben, _ = members
+    for number in range(30):
+        await post_whole(ada, f"{number}")
+    kinds = []
+    ben.records.on_change(lambda change: kinds.extend(x.kind for x in change.new))
+
+    await visit(relay, ada, ben)
+
+    assert kinds[-30:] == [ItemKind.WHOLE_NOTE] * 30
+    assert relay.store.fetched.total() == 30
+
+
+async def test_whole_notes_give_way_first(relay, members, monkeypatch):
+    """At a full relay, a new post and its excerpt take the room of whole notes."""
+    monkeypatch.setattr(exchange, "ITEMS_AT_ONCE", 1)
+    ada, ben, _ = members
+    for node in "abc":
+        await post_whole(ada, node)
+    async with relay.visited_by(ada.records) as boxes:
+        relay.store.room = len(relay.items)
+        await post_whole(ada, "weir")
+        await until(lambda: boxed(relay) == 1 and len(relay.items) == relay.store.room)
+        async with relay.visited_by(ben.records, lambda: held(ben) == 4):
+            assert not boxes.has_all

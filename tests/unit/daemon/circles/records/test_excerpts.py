@@ -222,7 +222,7 @@ async def test_an_excerpt_that_0_7_0_left_behind_is_erased(
         for node in ("mill", "weir"):
             await records.put_excerpt(await ben.publish(node), node, None, ())
         with monkeypatch.context() as patch:
-            patch.setattr(circle_items, "delete_excerpts", lambda *_: None)
+            patch.setattr(circle_items, "delete_texts", lambda *_: None)
             await ben.publish("mill", "another text")
         assert stored(ben) == ["mill", "weir"]
     async with ben.running() as records:

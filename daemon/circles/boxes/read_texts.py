@@ -1,0 +1,85 @@
+"""Remembers the excerpts and whole notes read in a box, and why they were not kept.
+
+Specification: docs/protocol/excerpt.md, "Mailboxes". Such a text can be read before its
+post or excerpt, or before their withdrawal. It is read again only when that changes.
+"""
+
+from collections.abc import Collection, Container
+from typing import Final
+
+import msgspec
+
+from consensus.circle_sets.forms import (
+    TextAnchors,
+    TextRecord,
+    anchors_of,
+    place_of_text,
+)
+from consensus.circle_sets.sets import RecordSets
+from consensus.circle_sets.validation import RecordFault, text_fault
+from crdt.circle_records.items import ItemKind
+from crdt.circle_records.lww_map import LwwEntry
+
+_UNWANTED: Final = frozenset(
+    {RecordFault.SUPERSEDED, RecordFault.HIDDEN, RecordFault.FORM}
+)
+"""Not quarantine: other devices may decide otherwise, and would bring it back."""
+
+
+class _Read(msgspec.Struct, frozen=True):
+    kind: ItemKind
+    place: LwwEntry
+    anchors: TextAnchors
+    fault: RecordFault | None
+
+
+class ReadTexts:
+    """The texts that were read in one box, by their names there."""
+
+    def __init__(self, sets: RecordSets) -> None:
+        self._sets = sets
+        self._read: dict[bytes, _Read] = {}
+
+    @property
+    def names(self) -> Collection[bytes]:
+        """Those that were refused, and those that were read since `take_changed`."""
+        return self._read.keys()
+
+    def note(self, name: bytes, kind: ItemKind, text: TextRecord) -> bool:
+        """Remember a text; return whether it is to be removed from the box."""
+        place, anchors = place_of_text(text), anchors_of(text)
+        fault = self._fault(kind, place, anchors)
+        self._read[name] = _Read(kind, place, anchors, fault)
+        return fault in _UNWANTED
+
+    def acceptable_now(self) -> set[bytes]:
+        """Return the texts that came too early, and would be accepted now."""
+        return {
+            name
+            for name, each in self._read.items()
+            if each.fault is RecordFault.EARLY
+            and self._fault(each.kind, each.place, each.anchors) is None
+        }
+
+    def take_changed(self, refused: Container[bytes]) -> set[bytes]:
+        """Return the refused ones that would be judged differently now.
+
+        They are forgotten, as are all that are not refused.
+        """
+        waiting = {name: each for name, each in self._read.items() if name in refused}
+        self._read = {
+            name: each
+            for name, each in waiting.items()
+            if self._fault(each.kind, each.place, each.anchors) is each.fault
+        }
+        return waiting.keys() - self._read.keys()
+
+    def _fault(
+        self, kind: ItemKind, place: LwwEntry, anchors: TextAnchors
+    ) -> RecordFault | None:
+        # The post comes first: texts of different posts do not replace each other.
+        fault = text_fault(self._sets, anchors)
+        if fault is not None:
+            return fault
+        reason = self._sets.maps[kind].rejection_of(place)
+        return None if reason is None else RecordFault(reason)
