@@ -82,7 +82,7 @@ class StudyCircle:
                 parent=draft.parent and at[note.person, draft.parent].to_bytes(16),
                 links=[each.to_bytes(16) for each in linked],
                 excerpt=draft.excerpt,
-                compared=draft.excerpt and compared_text(draft.title, draft.excerpt),
+                compared=compared_text(draft.title, draft.excerpt),
             )
             records.append(record)
             self.posts.append(post)
@@ -151,6 +151,8 @@ def main() -> int:
     _say(f"topics: {len(circle.topics)}; reasons of their places: {dict(reasons)}")
     if asked.v:
         _print_map(circle, None, 0)
+        for group in circle.map.groups:
+            _say(f"similar: {'; '.join(circle.labels[key] for key in group)}")
     verdicts, more = (
         (_of_book(circle), {}) if asked.book else _of_vaults(circle, is_verbose=asked.v)
     )

@@ -17,7 +17,7 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import ImportNode, PutBody, PutNode
 from crdt.ids import NodeKey
 from daemon.circles.publishing.note_drafts import OfferedPost, offered_posts
-from daemon.circles.publishing.note_excerpts import excerpt_of
+from daemon.circles.publishing.note_excerpts import excerpt_of, prose_of
 from daemon.circles.publishing.note_parts import (
     PostableNote,
     PostablePart,
@@ -57,7 +57,7 @@ def posts_of(person: int, vault: Path, *, is_book: bool) -> list[StudyPost]:
         parts = [e for note in found if _chapter(note.path) for e in headings_of(note)]
         parts.sort(key=lambda each: len(each.above))
     else:
-        parts = [each for each in map(whole_note, found) if excerpt_of(each.lines)]
+        parts = [each for each in map(whole_note, found) if _prose(each)]
         parts.sort(key=lambda each: hashlib.sha256(each.note.path.encode()).digest())
     first = [
         e.part.source for e in offered_posts(parts, resolve, {}, {}) if e.is_ticked
@@ -72,8 +72,12 @@ def posts_of(person: int, vault: Path, *, is_book: bool) -> list[StudyPost]:
 
 def _judged(person: int, part: PostablePart, aliases: list[str]) -> JudgedNote:
     name = part.source.heading or PurePosixPath(part.note.path).stem
-    prose = excerpt_of(part.lines, _PROSE_BYTES)
+    prose = _prose(part)
     return JudgedNote(person, name, aliases, prose, part.text, _chapter(part.note.path))
+
+
+def _prose(part: PostablePart) -> str:
+    return prose_of(excerpt_of(part.blocks, 4 * _PROSE_BYTES), _PROSE_BYTES)
 
 
 def _chapter(path: str) -> int:

@@ -3,15 +3,15 @@
 Rules of this file:
 
 1. A topic stands below the parent that most people gave it, if two did. Else it stands
-   below a more central topic that two people link it with. Else the model may suggest a
-   place.
+   below a clear hub that two people link it with. Similarity places no topic below
+   another: it only groups the topics that stand alone.
 2. The map depends only on the records, and not on their order or on the device. So the
    model's vectors are those in the posts, and are added as integers.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import takewhile
+from itertools import product
 from typing import Final, Literal, TypeAlias
 
 import msgspec
@@ -20,12 +20,14 @@ import numpy as np
 from consensus.records.contribution import Author, Reference
 
 LEAST_PEOPLE: Final = 2
-SUGGESTED_FROM: Final = 0.45
-"""Topics that are less similar stay at the top."""
-MOST_LINK_LEVELS: Final = 2
-"""A longer chain of links drifts off its subject, so it is cut into two branches."""
+GROUPED_FROM: Final = 0.45
+"""The least similarity of any two topics in a group."""
+MIN_HUB_LINKS: Final = 4
+"""With so many topics a hub is linked, each time by `LEAST_PEOPLE`."""
+HUB_RATIO: Final = 2
+"""A hub has so many times the backlinks of a topic below it."""
 
-PlaceReason: TypeAlias = Literal["parent", "link", "suggested"]
+PlaceReason: TypeAlias = Literal["parent", "link"]
 _Pair: TypeAlias = tuple[bytes, bytes]
 
 
@@ -46,7 +48,7 @@ class TopicPlace(msgspec.Struct, frozen=True):
     parent: bytes
     reason: PlaceReason
     people: int
-    """How many gave that parent or link; 0 if it is suggested."""
+    """How many gave that parent or link."""
 
 
 class TopicMap(msgspec.Struct, frozen=True):
@@ -56,6 +58,8 @@ class TopicMap(msgspec.Struct, frozen=True):
     """Topics at the top have none."""
     links: Mapping[_Pair, int]
     """All pairs that enough people link, with their number; the lower key is first."""
+    groups: Sequence[Sequence[bytes]]
+    """Similar topics that have neither a parent nor subtopics."""
 
     def cross_links(self) -> dict[_Pair, int]:
         """Return the links that the tree does not show already."""
@@ -80,24 +84,42 @@ def topic_map(
 
     for (child, parent), people in sorted(parents.items(), key=lambda e: (-e[1], e[0])):
         put(child, TopicPlace(parent, "parent", people))
-    degrees = Counter(key for pair in links for key in pair)
-    rank = {
-        key: (degrees[key], len({each.author for each in own}), len(own), key)
-        for key, own in members.items()
-    }
-    below = [
-        (min(pair, key=rank.__getitem__), max(pair, key=rank.__getitem__), people)
-        for pair, people in links.items()
+    for child, place in _below_hubs(members, by_id.values(), links):
+        put(child, place)
+    placed = {*places, *(each.parent for each in places.values())}
+    alone = {key: own for key, own in members.items() if key not in placed}
+    return TopicMap(places, dict(sorted(links.items())), _similar_groups(alone))
+
+
+def _below_hubs(
+    members: Mapping[bytes, Sequence[MappedPost]],
+    posts: Iterable[MappedPost],
+    links: Mapping[_Pair, int],
+) -> list[tuple[bytes, TopicPlace]]:
+    """Return topics with the hubs that they link to: by people, the narrower first."""
+    topic_of = _topics_of_posts(members)
+    directed = [
+        (topic_of.get((post.author, post.reference)), topic_of.get((post.author, each)))
+        for post in posts
+        for each in post.links
     ]
-    below.sort(key=lambda each: (each[2], rank[each[1]], each[0]), reverse=True)
-    for child, hub, people in below:
-        put(child, TopicPlace(hub, "link", people))
-    _cut_link_chains(places)
-    held = {*places, *(each.parent for each in places.values())}
-    alone = sorted(members.keys() - held, key=rank.__getitem__)
-    for child, nearest in _nearest(members, alone):
-        put(child, TopicPlace(nearest, "suggested", 0))
-    return TopicMap(places, dict(sorted(links.items())))
+    backlinks = Counter(target for source, target in directed if source != target)
+    degrees, given = Counter(key for pair in links for key in pair), {*directed}
+    found = [
+        (child, TopicPlace(hub, "link", people))
+        for pair, people in sorted(links.items())
+        for child, hub in (pair, pair[::-1])
+        if (child, hub) in given
+        and degrees[hub] >= max(MIN_HUB_LINKS, degrees[child] + 1)
+        and backlinks[hub] >= HUB_RATIO * backlinks[child]
+    ]
+    return sorted(found, key=lambda each: (-each[1].people, backlinks[each[1].parent]))
+
+
+def _topics_of_posts(
+    members: Mapping[bytes, Sequence[MappedPost]],
+) -> dict[_Pair, bytes]:
+    return {(e.author, e.reference): key for key, own in members.items() for e in own}
 
 
 def _agreed(
@@ -105,9 +127,7 @@ def _agreed(
 ) -> tuple[dict[_Pair, int], dict[_Pair, int]]:
     """Return the (child, parent) and the linked pairs that enough people gave."""
     named = {(each.author, each.reference): each for each in posts}
-    topic_of = {
-        (e.author, e.reference): key for key, own in members.items() for e in own
-    }
+    topic_of = _topics_of_posts(members)
     parents, links = (
         defaultdict[_Pair, set[Author]](set),
         defaultdict[_Pair, set[Author]](set),
@@ -141,15 +161,6 @@ def _ancestors(
         yield reference
 
 
-def _cut_link_chains(places: dict[bytes, TopicPlace]) -> None:
-    def is_linked(key: bytes) -> bool:
-        return key in places and places[key].reason == "link"
-
-    for key in sorted(places, key=lambda each: len([*_upwards(each, places)])):
-        if len([*takewhile(is_linked, _upwards(key, places))]) > MOST_LINK_LEVELS:
-            del places[key]
-
-
 def _upwards(key: bytes, places: Mapping[bytes, TopicPlace]) -> Iterator[bytes]:
     yield key
     while key in places:
@@ -157,22 +168,28 @@ def _upwards(key: bytes, places: Mapping[bytes, TopicPlace]) -> Iterator[bytes]:
         yield key
 
 
-def _nearest(
-    members: Mapping[bytes, Sequence[MappedPost]], some: Sequence[bytes]
-) -> Iterator[_Pair]:
-    """Yield the closest other topic of each of some, if it is close enough."""
+def _similar_groups(members: Mapping[bytes, Sequence[MappedPost]]) -> list[list[bytes]]:
+    """Join topics, the most similar first, while all in a group stay similar."""
     sums = {
         key: np.sum(vectors, 0, np.int64)
         for key, own in sorted(members.items())
         if (vectors := [np.frombuffer(e.vector, np.int8) for e in own if e.vector])
     }
     if not sums:
-        return
+        return []
     keys, rows = [*sums], np.array([*sums.values()])
     lengths = np.sqrt(np.maximum((rows * rows).sum(1), 1))
-    index = {key: at for at, key in enumerate(keys)}
-    for at in (index[key] for key in some if key in index):
-        cosines = (rows @ rows[at]) / (lengths * lengths[at])
-        cosines[at] = 0
-        if cosines.max() >= SUGGESTED_FROM:
-            yield keys[at], keys[int(cosines.argmax())]
+    pairs: list[tuple[float, int, int]] = []
+    for one, row in enumerate(rows):
+        cosines = (rows[:one] @ row) / (lengths[:one] * lengths[one])
+        near = np.flatnonzero(cosines >= GROUPED_FROM)
+        pairs += ((-float(cosines[two]), int(two), one) for two in near)
+    similar = {each[1:] for each in pairs}
+    group_of = {at: [at] for at in range(len(keys))}
+    for _, one, two in sorted(pairs):
+        across = product(group_of[one], group_of[two])
+        if all((min(each), max(each)) in similar for each in across):
+            joined = sorted(group_of[one] + group_of[two])
+            group_of |= dict.fromkeys(joined, joined)
+    groups = (e for at, e in group_of.items() if len(e) > 1 and e[0] == at)
+    return [[keys[at] for at in each] for each in groups]

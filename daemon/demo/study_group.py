@@ -58,14 +58,16 @@ def _post(person: str, laptop: DemoDevice, circle: str) -> int:
     laptop.client.call("POST", "/v1/sync", {"wait": True})
     rows = wait_for(partial(_preview, person, laptop, route), f"the notes of {person}")
     items = [
-        {name: each[name] for name in ("key", "title", "excerpt")}
+        {name: each[name] for name in ("key", "title", "excerpt", "whole")}
         for each in rows
         if (person, each["title"]) not in UNPOSTED
     ]
-    laptop.client.call("POST", route, {"items": items, "with_excerpts": True})
+    consent = {"with_excerpts": True, "with_whole_notes": True}
+    laptop.client.call("POST", route, {"items": items, "folders": [_SOURCE], **consent})
     return len(items)
 
 
 def _preview(person: str, laptop: DemoDevice, route: str) -> list[Document]:
-    rows = laptop.client.call("POST", f"{route}/preview", {"folder": _SOURCE})["items"]
+    asked = {"folder": _SOURCE, "whole": True}
+    rows = laptop.client.call("POST", f"{route}/preview", asked)["items"]
     return [*rows] if len(rows) == len(STUDY_NOTES[person]) else []

@@ -52,8 +52,9 @@ STUDY_NOTES: Final[Mapping[str, Mapping[str, str]]] = {
             " are what the largest leave behind."
         ),
         "Black holes": (
-            "Within the event horizon, even light is too slow to escape. For the mass"
-            " of the Sun, its radius is 3 km."
+            "Within the event horizon, even light is too slow to escape:\n"
+            "$$r_s = \\frac{2GM}{c^2}$$\n"
+            "For the mass of the Sun, its radius is 3 km."
         ),
         "The solar system": (
             "Rocky planets formed near the Sun, where it was too warm for ice; the"
@@ -69,7 +70,10 @@ STUDY_NOTES: Final[Mapping[str, Mapping[str, str]]] = {
         ),
         "Kepler's laws": (
             "The square of a planet's year grows as the cube of its distance from the"
-            " Sun."
+            " Sun: $T^2 \\propto a^3$.\n\n"
+            "| planet | distance in AU | years |\n|---|---|---|\n"
+            "| Earth | 1.00 | 1.00 |\n| Mars | 1.52 | 1.88 |\n"
+            "| Jupiter | 5.20 | 11.86 |\n\nIt also holds for [[Comets]]."
         ),
         "Phases of the Moon": (
             "The Moon turns once in each orbit, so in all its phases we see the same"
@@ -90,8 +94,9 @@ STUDY_NOTES: Final[Mapping[str, Mapping[str, str]]] = {
             " become neutron stars or [[Black holes]]."
         ),
         "Black holes": (
-            "We find them by the stars that orbit them. The one in our galaxy weighs"
-            " four million Suns."
+            "We find them by the stars that orbit them.\n\n## Two kinds\n"
+            "- **Stellar**: left by [[Supernovae]]\n"
+            "- **Supermassive**: four million Suns in our galaxy"
         ),
         "The solar system": (
             "If the Sun were a football, the Earth would be a peppercorn 25 metres"

@@ -1,5 +1,7 @@
 """Many notes are posted at once: two persons with real daemons, one with a vault."""
 
+from pathlib import Path
+
 import pytest
 
 from tests.compat.programs import TODAY
@@ -197,7 +199,7 @@ def test_released_calls_send_the_title_alone(circle):
     assert posts(circle)["Trees"]["excerpt"] is None
     post(circle, preview(circle, keys=["Trees"]).values())
     assert api.request("PUT", path).status == 200
-    assert posts(circle)["Trees"]["excerpt"] == "A tree has one root."
+    assert posts(circle)["Trees"]["excerpt"] == "A tree has one root.\n## Red and black"
     api.put_node("Trees", "Search trees")
     assert "without one" in circle.get(0, "preview/Trees")["notice"]
     assert api.request("PUT", path).status == 201
@@ -275,13 +277,103 @@ def test_a_renamed_note_stays_posted(circle):
 
 
 def test_the_post_of_an_erased_note_is_withdrawn_by_the_person(circle):
-    """The erasure says that posts remain."""
+    """The erasure names the posts beforehand, and says that they remain."""
     write(circle, "safe", "The safe opens with a long number.\n", "Our safe")
     post(circle, preview(circle, keys=["safe"]).values())
 
+    asked = {"keys": ["safe"], "dry_run": True}
+    plan = circle.members[0].api.request("POST", "/v1/erasures", asked).document
     erased = circle.members[0].api.request("POST", "/v1/erasures", {"keys": ["safe"]})
     left = posts(circle)["Our safe"]
     ask(circle, "/withdraw", ids=[left["id"]])
 
+    assert [each["ids"] for each in plan["posts"]] == [[left["id"]]]
     assert any("circles" in each["text"] for each in erased.document["remains"])
     assert (left["state"], posts(circle)) == ("gone", {})
+
+
+def test_erasing_withdraws_on_request(circle):
+    """The command names the circle before it asks, also for a note in the trash."""
+    ada = circle.members[0]
+    write(circle, "door", "The door opens with a long number.\n", "Our door")
+    post(circle, preview(circle, keys=["door"]).values())
+    assert ada.api.request("DELETE", node_path("door")).status < 300
+
+    refused = TODAY.run(ada.home, "erase", "--trash", typed="n\n", check=False)
+    assert ("Stays posted" in refused.stderr, [*posts(circle)]) == (True, ["Our door"])
+    TODAY.run(ada.home, "erase", "--trash", "--withdraw", "--yes")
+    assert posts(circle) == {}
+
+
+def test_the_posts_of_a_folder_or_a_map_are_found(circle):
+    """Deleting a map deletes its topics."""
+    api = circle.members[0].api
+    api.put_node("rivers", "Rivers")
+    api.put_node("rhine", "The Rhine", type="topic")
+    assert (
+        api.batch([{"op": "put_edge", "source": "rivers", "target": "rhine"}]).status
+        == 200
+    )
+    post(circle, preview(circle, folder="Vault/OS", keys=["rhine"]).values())
+
+    def found(**notes):
+        answer = api.request("POST", "/v1/note-posts/find", notes).document
+        return {title for each in answer["items"] for title in each["titles"]}
+
+    assert found(folders=["Vault/OS"]) == {"OS", "Paging", "Segments"}
+    assert (found(keys=["rivers"]), found(keys=["Book"])) == ({"The Rhine"}, set())
+
+
+def test_a_whole_note_needs_its_own_consent(circle):
+    """It is read, saved, updated and taken back; a row that is left out has no name."""
+    text = "Sorting needs no [[Paging]] at all.\n\n```c\nsort(a);\n```"
+    write(circle, "Sorting", text)
+    write(circle, "Long", "A long note. " * 2000)
+    rows = preview(circle, keys=["Sorting", "Long"], folder="Vault/OS", whole=True)
+    assert (rows["Long"]["whole"], rows["Long"]["whole_too_long"]) == (None, True)
+    assert "[Paging](post:" in rows["Sorting"]["whole"]
+    post(circle, [rows["Sorting"]], "whole")
+    assert not posts(circle)["Sorting"]["whole"]
+    ben, path = (
+        circle.members[1].api,
+        f"{circle.route}/posts/{posts(circle)['Sorting']['id']}",
+    )
+
+    def wait_for(text):
+        wait_until(lambda: ben.request("GET", path).document.get("text") == text)
+
+    post(circle, [rows["Sorting"]], "whole", with_whole_notes=True)
+    wait_for(text.replace("[[Paging]]", "…"))
+    first, again = (ben.request("POST", f"{path}/note").document for _ in "12")
+    assert (first["added"], again) == (1, first | {"added": 0})
+    assert b"> sort(a);" in ben.request("GET", node_path(first["key"], "/body")).content
+    assert posts(circle)["Sorting"]["changes"] == []
+    write(circle, "Sorting", text.replace("(a)", "(b)"))
+    assert posts(circle)["Sorting"]["changes"] == ["whole"]
+    TODAY.run(circle.members[0].home, "circle", "post-notes", "--changed", "--yes")
+    wait_for(text.replace("[[Paging]]", "…").replace("(a)", "(b)"))
+    post(circle, preview(circle, keys=["Sorting"]).values())
+    wait_for(None)
+
+
+def test_a_posted_folder_offers_its_new_notes(circle):
+    """Once, as the folder was posted; an empty note is new when it gets its text."""
+    folder = Path(circle.members[0].api.get("/v1/notes-folders")["items"][0]["path"])
+    (folder := folder / "Birds").mkdir()
+    for name, text in {"Owls": "Hunt.", "Gulls": "Steal.", "Terns": ""}.items():
+        (folder / f"{name}.md").write_text(text)
+    wait_until(lambda: len(preview(circle, folder="Vault/Birds")) == 3)
+    owls = preview(circle, folder="Vault/Birds")["Owls"]
+    post(circle, [owls], folders=["Vault/Birds"], with_excerpts=False)
+    assert preview(circle, changed=True, with_new=True) == {}
+
+    for name in ("Terns", "Swifts"):
+        (folder / f"{name}.md").write_text("Fly far.")
+
+    wait_until(lambda: circle.get(0, "note-posts")["new_notes"] == 2)
+    rows = preview(circle, changed=True, with_new=True)
+    assert {t: e["excerpt"] for t, e in rows.items()} == {"Swifts": None, "Terns": None}
+    assert ([*posts(circle)], preview(circle, changed=True)) == (["Owls"], {})
+    post(circle, [rows["Terns"]], declined=[rows["Swifts"]["key"]])
+    ask(circle, "/withdraw", keys=[rows["Terns"]["key"]])
+    assert circle.get(0, "note-posts")["new_notes"] == 0

@@ -104,6 +104,8 @@ class TopicSummary(msgspec.Struct, frozen=True):
 
     key: str
     label: str
+    titles: list[str]
+    """The label, and up to two other titles of its posts."""
     people: int
     holders: list[str]
     """The aliases of the other members who have a post in it."""
@@ -135,7 +137,7 @@ class PlacedTopicDocument(TopicSummary, frozen=True):
 
     parent: str | None
     reason: Literal["parent", "link", "suggested"] | None
-    """Whether people gave it that parent, or link the two, or the model suggests it."""
+    """Whether people gave it that parent, or link it there. Only 0.8.0 suggested."""
     agreeing: int
     """How many people gave that parent or link."""
 
@@ -148,6 +150,13 @@ class TopicLinkDocument(msgspec.Struct, frozen=True):
     people: int
 
 
+class TopicGroupDocument(msgspec.Struct, frozen=True):
+    """Similar topics at the top of the map, which stand side by side in a branch."""
+
+    label: str
+    topics: list[str]
+
+
 class CircleMapDocument(msgspec.Struct, frozen=True):
     """The consensus mind map."""
 
@@ -157,6 +166,7 @@ class CircleMapDocument(msgspec.Struct, frozen=True):
     hash: str
     """Of the topics, their places and the links: equal for members who are in sync."""
     saved: SavedNoteDocument | None
+    groups: list[TopicGroupDocument]
 
 
 class SavingDocument(OwnNoteDocument, frozen=True):

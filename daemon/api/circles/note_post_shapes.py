@@ -5,6 +5,7 @@ from typing import Annotated, Final, Literal, TypeAlias
 import msgspec
 
 from consensus.records.excerpt import MAX_LINKS
+from daemon.api.posted_notes import PostsInCircle
 from daemon.api.shapes import Request
 from daemon.circles.publishing.note_drafts import UntickedReason
 from daemon.circles.publishing.own_posts import PostChange
@@ -31,6 +32,10 @@ class NoteSelection(Request, frozen=True):
     tag: str | None = None
     """Nested tags are included."""
 
+    @property
+    def names_notes(self) -> bool:
+        return bool(self.keys or self.folder or self.folders or self.tag)
+
 
 class NotePreviewContent(NoteSelection, frozen=True):
     """What to preview."""
@@ -42,6 +47,10 @@ class NotePreviewContent(NoteSelection, frozen=True):
     ticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
     unticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
     """These two replace the first ticks. Excerpts and links depend on the ticks."""
+    whole: bool = False
+    """Offer the whole notes, too."""
+    with_new: bool = False
+    """With `changed`: also offer the new notes of posted folders."""
 
 
 class RelatedPost(msgspec.Struct, frozen=True):
@@ -77,7 +86,11 @@ class NotePreviewItem(msgspec.Struct, frozen=True):
     edited: bool
     """Whether `excerpt` is the posted one, because its author has edited that."""
     default_excerpt: str
-    """The first prose of the note."""
+    """The beginning of the note, as Markdown."""
+    whole: str | None
+    """The whole note, if that is asked for or posted, and is not too long."""
+    whole_too_long: bool
+    posted_whole: bool
 
 
 class NotePreview(msgspec.Struct, frozen=True):
@@ -106,16 +119,23 @@ class NotePostItem(Request, frozen=True):
     )
     """If null, the links and the parent are those that the note has now."""
     digest: _Digest | None = None
+    whole: str | None = None
+    """An excerpt without it takes a posted whole note back."""
 
 
 class NotePostsContent(Request, frozen=True):
     """Posts to add or update."""
 
-    items: Annotated[
-        list[NotePostItem], msgspec.Meta(min_length=1, max_length=MAX_ITEMS)
-    ]
+    items: Annotated[list[NotePostItem], _FEW]
+    """May be empty only with `declined`."""
     with_excerpts: bool = False
     """The consent to send excerpts, parents and links. Without it they are ignored."""
+    with_whole_notes: bool = False
+    """The further consent to send whole notes."""
+    folders: Annotated[list[str], _FEW] = msgspec.field(default_factory=list)
+    """Previewed folders. Notes that are added to them later count as new."""
+    declined: Annotated[list[str], _FEW] = msgspec.field(default_factory=list)
+    """Keys of new notes that are not to be offered again."""
 
 
 class NotePostsResult(msgspec.Struct, frozen=True):
@@ -152,6 +172,7 @@ class NotePostDocument(msgspec.Struct, frozen=True):
     changes: list[PostChange]
     since: str
     hidden: bool
+    whole: bool
 
 
 class NotePostList(msgspec.Struct, frozen=True):
@@ -159,6 +180,14 @@ class NotePostList(msgspec.Struct, frozen=True):
 
     items: list[NotePostDocument]
     room: int
+    new_notes: int
+    """How many notes were added to posted folders; 0 with `key`."""
+
+
+class FoundNotePosts(msgspec.Struct, frozen=True):
+    """The circles in which some notes are posted."""
+
+    items: list[PostsInCircle]
 
 
 class NoteWithdrawalContent(NoteSelection, frozen=True):

@@ -1,27 +1,29 @@
 """Routes that preview, post, list and withdraw many notes at once."""
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Final
 
 from aiohttp import web
 
-from crdt.errors import ConflictError, InvalidError, NotFoundError
+from crdt.errors import InvalidError, NotFoundError
 from crdt.ids import NodeKey, check_key
 from crdt.read_model.graph_reader import GraphReader
 from daemon.api.circles import note_post_shapes as shapes
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.contributions import consent_for
+from daemon.api.circles.note_preview import preview_items, source_of
+from daemon.api.posted_notes import posts_of_notes
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
-from daemon.circles.publishing.edited_excerpts import digest_of
-from daemon.circles.publishing.note_drafts import OfferedPost, offered_posts
-from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.note_posting import WantedPost, room_of
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
+from daemon.circles.publishing.posted_folders import PostExtent, new_notes
 from daemon.circles.publishing.publishing import (
     EXCERPT_CONSENT,
     NO_EXCERPT_AT_RELAY,
+    WHOLE_NOTE_CONSENT,
     WITHDRAWN,
 )
 from daemon.formats.timestamps import format_time
@@ -50,22 +52,17 @@ async def preview_note_posts(
 ) -> web.Response:
     """Return a row for each note or heading; nothing is sent yet."""
     circle = circle_of(call)
-    if not (_names_notes(body) or body.changed):
+    if not (body.names_notes or body.changed):
         raise InvalidError("keys", _NOTHING_NAMED)
     await call.service.read(partial(_check_notes, keys=body.keys))
     keys = await _named_keys(call, body)
-    ticks = {_source(each): True for each in body.ticked}
-    ticks |= {_source(each): False for each in body.unticked}
+    notice = consent_for(circle)
 
     def preview(own: OwnPosts) -> shapes.NotePreview:
-        parts = _parts(own, body, _with_folders(own, body, keys))
-        titles = {source: post.title for source, post in own.by_source.items()}
-        offered = offered_posts(parts, own.notes.resolve, titles, ticks)
-        titles |= {e.draft.source: e.draft.title for e in offered if e.is_ticked}
-        items = [_item(own, each, titles, is_update=body.changed) for each in offered]
-        return shapes.NotePreview(items, room_of(own), *notices)
+        items = preview_items(own, body, _with_folders(own, body, keys))
+        more = _excerpt_consent(circle, has_whole=any(each.whole for each in items))
+        return shapes.NotePreview(items, room_of(own), notice, more)
 
-    notices = consent_for(circle), _excerpt_consent(circle)
     return json_response(await call.service.note_posting.read(circle.records, preview))
 
 
@@ -78,23 +75,31 @@ async def preview_note_posts(
 )
 async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Response:
     """Send the given texts, or none if one is invalid. It can be repeated."""
-    circle = circle_of(call)
+    circle, posting = circle_of(call), call.service.note_posting
+    if not (body.items or body.declined):
+        raise InvalidError("items", _NOTHING_NAMED)
+    declined = [check_key(each, "declined") for each in body.declined]
+    extent: PostExtent = "whole" if body.with_whole_notes else "excerpt"
+    extent = extent if body.with_excerpts else "title"
     await call.service.read(partial(_check_notes, keys=[e.key for e in body.items]))
     wanted = [
         WantedPost(
-            _source(each),
+            source_of(each),
             each.title,
             each.excerpt if body.with_excerpts else None,
-            None if each.parent is None else _source(each.parent),
-            None if each.links is None else [*map(_source, each.links)],
+            None if each.parent is None else source_of(each.parent),
+            None if each.links is None else [*map(source_of, each.links)],
             each.digest,
+            each.whole if extent == "whole" else None,
         )
         for each in body.items
     ]
-    done = await call.service.note_posting.post(circle.records, wanted)
+    done = await posting.post(circle.records, wanted)
+    offered = [*declined, *(each.source.key for each in wanted)]
+    await posting.remember_folders(circle.records, body.folders, extent, offered)
     notice = consent_for(circle)
     if body.with_excerpts:
-        notice += f" {_excerpt_consent(circle)}"
+        notice += f" {_excerpt_consent(circle, has_whole=body.with_whole_notes)}"
     return json_response(
         shapes.NotePostsResult(done.added, done.updated, done.unchanged, notice)
     )
@@ -121,7 +126,8 @@ async def list_note_posts(call: Call, query: shapes.NotePostsQuery) -> web.Respo
             key=lambda e: (-e.published.since_ms, e.published.contribution.sequence)
         )
         items = [_document(own, each, hidden) for each in posts]
-        return shapes.NotePostList(items, room_of(own))
+        new = len(new_notes(own)) if query.key is None else 0
+        return shapes.NotePostList(items, room_of(own), new)
 
     return json_response(await call.service.note_posting.read(circle.records, listed))
 
@@ -137,19 +143,13 @@ async def withdraw_note_posts(
 ) -> web.Response:
     """Withdraw posts with their excerpts, all or none."""
     circle, posting = circle_of(call), call.service.note_posting
-    if not (_names_notes(body) or body.ids):
+    if not (body.names_notes or body.ids):
         raise InvalidError("keys", _NOTHING_NAMED)
     keys, ids = await _named_keys(call, body), frozenset(body.ids)
 
     def chosen(own: OwnPosts) -> list[OwnPost]:
-        notes = {*_with_folders(own, body, keys)}
-        return [
-            each
-            for each in own.by_reference.values()
-            if _id(each) in ids
-            or each.published.node in notes
-            or (each.source and each.source.key in notes)
-        ]
+        all_ids = ids | {*map(_id, own.of_notes({*_with_folders(own, body, keys)}))}
+        return [each for each in own.by_reference.values() if _id(each) in all_ids]
 
     posts = await posting.read(circle.records, chosen)
     if ids - {*map(_id, posts)}:
@@ -160,14 +160,37 @@ async def withdraw_note_posts(
     return json_response(shapes.NoteWithdrawal([*map(_id, posts)], titles, WITHDRAWN))
 
 
-def _excerpt_consent(circle: Circle) -> str:
-    if circle.sharing is None:
-        return EXCERPT_CONSENT
-    return f"{EXCERPT_CONSENT} {NO_EXCERPT_AT_RELAY}"
+@route(
+    "POST /v1/note-posts/find",
+    "Find the posts of some notes in all circles",
+    {200: shapes.FoundNotePosts},
+    phones=True,
+)
+async def find_note_posts(call: Call, body: shapes.NoteSelection) -> web.Response:
+    """Return the posts that would stay if these notes were deleted."""
+    folders = [*filter(None, [body.folder, *body.folders])]
+    named = await _named_keys(call, body)
+    keys = await call.service.read(partial(_with_topics, keys=named))
+    found = await posts_of_notes(call.service, keys, folders)
+    return json_response(shapes.FoundNotePosts(found))
 
 
-def _names_notes(chosen: shapes.NoteSelection) -> bool:
-    return bool(chosen.keys or chosen.folder or chosen.folders or chosen.tag)
+def _with_topics(reader: GraphReader, keys: Sequence[NodeKey]) -> list[NodeKey]:
+    """Add the topics of mind maps, which are deleted with their centre."""
+    found = [*keys]
+    for key in keys:
+        with suppress(NotFoundError):
+            found += (each.key for each in reader.own_topics(key))
+    return found
+
+
+def _excerpt_consent(circle: Circle, *, has_whole: bool) -> str:
+    sentences = [EXCERPT_CONSENT]
+    if has_whole:
+        sentences.append(WHOLE_NOTE_CONSENT)
+    if circle.sharing is not None:
+        sentences.append(NO_EXCERPT_AT_RELAY)
+    return " ".join(sentences)
 
 
 def _check_notes(reader: GraphReader, keys: Sequence[str]) -> None:
@@ -194,68 +217,6 @@ def _with_folders(
     return [*dict.fromkeys([*inside, *keys])]
 
 
-def _parts(
-    own: OwnPosts, body: shapes.NotePreviewContent, keys: Sequence[NodeKey]
-) -> list[PostablePart]:
-    parts: list[PostablePart] = []
-    if body.changed:
-        named = {*keys} if _names_notes(body) else None
-        for source, post in own.by_source.items():
-            part = own.part_of(post) if named is None or source.key in named else None
-            if part is not None and own.changes(post, part):
-                parts.append(part)
-        return sorted(parts, key=lambda each: (each.note.path, each.note.key))
-    for key in keys:
-        if body.headings:
-            parts += own.notes.headings(key)
-        elif part := own.notes.part(PostSource(key)):
-            parts.append(part)
-        if len(parts) > shapes.MAX_ITEMS:
-            message = Message(
-                "circle.too_many_to_preview",
-                "These are more than {limit} notes or headings. Choose fewer.",
-                limit=shapes.MAX_ITEMS,
-            )
-            raise ConflictError(message)
-    return parts
-
-
-def _item(
-    own: OwnPosts,
-    offered: OfferedPost,
-    titles: Mapping[PostSource, str],
-    *,
-    is_update: bool,
-) -> shapes.NotePreviewItem:
-    def related(source: PostSource) -> shapes.RelatedPost:
-        return shapes.RelatedPost(source.key, source.heading, titles[source])
-
-    part, draft = offered.part, offered.draft
-    post = own.by_source.get(part.source)
-    changes = [] if post is None else own.changes(post, part)
-    posted = None if post is None else post.excerpt
-    is_edited = post is not None and post.edit is not None
-    is_bare = is_update and posted is None
-    return shapes.NotePreviewItem(
-        key=part.source.key,
-        heading=part.source.heading,
-        path=part.note.path or part.note.title,
-        title=draft.title,
-        excerpt=posted if is_edited or is_bare else draft.excerpt,
-        parent=None if is_bare or draft.parent is None else related(draft.parent),
-        links=[] if is_bare else [*map(related, draft.links)],
-        digest=digest_of(draft.excerpt, part.text),
-        ticked=offered.is_ticked,
-        reason=offered.reason,
-        state="new" if post is None else "changed" if changes else "posted",
-        changes=changes,
-        posted_title=None if post is None else post.title,
-        posted_excerpt=posted,
-        edited=is_edited,
-        default_excerpt=draft.excerpt,
-    )
-
-
 def _document(
     own: OwnPosts, post: OwnPost, hidden: Container[bytes]
 ) -> shapes.NotePostDocument:
@@ -275,6 +236,7 @@ def _document(
         changes=changes,
         since=format_time(post.published.since_ms),
         hidden=post.published.contribution.id in hidden,
+        whole=post.whole is not None,
     )
 
 
@@ -282,10 +244,6 @@ def _related(post: OwnPost) -> shapes.RelatedPost:
     if post.source is None:
         return shapes.RelatedPost(None, None, post.title)
     return shapes.RelatedPost(post.source.key, post.source.heading, post.title)
-
-
-def _source(named: shapes.NoteOrHeading | shapes.NotePostItem) -> PostSource:
-    return PostSource(NodeKey(named.key), named.heading)
 
 
 def _id(post: OwnPost) -> str:

@@ -1,11 +1,11 @@
-"""Writes a saved topic or map into the graph, in the thread that owns the replica.
+"""Writes a saved post, topic or map into the graph, in the owner thread.
 
 This loads what reads notes, so it is imported on first use.
 """
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import msgspec
@@ -18,9 +18,11 @@ from crdt.graph.limits import check_body
 from crdt.ids import AuthorKey, NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.store.sources.notes_folders import read_notes_folders
-from daemon.circles.matching import saved_notes
+from daemon.circles.matching.note_index import IndexedNote
+from daemon.circles.matching.post_index import IndexedPost
 from daemon.circles.matching.topics import MemberTopic, MemberTopics
 from daemon.circles.members.circle import Circle
+from daemon.circles.publishing import saved_notes
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.notes.link_tracking.requests import LinkRequest
 from daemon.notes.links.names import LinkScope, scope_of
@@ -32,12 +34,15 @@ _NAME_BYTES: Final = 90
 
 
 class SavedPart(msgspec.Struct, frozen=True):
-    """A topic, and its place if it is saved with the map."""
+    """A post, a topic or a group of topics, with its place in a saved map."""
 
-    topic: MemberTopic
+    label: str
+    posts: Sequence[IndexedPost] = ()
+    own_notes: Sequence[IndexedNote] = ()
     depth: int = 0
-    is_suggested: bool = False
     linked: Sequence[str] = ()
+    whole_notes: Mapping[bytes, str] = {}
+    """By the ids of the posts. They replace the excerpts."""
 
 
 def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
@@ -47,26 +52,34 @@ def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
     for one, two in arranged.cross_links():
         linked[one].append(labels[two])
         linked[two].append(labels[one])
-    suggested = {key for key, e in arranged.places.items() if e.reason == "suggested"}
-    return [
-        SavedPart(topic, depth, topic.key in suggested, linked[topic.key])
-        for depth, topic in found.in_order(arranged)
+
+    def part(topic: MemberTopic, depth: int) -> SavedPart:
+        label = " / ".join(topic.titles)
+        return SavedPart(label, topic.posts, topic.own_notes, depth, linked[topic.key])
+
+    grouped = {key for each in arranged.groups for key in each}
+    parts = [
+        part(e, depth) for depth, e in found.in_order(arranged) if e.key not in grouped
     ]
+    for group in found.groups(arranged):
+        parts += SavedPart(group.label), *(part(each, 1) for each in group.topics)
+    return parts
 
 
 def create(
     circle: Circle,
     parts: Sequence[SavedPart],
-    label: str | None,
+    kind: saved_notes.SavedKind,
     ending: bytes,
     request: LinkRequest,
 ) -> tuple[NodeKey, int]:
-    """Add the note of a topic with this label, or of the map; count its posts.
+    """Add the note of a post, a topic or the map; count its posts.
 
     Its name has that of the circle, so that it takes no links from the person's notes.
     """
     replica = request.linker.replica
-    name = f"{_file_name(label or 'Mind map')} ({_file_name(circle.name)})"
+    label = "Mind map" if kind == "map" else parts[0].label
+    name = f"{_file_name(label)} ({_file_name(circle.name)})"
     key, place = NodeKey(new_thought_key(name, ending)), NewNotePlace(replica, None)
     local = sorted(e.source for e in replica.read_store(read_notes_folders).values())
     path = place.for_file(name + SUFFIX, None)
@@ -77,9 +90,7 @@ def create(
         scope, origin = LinkScope(key, source, item), [placing(key, path)]
         name = item.rpartition("/")[2]
     topics = [_saved_topic(circle, each, request, scope) for each in parts]
-    text = saved_notes.new_text(
-        circle.id, shown_text(circle.name), topics, is_map=label is None
-    )
+    text = saved_notes.new_text(circle.id, shown_text(circle.name), topics, kind)
     check_body(text)
     _apply(request, [AddNode(key, name, NOTE_TYPE), PutBody(key, text), *origin])
     request.derive([key], placeholders=False)
@@ -112,23 +123,22 @@ def _saved_topic(
     circle: Circle, part: SavedPart, request: LinkRequest, scope: LinkScope
 ) -> saved_notes.SavedTopic:
     names = request.names
-    own = filter(None, (names.node(each.key) for each in part.topic.own_notes))
+    own = filter(None, (names.node(each.key) for each in part.own_notes))
     posts = [
         saved_notes.QuotedPost(
             saved_notes.post_mark(each.id, each.excerpt_id),
             shown_text(circle.alias(AuthorKey(each.author))),
             shown_text(each.title),
-            shown_text(each.excerpt),
+            part.whole_notes.get(each.id, each.excerpt),
         )
-        for each in part.topic.posts
+        for each in part.posts
         if each.author != circle.records.author
     ]
     return saved_notes.SavedTopic(
-        shown_text(part.topic.label),
+        shown_text(part.label),
         posts,
         [*filter(None, (names.link_to(each, scope) for each in own))],
         part.depth,
-        part.is_suggested,
         [*map(shown_text, part.linked)],
     )
 

@@ -1,4 +1,4 @@
-"""Routes of a circle's topics with their excerpts, of its map, and of saving both."""
+"""Routes of a circle's topics with their excerpts, of its map, and of saving."""
 
 import hashlib
 import secrets
@@ -14,11 +14,13 @@ from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from daemon.api.circles import match_shapes as shapes
 from daemon.api.circles.circles import circle_of
+from daemon.api.circles.reading import whole_post_of
 from daemon.api.excluded_nodes import excluded_nodes
 from daemon.api.paging import page_of
 from daemon.api.post_documents import post_document
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
+from daemon.circles.publishing.saved_notes import SavedKind
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES
 
@@ -93,7 +95,13 @@ async def get_circle_map(call: Call) -> web.Response:
     places = [(e.key, e.label, e.parent, e.reason, e.agreeing) for e in topics]
     digest = hashlib.sha256(msgspec.json.encode([places, links])).hexdigest()
     saved = _saved_document(found.saved_map)
-    return json_response(shapes.CircleMapDocument(topics, links, digest, saved))
+    groups = [
+        shapes.TopicGroupDocument(
+            group.label, [each.key.hex() for each in group.topics]
+        )
+        for group in found.groups(arranged)
+    ]
+    return json_response(shapes.CircleMapDocument(topics, links, digest, saved, groups))
 
 
 @route(
@@ -109,7 +117,35 @@ async def post_topic_note(call: Call) -> web.Response:
     circle = circle_of(call)
     async with call.service.matching().saving:
         topic = await _named(call, circle)
-        return await _save(call, circle, topic.label, [SavedPart(topic)], topic.saved)
+        whole = await circle.records.whole_notes([each.id for each in topic.posts])
+        part = SavedPart(topic.label, topic.posts, topic.own_notes, whole_notes=whole)
+        return await _save(call, circle, "topic", [part], topic.saved)
+
+
+@route(
+    "POST /v1/circles/{id}/posts/{post}/note",
+    "Save a post as a note",
+    _SAVED,
+    phones=True,
+)
+async def post_post_note(call: Call) -> web.Response:
+    """Write a note with another member's post, or add its update to the saved one."""
+    from daemon.api.circles.saving import SavedPart
+    from daemon.circles.matching.topics import saved_note
+
+    circle, matching = circle_of(call), call.service.matching()
+    async with matching.saving:
+        post = await whole_post_of(call)
+        if post.mine:
+            message = Message(
+                "circle.own_post_saved", "This post is yours. Nothing was saved."
+            )
+            raise ConflictError(message)
+        posts = [e for e in await matching.posts(circle) if e.id.hex() == post.id]
+        whole = {each.id: post.text for each in posts if post.text}
+        saved = saved_note([*(await matching.notes.notes()).values()], posts, "post")
+        part = SavedPart(post.title, posts, whole_notes=whole)
+        return await _save(call, circle, "post", [part], saved)
 
 
 @route(
@@ -128,13 +164,13 @@ async def post_map_note(call: Call) -> web.Response:
             )
             raise ConflictError(message)
         parts = map_parts(found, await found.map())
-        return await _save(call, circle, None, parts, found.saved_map)
+        return await _save(call, circle, "map", parts, found.saved_map)
 
 
 async def _save(
     call: Call,
     circle: Circle,
-    label: str | None,
+    kind: SavedKind,
     parts: Sequence["SavedPart"],
     saved: "SavedNote | None",
 ) -> web.Response:
@@ -142,7 +178,7 @@ async def _save(
 
     if saved is None:
         ending = secrets.token_bytes(END_BYTES)
-        write = partial(saving.create, circle, parts, label, ending)
+        write = partial(saving.create, circle, parts, kind, ending)
     else:
         write = partial(saving.update, circle, parts, saved.note.key)
     key, added = await call.service.wikilinks.run(write)
@@ -179,6 +215,7 @@ def _summary(circle: Circle, topic: "MemberTopic") -> dict[str, Any]:
     return {
         "key": topic.key.hex(),
         "label": topic.label,
+        "titles": topic.titles,
         "people": topic.people,
         "holders": sorted(circle.alias(AuthorKey(each)) for each in others),
         "mine": topic.is_posted,

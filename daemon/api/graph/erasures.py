@@ -16,6 +16,7 @@ from crdt.replica.erasing.erasures import ErasureState
 from crdt.replica.replica import Replica
 from crdt.store.erasures import ErasureKind
 from daemon.api import shapes
+from daemon.api.posted_notes import PostsInCircle, posts_of_notes
 from daemon.api.remnants import Remnant, moved_copies, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
@@ -49,6 +50,8 @@ class ErasureDocument(msgspec.Struct, frozen=True):
     is_scrubbed: bool
     """Whether this device is done. If not, it goes on by itself."""
     remains: list[Remnant]
+    posts: list[PostsInCircle]
+    """The posts of these nodes. An erasure does not withdraw them."""
 
 
 class PendingDocument(msgspec.Struct, frozen=True):
@@ -101,9 +104,12 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
         service.owner.check_writable()
         await _settle_notes(service)
     nodes = await service.read(lambda reader: reader.erasure_plan(request))
+    posts = await posts_of_notes(service, [each.key for each in nodes])
     if body.dry_run:
         return json_response(
-            ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed=False, remains=[])
+            ErasureDocument(
+                len(nodes), nodes[:_SHOWN], is_scrubbed=False, remains=[], posts=posts
+            )
         )
     if not service.owner.replica.may_write:
         raise ConflictError(
@@ -121,7 +127,9 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     await service.erasing.scrub()
     is_scrubbed, remains = service.erasing.is_scrubbed, await remnants(service)
     return json_response(
-        ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed, copies + remains)
+        ErasureDocument(
+            len(nodes), nodes[:_SHOWN], is_scrubbed, copies + remains, posts
+        )
     )
 
 

@@ -64,14 +64,14 @@ class Comparison:
         self.others: Final = others
 
     def matches_of(self, key: NodeKey) -> list[NoteMatch]:
-        """Return the matches of one note, the best first."""
+        """Return the matches of one note, the best first; bare titles are last."""
         own, others = self.own, self.others
         if key not in own.rows:
             return []
         found = matches.matches_of(
             own.rows[key], own.texts, others.texts, others.authors
         )
-        return [*map(self._named, found)]
+        return self._with_text_first(found)
 
     def nearest_posts(self, key: NodeKey, limit: int) -> list[IndexedPost]:
         """Return the posts that are most likely to match a note."""
@@ -82,8 +82,8 @@ class Comparison:
         return [others.posts[each] for each in found]
 
     def all_matches(self) -> list[NoteMatch]:
-        """Return the matches of all notes, the best first."""
-        return [*map(self._named, self._all.matches)]
+        """Return the matches of all notes, the best first; bare titles are last."""
+        return self._with_text_first(self._all.matches)
 
     def gaps(self, topics: Mapping[bytes, Sequence[bytes]]) -> list[bytes]:
         """Return the topics that no note is about, the closest to the notes first."""
@@ -104,6 +104,9 @@ class Comparison:
         return matches.all_matches(
             self.own.texts, self.others.texts, self.others.authors
         )
+
+    def _with_text_first(self, found: Sequence[matches.RowMatch]) -> list[NoteMatch]:
+        return sorted(map(self._named, found), key=lambda each: not each.post.excerpt)
 
     def _named(self, match: matches.RowMatch) -> NoteMatch:
         note, post = self.own.notes[match.note], self.others.posts[match.post]

@@ -18,9 +18,9 @@ from crdt.read_model.meaning.model_input import digest
 from crdt.read_model.node_lists import RecentQuery
 from crdt.replica.results import Committed
 from crdt.store.circles.match_vectors import NoteTextId
-from daemon.circles.matching.saved_notes import SavedPosts, saved_posts
 from daemon.circles.publishing import asking_map, kept_nodes
 from daemon.circles.publishing.note_excerpts import says_nothing
+from daemon.circles.publishing.saved_notes import SavedPosts, saved_posts
 from daemon.core.writer.graph import Graph
 
 MOST_NOTES: Final = 20_000

@@ -26,7 +26,7 @@ class IndexedPost(MappedPost, frozen=True, kw_only=True):
     excerpt: str = ""
     excerpt_id: bytes = b""
     compared: str = ""
-    """What is embedded of it; empty without an excerpt."""
+    """What is embedded of it; empty without prose."""
     is_named: bool = True
 
 
@@ -49,7 +49,7 @@ def indexed_post(post: Contribution, excerpt: Excerpt | None) -> IndexedPost:
         links=excerpt.links,
         excerpt=excerpt.text,
         excerpt_id=excerpt.id,
-        compared=excerpt.text and compared_text(post.text, excerpt.text),
+        compared=compared_text(post.text, excerpt.text),
     )
 
 

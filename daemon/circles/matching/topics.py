@@ -1,7 +1,8 @@
 """Describes the topics of a circle for one member: who holds them, and what is new."""
 
 import asyncio
-from collections import defaultdict
+import re
+from collections import Counter, defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Final
 
@@ -12,11 +13,14 @@ from crdt.ids import NodeKey
 from daemon.circles.matching.matching import ComparisonState, Matching
 from daemon.circles.matching.note_index import IndexedNote
 from daemon.circles.matching.post_index import IndexedPost
-from daemon.circles.matching.saved_notes import post_mark
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.bridge import Bridge
+from daemon.circles.publishing.saved_notes import SavedKind, post_mark
 
 _MOST_OWN: Final = 5
+_MAX_TITLES: Final = 3
+_SPELLING: Final = re.compile(r"(?<=\w{3})e?s\b|e\b|[^\w+#]|_")
+"""Plural endings and punctuation make no other title."""
 
 
 class SavedNote(msgspec.Struct, frozen=True):
@@ -40,6 +44,26 @@ class MemberTopic(msgspec.Struct, frozen=True):
     is_posted: bool
     saved: SavedNote | None
 
+    @property
+    def titles(self) -> list[str]:
+        """The label, and the most frequent other titles of the posts."""
+        counts = Counter(each.title for each in self.posts)
+        found: dict[str, str] = {}
+        for title in self.label, *sorted(counts, key=lambda e: (-counts[e], len(e), e)):
+            found.setdefault(_SPELLING.sub("", title.casefold()), title)
+        return [*found.values()][:_MAX_TITLES]
+
+
+class TopicGroup(msgspec.Struct, frozen=True):
+    """Similar topics, which stand side by side in the map."""
+
+    topics: Sequence[MemberTopic]
+
+    @property
+    def label(self) -> str:
+        labels = " · ".join(each.label for each in self.topics[:_MAX_TITLES])
+        return f"{labels} …" if len(self.topics) > _MAX_TITLES else labels
+
 
 class MemberTopics(msgspec.Struct, frozen=True):
     """All topics of a circle."""
@@ -62,6 +86,13 @@ class MemberTopics(msgspec.Struct, frozen=True):
         """Return the map, which is the same for all members."""
         ids = {each.key: [post.id for post in each.posts] for each in self.topics}
         return await asyncio.to_thread(topic_map, ids, self.posts)
+
+    def groups(self, arranged: TopicMap) -> list[TopicGroup]:
+        """Return the groups of a map, the largest first."""
+        rank = {each.key: at for at, each in enumerate(self.topics)}
+        ranked = (sorted(map(rank.__getitem__, each)) for each in arranged.groups)
+        ordered = sorted(ranked, key=lambda each: (-len(each), each))
+        return [TopicGroup([self.topics[at] for at in each]) for each in ordered]
 
     def in_order(self, arranged: TopicMap) -> Iterator[tuple[int, MemberTopic]]:
         """Yield each topic after its parent, with its depth; large branches first."""
@@ -116,12 +147,12 @@ async def member_topics(
                 own,
                 [notes[key] for key in dict.fromkeys(keys) if key in notes][:_MOST_OWN],
                 any(each.author == me for each in own),
-                _saved(saved, [e for e in own if e.author != me], is_map=False),
+                saved_note(saved, [e for e in own if e.author != me], kind="topic"),
             )
         )
     topics.sort(key=lambda each: (-each.people, -len(each.posts), each.key))
     quoted = [post for each in topics for post in each.posts if post.author != me]
-    return MemberTopics(topics, posts, compared, _saved(saved, quoted, is_map=True))
+    return MemberTopics(topics, posts, compared, saved_note(saved, quoted, kind="map"))
 
 
 def _side_by_side(
@@ -132,17 +163,17 @@ def _side_by_side(
     return sorted(ordered, key=lambda each: first[each.author] is not each)
 
 
-def _saved(
-    notes: Sequence[IndexedNote], posts: Sequence[IndexedPost], *, is_map: bool
+def saved_note(
+    notes: Sequence[IndexedNote], posts: Sequence[IndexedPost], kind: SavedKind
 ) -> SavedNote | None:
     """Return the note that has most of some posts: the key of a topic can change."""
     marks = [post_mark(each.id, each.excerpt_id) for each in posts]
     found = [
         (each.saved.shared_with(marks), each.key, {*marks} - each.saved.marks, each)
         for each in notes
-        if each.saved is not None and each.saved.is_map == is_map
+        if each.saved is not None and each.saved.kind == kind
     ]
     if not found:
         return None
     shared, _, later, note = max(found, key=lambda each: each[:2])
-    return SavedNote(note, len(later)) if shared or is_map else None
+    return SavedNote(note, len(later)) if shared or kind == "map" else None

@@ -16,17 +16,17 @@ _DIGITS: Final = 8
 
 def digest_of(excerpt: str, text: str) -> str:
     """Return a hash of an excerpt, followed by one of the text that it stands for."""
-    return _hashed(excerpt) + _hashed(text)
+    return short_hash(excerpt) + short_hash(text)
 
 
 def is_digest_of(digest: str, excerpt: str) -> bool:
     """Whether a digest was made of this excerpt."""
-    return digest[:_DIGITS] == _hashed(excerpt)
+    return digest[:_DIGITS] == short_hash(excerpt)
 
 
 def with_excerpt(digest: str, excerpt: str) -> str:
     """Return the digest of another excerpt for the same text."""
-    return _hashed(excerpt) + digest[_DIGITS:]
+    return short_hash(excerpt) + digest[_DIGITS:]
 
 
 def decode_edit(fields: Metadata, post: Reference, excerpt: str) -> str | None:
@@ -44,5 +44,5 @@ def _name(post: Reference) -> str:
     return f"excerpt.{post[:10].hex()}"
 
 
-def _hashed(text: str) -> str:
+def short_hash(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:_DIGITS]

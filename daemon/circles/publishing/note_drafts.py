@@ -8,27 +8,37 @@ Public is what is posted already, or is posted at the same time.
 import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from functools import partial
 from typing import Final, Literal, TypeAlias
 
 import msgspec
 
+from consensus.records.contribution import Reference
 from consensus.records.excerpt import MAX_LINKS
 from consensus.records.published_text import MAX_TEXT_BYTES
+from consensus.records.whole_note import MAX_WHOLE_NOTE_BYTES
 from crdt.errors import InvalidError
 from crdt.ids import NodeKey
-from daemon.circles.publishing.note_excerpts import excerpt_of, name_in, says_nothing
+from daemon.circles.publishing.note_excerpts import (
+    excerpt_of,
+    has_content,
+    name_in,
+    says_nothing,
+    whole_text,
+)
 from daemon.circles.publishing.note_parts import (
     PostableNote,
     PostablePart,
     PostSource,
 )
 from daemon.circles.publishing.publishing import publishable
+from daemon.circles.publishing.saved_notes import saved_posts
 from daemon.formats.markdown.links import (
     Dialect,
     MarkdownLink,
     possible_links,
 )
-from daemon.formats.markdown.visible_text import VISIBLE_LINK
+from daemon.formats.markdown.visible_inline import VISIBLE_LINK
 
 ResolveLink: TypeAlias = Callable[[PostableNote, MarkdownLink], NodeKey | None]
 """Returns the existing note that a link in a note means."""
@@ -36,6 +46,8 @@ UntickedReason: TypeAlias = Literal[
     "too_long",
     "not_one_line",
     "template",
+    "saved_topic",
+    "empty",
     "says_nothing",
     "single_word",
     "repeated",
@@ -82,16 +94,19 @@ def offered_posts(
     uses = Counter(part.title.casefold() for part in parts)
     uses.update(title.casefold() for at, title in posted.items() if at not in first)
     notes = {part.note.key: part.note for part in parts}
-    templates = {key for key, note in notes.items() if note.is_template}
+    of_notes = {key: _against_text(note) for key, note in notes.items()}
 
     def reason_of(part: PostablePart) -> UntickedReason | None:
         if (fault := title_fault(part.title)) or part.source in posted:
             return fault
-        if part.note.key in templates:
-            return "template"
-        if says_nothing(part.title):
-            return "says_nothing"
-        return _against_heading(part, uses, posted, resolve)
+        linked = _linked(part, part.written, resolve)
+        is_named = any(each != part.source and each not in posted for each in linked)
+        return (
+            of_notes[part.note.key]
+            or _against_part(part)
+            or _against_heading(part, uses)
+            or ("names_note" if is_named else None)
+        )
 
     reasons = {source: reason_of(part) for source, part in first.items()}
     ticked = {
@@ -110,7 +125,7 @@ def draft_of(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> PostDraft:
     """Return what a part sends if `public` are the only other posts of its author."""
-    texts = part.written, *(each.text for each in part.lines)
+    texts = part.written, *(each.text for each in part.blocks)
     linked = [each for each in _linked(part, "\n".join(texts), resolve) if each]
     if part.source.heading is None:
         linked += map(PostSource, part.note.linked)
@@ -123,13 +138,31 @@ def draft_of(
 def default_excerpt(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> str:
-    """Return the first prose of a part, without the names of notes that are private."""
+    """Return the beginning of a part, without the names of notes that are private."""
+    return excerpt_of(
+        part.blocks, is_private=partial(_is_private, part, public, resolve)
+    )
 
-    def is_private(target: str) -> bool:
+
+def default_whole(
+    part: PostablePart, public: Mapping[PostSource, Reference], resolve: ResolveLink
+) -> str | None:
+    """Return the whole text of a part with links to `public`; None if too long."""
+
+    def reference_of(target: str) -> Reference | None:
         meant = _meant(part, target, resolve)
-        return meant != part.source and (meant is None or meant not in public)
+        return None if meant is None or meant == part.source else public.get(meant)
 
-    return excerpt_of(part.lines, is_private=is_private)
+    is_private = partial(_is_private, part, public, resolve)
+    text = whole_text(part.blocks, is_private, reference_of)
+    return text if len(text.encode()) <= MAX_WHOLE_NOTE_BYTES else None
+
+
+def _is_private(
+    part: PostablePart, public: Container[PostSource], resolve: ResolveLink, target: str
+) -> bool:
+    meant = _meant(part, target, resolve)
+    return meant != part.source and (meant is None or meant not in public)
 
 
 def as_default(
@@ -157,7 +190,7 @@ def as_default(
 
     if excerpt == default_excerpt(part, public, resolve):
         return excerpt
-    if excerpt != excerpt_of(part.lines, is_private=was_private):
+    if excerpt != excerpt_of(part.blocks, is_private=was_private):
         return None
     for name in sorted(private, key=len, reverse=True):
         excerpt = re.sub(rf"(?i)(?<![A-Za-z]){re.escape(name)}", "…", excerpt)
@@ -173,21 +206,34 @@ def title_fault(title: str) -> UntickedReason | None:
     return None
 
 
+def against_note(part: PostablePart) -> UntickedReason | None:
+    """Return why a note starts unticked whatever else is posted, or None."""
+    return title_fault(part.title) or _against_text(part.note) or _against_part(part)
+
+
+def _against_text(note: PostableNote) -> UntickedReason | None:
+    if note.is_template:
+        return "template"
+    return "saved_topic" if saved_posts(note.body) else None
+
+
+def _against_part(part: PostablePart) -> UntickedReason | None:
+    if says_nothing(part.title):
+        return "says_nothing"
+    # A node without a file may be a statement, and a heading may be a parent.
+    is_file = part.source.heading is None and part.note.path
+    has_text = any(has_content(each) and not each.level for each in part.blocks)
+    return "empty" if is_file and not has_text else None
+
+
 def _against_heading(
-    part: PostablePart,
-    uses: Mapping[str, int],
-    posted: Container[PostSource],
-    resolve: ResolveLink,
+    part: PostablePart, uses: Mapping[str, int]
 ) -> UntickedReason | None:
     if part.source.heading is None:
         return None
     if " " not in part.title and not _UNSPACED.search(part.title):
         return "single_word"
-    if uses[part.title.casefold()] > 1:
-        return "repeated"
-    linked = _linked(part, part.written, resolve)
-    is_named = any(each is None or each not in posted for each in linked)
-    return "names_note" if is_named else None
+    return "repeated" if uses[part.title.casefold()] > 1 else None
 
 
 def _linked(

@@ -1,28 +1,43 @@
-"""Takes from a note what explains its subject: the prose, as plain text.
+"""Makes the texts of a post from a note: its excerpt, and the whole note.
 
-Rule: an excerpt is made from `visible_lines` alone, so nothing hidden is in it.
+Rule: both are made from `visible_blocks` alone, so nothing hidden is in them.
 """
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator
-from typing import Final
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from itertools import dropwhile
+from typing import Final, TypeAlias
 
-from consensus.records.published_text import MAX_TEXT_BYTES, is_known
+import msgspec
+
+from consensus.records.contribution import Reference
+from consensus.records.published_text import MAX_TEXT_BYTES, fitting_characters
 from crdt.read_model.text_search.plain_text import plain_text
-from daemon.formats.markdown.visible_text import VISIBLE_LINK, VisibleLine
+from daemon.formats.markdown.inline_spans import split_at_spans
+from daemon.formats.markdown.visible_inline import OMISSION, VISIBLE_LINK
+from daemon.formats.markdown.visible_text import VisibleBlock, line_markers
+
+_IsPrivate: TypeAlias = Callable[[str], bool]
+"""Whether the target of a link is no post, so that its name must not be shown."""
 
 USUAL_BYTES: Final = 700
 """The length of an excerpt that its author has not edited."""
+POST_LINK: Final = re.compile(
+    r"\[(?P<words>[^\[\]\n]*+)\]\(post:(?P<reference>[0-9a-f]{32})\)"
+)
+"""A link in a whole note, to another post of its author."""
+_PRIVATE_NAME: Final = "…"
 _LEAST_WORDS: Final = 4
-_FIELD: Final = re.compile(
-    r"\s*+(?:\||(?:[-*+]\s++)?[\w-]++::|\W*+"
-    r"(?:tags?|status|links?|related|source|date|up|parent|created|type|topics?)"
-    r"[^\w:]*+:)",
+_LABELLED: Final = re.compile(
+    r"\W*+(?:tags?|status|links?|related|source|date|up|parent|created|type|topics?)"
+    r"[^\w:]*+:|[\d\s:./-]{8,}$"
+    rf"|\W*+\w++[*_]*+:[*_]*+(?:[\s,|]*+{VISIBLE_LINK.pattern})++$",
     re.IGNORECASE,
 )
+"""A line that serves as a property at the beginning of a note."""
+_DOTTED_NAME: Final = re.compile(r"[\w-]++(?:\.[\w-]++)++(?:#.*)?")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
-_NOISE: Final = re.compile(r"</?[A-Za-z][^<>]{0,500}>|(?<!\S)#[\w/-]++|\b\w++://\S++")
 _WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
 _SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？\n]")  # noqa: RUF001  # Chinese
 _TITLE_WORD: Final = re.compile(r"[^\W\d_]{2,}|\b[^\W\d_][+#]")
@@ -50,25 +65,74 @@ def says_nothing(title: str) -> bool:
 
 
 def excerpt_of(
-    lines: Iterable[VisibleLine],
+    blocks: Iterable[VisibleBlock],
     most_bytes: int = USUAL_BYTES,
-    is_private: Callable[[str], bool] = lambda _: False,
+    is_private: _IsPrivate = lambda _: False,
 ) -> str:
-    """Return the first prose among visible lines; empty if there is none.
+    """Return the first blocks as Markdown, without code and tables; empty without text.
 
-    A link shows no name of a note for whose target `is_private` is true.
+    If these fill less than half of `most_bytes`, the next block may reach up to twice
+    `most_bytes`. Only a block that is longer still is cut.
     """
-    taken, size = list[str](), 0
-    for line in _prose(lines, is_private):
-        taken.append(line)
-        if (size := size + len(line.encode()) + 1) > most_bytes:
+    shown = (
+        _with_text(e, VISIBLE_LINK.sub(lambda link: _words(link, is_private), e.text))
+        for e in _excerpt_blocks(blocks)
+    )
+    taken, size = list[VisibleBlock](), 0
+    for block in _with_merged_omissions(shown):
+        is_short = size < most_bytes // 2
+        length = len(f"{block.separator}{block.text}".encode())
+        if size + length > (2 if is_short else 1) * most_bytes:
+            if is_short and (start := _shortened(block.text, most_bytes - size)):
+                taken.append(_with_text(block, start))
+            taken = [*_without_lead_in(taken), VisibleBlock(OMISSION)]
             break
-    return _shortened("\n".join(taken), most_bytes)
+        taken.append(block)
+        size += length
+    return _joined(taken)
+
+
+def whole_text(
+    blocks: Iterable[VisibleBlock],
+    is_private: _IsPrivate,
+    reference_of: Callable[[str], Reference | None],
+) -> str:
+    """Return all blocks as Markdown; a link to a post becomes a `POST_LINK`."""
+
+    def linked(link: re.Match[str]) -> str:
+        words, reference = _words(link, is_private), reference_of(link["target"])
+        return words if reference is None else f"[{words}](post:{reference.hex()})"
+
+    shown = (_with_text(each, VISIBLE_LINK.sub(linked, each.text)) for each in blocks)
+    return _joined([*_with_merged_omissions(shown)])
+
+
+def without_unposted_links(whole: str, posted: Container[Reference]) -> str:
+    """Return a whole note without the names in links that lead to no post."""
+
+    def shown(link: re.Match[str]) -> str:
+        return link[0] if bytes.fromhex(link["reference"]) in posted else _PRIVATE_NAME
+
+    return POST_LINK.sub(shown, whole)
+
+
+def prose_of(excerpt: str, most_characters: int) -> str:
+    """Return the plain sentences of an excerpt: no headings, short lines, formulas."""
+    parts = split_at_spans(excerpt.replace(OMISSION, ""))
+    prose = ""
+    for line in "".join(e for e in parts if not e.startswith("$$")).splitlines():
+        if len(prose) > most_characters:
+            break
+        is_sentence = len(_WORD.findall(line)) >= _LEAST_WORDS
+        if is_sentence and not (line.startswith("#") or _LABELLED.match(line)):
+            prose += f"{plain_text(line)}\n"
+    return prose[:most_characters].rstrip()
 
 
 def compared_text(title: str, excerpt: str) -> str:
-    """Return what is embedded of a note or a post, beside its title alone."""
-    text = " ".join(f"{title}: {excerpt[:MAX_TEXT_BYTES]}".split())
+    """Return the text of a post that is embedded for matches; empty without prose."""
+    prose = prose_of(excerpt, MAX_TEXT_BYTES)
+    text = prose and " ".join(f"{title}: {prose}".split())
     cut = text.encode()[:MAX_TEXT_BYTES].decode(errors="ignore")
     return text if cut == text else cut.rsplit(" ", 1)[0]
 
@@ -83,41 +147,92 @@ def name_in(target: str) -> str:
     return target.partition("#")[0].rpartition("/")[2].removesuffix(".md").strip()
 
 
-def _prose(
-    lines: Iterable[VisibleLine], is_private: Callable[[str], bool]
-) -> Iterator[str]:
-    def shown(link: re.Match[str]) -> str:
-        target, words = link["target"], link["words"] or ""
-        name = name_in(target)
-        is_named = not words or name.casefold() in words.casefold()
-        if name and is_named and is_private(target):
-            return "…"
-        return words or name or target.lstrip("#^")
-
-    for line in lines:
-        if line.level or line.is_in_table or _FIELD.match(line.text):
-            continue
-        if len(_WORD.findall(_plain(VISIBLE_LINK.sub("", line.text)))) >= _LEAST_WORDS:
-            yield _plain(VISIBLE_LINK.sub(shown, line.text))
+def has_content(block: VisibleBlock) -> bool:
+    """Whether a block has more than markers, punctuation and omissions."""
+    text = block.text.removeprefix(line_markers(block.text))
+    return bool(text.strip(f"{OMISSION} \t\n#*_=>|,.;:()-"))
 
 
-def _plain(line: str) -> str:
-    words = _NOISE.sub(" ", plain_text(line)).split()
-    text = unicodedata.normalize("NFC", " ".join(words))
-    if text.isascii() and text.isprintable():
-        return text
-    # Joiners are not printable, but some scripts need them.
-    return "".join(
-        each
-        for each in text
-        if is_known(each) and (each.isprintable() or each in "\u200c\u200d")
-    )
+def _words(link: re.Match[str], is_private: _IsPrivate) -> str:
+    target, words = link["target"], link["words"]
+    name = name_in(target)
+    is_named = not words or name.casefold() in words.casefold()
+    # Dendron writes the name last.
+    if name and (is_named or _DOTTED_NAME.fullmatch(words)) and is_private(target):
+        return _PRIVATE_NAME
+    return words or name or target.lstrip("#^")
+
+
+def _excerpt_blocks(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
+    """Yield the blocks after leading labels, with omissions for code and tables."""
+    has_begun = False
+    for block in blocks:
+        if block.kind != "text":
+            markers = line_markers(block.text)
+            text = (markers if markers.strip() else "") + OMISSION
+            yield VisibleBlock(text * (block.kind != "rule"), "text", block.separator)
+        elif has_begun:
+            yield block
+        else:
+            lines = dropwhile(_LABELLED.match, block.text.split("\n"))
+            rest = _with_text(block, "\n".join(lines))
+            has_begun = has_content(rest) and not block.level
+            yield rest
+
+
+def _with_merged_omissions(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
+    """Yield one omission for a run of blocks that have only omissions and `…`."""
+    last_omission, has_gap = None, False
+    for block in blocks:
+        text = block.text
+        if block.kind != "text" or has_content(block):
+            last_omission = None
+        elif _PRIVATE_NAME not in text:
+            text = ""
+        elif not block.level:
+            omission = line_markers(text) + OMISSION
+            text, last_omission = omission * (omission != last_omission), omission
+        if text:
+            separator = "\n\n" if has_gap else block.separator
+            yield msgspec.structs.replace(block, text=text, separator=separator)
+        has_gap = not text and (has_gap or block.separator == "\n\n" or not block.text)
+
+
+def _without_lead_in(blocks: Sequence[VisibleBlock]) -> Sequence[VisibleBlock]:
+    """Drop the last blocks if they only announce text that does not follow."""
+    for end in range(len(blocks), 0, -1):
+        last = blocks[end - 1]
+        text = last.text.rstrip("*_")
+        if text.endswith(":"):
+            text = text[: _last_sentence_end(text, len(text))].rstrip()
+            last = _with_text(last, text)
+        if has_content(last) and not last.level:
+            return [*blocks[: end - 1], last]
+    return blocks
+
+
+def _with_text(block: VisibleBlock, text: str) -> VisibleBlock:
+    return msgspec.structs.replace(block, text=text)
+
+
+def _joined(blocks: Sequence[VisibleBlock]) -> str:
+    if not any(map(has_content, blocks)):
+        return ""
+    text = blocks[0].text + "".join(each.separator + each.text for each in blocks[1:])
+    return unicodedata.normalize("NFC", text)
 
 
 def _shortened(text: str, most_bytes: int) -> str:
-    """Cut at the end of a sentence if there is one in the second half."""
-    if len(text.encode()) <= most_bytes:
-        return text
-    cut = text.encode()[: most_bytes - len("…".encode())].decode(errors="ignore")
-    ends = [each.end() for each in _SENTENCE_END.finditer(cut, len(cut) // 2)]
-    return cut[: ends[-1]].rstrip() if ends else cut.rsplit(" ", 1)[0] + "…"
+    """Cut at the end of a sentence, or else of a word before any code or formula."""
+    limit = fitting_characters(text, most_bytes)
+    if end := _last_sentence_end(text, limit):
+        return text[:end].rstrip()
+    return split_at_spans(text)[0][:limit].rsplit(" ", 1)[0]
+
+
+def _last_sentence_end(text: str, limit: int) -> int:
+    """Return the last end of a sentence or line outside of code and formulas, or 0."""
+    parts = split_at_spans(text)
+    parts[1::2] = ["x" * len(each) for each in parts[1::2]]
+    ends = _SENTENCE_END.finditer("".join(parts), len(line_markers(text)), limit)
+    return max((each.end() for each in ends), default=0)

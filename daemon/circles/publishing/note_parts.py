@@ -12,9 +12,11 @@ from crdt.ids import NodeKey
 from crdt.read_model.text_search.plain_text import plain_text
 from daemon.circles.publishing.note_excerpts import without_data
 from daemon.formats.markdown.parsed_text import parse
-from daemon.formats.markdown.visible_text import VisibleLine, visible_lines
+from daemon.formats.markdown.visible_text import VisibleBlock, visible_blocks
 
 _CLOSING_MARKS: Final = re.compile(r"(?<!\S)#++$")
+_HIDING_SIGN: Final = re.compile(r"%%|<[!%/]|=[\"']|\[|:[:/]|`\$?=|(?<!\S)#[^\W\d]")
+"""A label without such a sign stays as it is, also one like `List<T>`."""
 _TEMPLATE_FOLDER: Final = re.compile(
     r"(?:^|/)[\W\d_]*+(?:templates?|templater|vorlagen?)/", re.IGNORECASE
 )
@@ -40,6 +42,7 @@ class PostableNote(msgspec.Struct, frozen=True):
     """The notes that could be its parent, the best first."""
     linked: Sequence[NodeKey] = ()
     """Notes to which it has edges, besides the links in its text."""
+    source: str = ""
 
     @property
     def is_template(self) -> bool:
@@ -61,7 +64,7 @@ class PostablePart(msgspec.Struct, frozen=True):
     title: str
     text: str
     """A change of it makes an edited excerpt outdated."""
-    lines: Sequence[VisibleLine]
+    blocks: Sequence[VisibleBlock]
     """All that may be sent of the text."""
     above: Sequence[PostSource]
     """What could be its parent, the best first."""
@@ -72,24 +75,28 @@ class PostablePart(msgspec.Struct, frozen=True):
 def whole_note(note: PostableNote) -> PostablePart:
     """Return a note as one part."""
     above = [PostSource(key) for key in note.parents if key != note.key]
-    title = unicodedata.normalize("NFC", note.title)
     text = without_data(note.body)
+    blocks, title = visible_blocks(text), unicodedata.normalize("NFC", note.title)
+    # A label that comes from a heading has the heading's comments and links.
+    label = next(iter(visible_blocks(f"# {title}")), VisibleBlock(""))
+    if _HIDING_SIGN.search(title):
+        title = _title_of(label)
+    if blocks and blocks[0].level and _title_of(blocks[0]) == _title_of(label):
+        label, blocks = blocks[0], blocks[1:]
     return PostablePart(
-        note, PostSource(note.key), title, text, visible_lines(text), above
+        note, PostSource(note.key), title, text, blocks, above, label.text
     )
 
 
 def headings_of(note: PostableNote) -> list[PostablePart]:
     """Return the headings in their order, also repeated ones, but none in code."""
-    lines = visible_lines(without_data(note.body))
-    starts = [at for at, each in enumerate(lines) if each.level]
+    blocks = visible_blocks(without_data(note.body))
+    starts = [at for at, each in enumerate(blocks) if each.level]
     found: list[PostablePart] = []
     chain: list[tuple[int, PostSource]] = [(0, PostSource(note.key))]
-    for start, end in pairwise([*starts, len(lines)]):
-        heading, below = lines[start], lines[start + 1 : end]
-        plain = plain_text(_CLOSING_MARKS.sub("", heading.text))
-        title = unicodedata.normalize("NFC", plain)
-        if not title:
+    for start, end in pairwise([*starts, len(blocks)]):
+        heading, below = blocks[start], blocks[start + 1 : end]
+        if not (title := _title_of(heading)):
             continue
         source = PostSource(note.key, title)
         chain = [each for each in chain if each[0] < heading.level]
@@ -110,6 +117,11 @@ def folder_notes(path: str) -> list[str]:
     if path in _notes_about(folder):
         return [*_notes_about(folder.rpartition("/")[0])]
     return [*_notes_about(folder)]
+
+
+def _title_of(heading: VisibleBlock) -> str:
+    plain = plain_text(_CLOSING_MARKS.sub("", heading.heading.rstrip()))
+    return unicodedata.normalize("NFC", plain)
 
 
 def _notes_about(folder: str) -> Sequence[str]:

@@ -28,6 +28,7 @@ from consensus.records.contribution import (
     next_sequence,
 )
 from consensus.records.excerpt import check_excerpt_text
+from consensus.records.whole_note import check_whole_note_text
 from consensus.rule.parameters import QUOTA, Preset
 from crdt.errors import ConflictError, InvalidError, RefusedError
 from crdt.graph.commands import AddNode, DeleteNode, PutUnlisted
@@ -41,9 +42,11 @@ from daemon.circles.publishing.edited_excerpts import (
 )
 from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.note_drafts import as_default, draft_of
+from daemon.circles.publishing.note_excerpts import without_unposted_links
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
+from daemon.circles.publishing.posted_folders import PostExtent, folder_fields
 from daemon.circles.publishing.publishing import (
     EMBED_TIMEOUT_SECONDS,
     NO_MEANING,
@@ -88,6 +91,8 @@ class WantedPost(msgspec.Struct, frozen=True):
     """With None, these and the parent are taken from the note."""
     digest: str | None = None
     """That of the preview. Without it, the excerpt is compared with the note."""
+    whole: str | None = None
+    """The whole note. An excerpt without it takes a posted one back."""
 
 
 class PostingResult(msgspec.Struct, frozen=True):
@@ -107,6 +112,7 @@ class _Planned(msgspec.Struct, frozen=True):
     parent: Reference | None = None
     links: Sequence[Reference] = ()
     edit: str | None = None
+    whole: str | None = None
 
     @property
     def kept(self) -> OwnPost | None:
@@ -121,7 +127,7 @@ class _Planned(msgspec.Struct, frozen=True):
         sent = self.kept.record
         there = (sent.text, sent.parent, {*sent.links}) if sent else ("", None, set())
         is_sent = there == (self.excerpt, self.parent, {*self.links})
-        return is_sent and self.edit == self.kept.edit
+        return is_sent and (self.edit, self.whole) == (self.kept.edit, self.kept.whole)
 
 
 class NotePosting:
@@ -148,12 +154,20 @@ class NotePosting:
     ) -> Answer:
         """Answer a question about this person's posts and notes, in another thread."""
         published = await self._ledger.own(records)
-        excerpts = await records.excerpts([e.contribution.id for e in published])
+        ids = [each.contribution.id for each in published]
+        excerpts, whole = await records.excerpts(ids), await records.whole_notes(ids)
         fields = await self._graph.read(lambda reader: reader.land_fields())
 
         def answer(names: "GraphNames") -> Answer:
             notes = NoteReading(names)
-            own = OwnPosts(records.identity, published, excerpts, fields, notes)
+            own = OwnPosts(
+                records.identity,
+                published,
+                excerpts,
+                whole_notes=whole,
+                fields=fields,
+                notes=notes,
+            )
             return question(own)
 
         return await self._names.read(answer)
@@ -172,7 +186,9 @@ class NotePosting:
             due = [each for each in plan if not each.is_unchanged]
             await records.put_excerpts(
                 [
-                    ExcerptDraft(posts[e.reference], e.excerpt, e.parent, e.links)
+                    ExcerptDraft(
+                        posts[e.reference], e.excerpt, e.parent, e.links, e.whole
+                    )
                     for e in due
                     if e.excerpt is not None
                 ]
@@ -180,6 +196,21 @@ class NotePosting:
             await self._note_edits({each.reference: each.edit for each in due})
         added = sum(each.former is None for each in due)
         return PostingResult(added, len(due) - added, len(plan) - len(due))
+
+    async def remember_folders(
+        self,
+        records: CircleRecords,
+        folders: Sequence[str],
+        extent: PostExtent,
+        offered: Sequence[NodeKey],
+    ) -> None:
+        """Record posted folders, and the notes that are no longer new in them."""
+        async with self._turn:
+            fields = await self.read(
+                records, lambda own: folder_fields(own, folders, extent, offered)
+            )
+            for name, value in fields.items():  # together they may exceed a command
+                await self._put_fields({name: value})
 
     async def post_statements(
         self, records: CircleRecords, notes: Mapping[int, AddNode], *, dry_run: bool
@@ -259,13 +290,14 @@ class NotePosting:
         return posts
 
     async def _note_edits(self, edits: dict[Reference, str | None]) -> None:
+        fields: Metadata = {}
+        for reference, digest in edits.items():
+            fields |= encode_edit(reference, digest)
+        await self._put_fields(fields)
+
+    async def _put_fields(self, wanted: Metadata) -> None:
         present = await self._graph.read(lambda reader: reader.land_fields())
-        fields: Metadata = {
-            name: value
-            for reference, digest in edits.items()
-            for name, value in encode_edit(reference, digest).items()
-            if present.get(name) != value
-        }
+        fields = {name: e for name, e in wanted.items() if present.get(name) != e}
         if fields:
             await self._graph.write(PutUnlisted(key=LAND_KEY, metadata=fields))
 
@@ -313,7 +345,7 @@ def _plan(own: OwnPosts, wanted: Sequence[WantedPost]) -> list[_Planned]:
             count=added,
         )
         raise ConflictError(message)
-    references |= {source: post.reference for source, post in own.by_source.items()}
+    references |= own.references
     return [_planned(own, _checked(e, at), references) for at, e in enumerate(wanted)]
 
 
@@ -323,6 +355,8 @@ def _checked(post: WantedPost, at: int) -> WantedPost:
         title = publishable(post.title)
         field = "excerpt"
         check_excerpt_text(post.excerpt or "")
+        field = "whole"
+        check_whole_note_text(post.whole or "")
     except InvalidError as error:
         raise InvalidError(f"items[{at}].{field}", error.detail) from None
     return msgspec.structs.replace(post, title=title)
@@ -350,6 +384,7 @@ def _planned(
         None if parent is None or parent == post.source else public.get(parent),
         [public[each] for each in others],
         edit,
+        without_unposted_links(post.whole, public.values()) if post.whole else None,
     )
 
 

@@ -43,13 +43,17 @@ class NoteReading:
         files = self._graph.read_store(partial(read_files, prefix=prefix))
         return [key for _, key in sorted(files)]
 
-    def present_key(self, key: NodeKey) -> NodeKey | None:
-        """Return the key of a node after all renames, None if it is deleted."""
+    def last_key(self, key: NodeKey) -> NodeKey:
+        """Return the key of a node after all renames, also if it is deleted."""
         node, passed = any_node(self._graph, key), {key}
         while node and (heir := became(node)) and heir not in passed:
-            passed.add(heir)
+            passed.add(key := heir)
             node = any_node(self._graph, heir)
-        node = if_visible(node)
+        return key
+
+    def present_key(self, key: NodeKey) -> NodeKey | None:
+        """Return the key of a node after all renames, None if it is deleted."""
+        node = if_visible(any_node(self._graph, self.last_key(key)))
         return None if node is None else node.key
 
     def note(self, key: NodeKey) -> PostableNote | None:
@@ -113,6 +117,7 @@ class NoteReading:
             "" if origin is None else origin.item,
             parents,
             sorted(linked),
+            "" if origin is None else origin.source,
         )
 
     def _named_parents(self, node: Node) -> Iterator[NodeKey]:

@@ -1,6 +1,6 @@
 """Compares a person's posts in one circle with the notes that they were made from."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Literal, TypeAlias
 
 import msgspec
@@ -16,11 +16,15 @@ from daemon.circles.publishing.heading_references import (
     note_of_heading,
 )
 from daemon.circles.publishing.ledger import PublishedText
-from daemon.circles.publishing.note_drafts import default_excerpt, draft_of
+from daemon.circles.publishing.note_drafts import (
+    default_excerpt,
+    default_whole,
+    draft_of,
+)
 from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 
-PostChange: TypeAlias = Literal["title", "excerpt", "links"]
+PostChange: TypeAlias = Literal["title", "excerpt", "links", "whole"]
 
 
 class OwnPost(msgspec.Struct, frozen=True):
@@ -32,6 +36,7 @@ class OwnPost(msgspec.Struct, frozen=True):
     record: Excerpt | None
     edit: str | None
     """The digest of its excerpt, if the person has edited that."""
+    whole: str | None
 
     @property
     def reference(self) -> Reference:
@@ -48,7 +53,7 @@ class OwnPost(msgspec.Struct, frozen=True):
         """Its excerpt, which may be empty; None if the title was posted alone."""
         if self.record is not None:
             return self.record.text
-        return None if self.edit is None else ""
+        return None if self.edit is None and self.whole is None else ""
 
 
 class OwnPosts:
@@ -59,12 +64,15 @@ class OwnPosts:
         identity: CircleIdentity,
         published: Sequence[PublishedText],
         excerpts: Mapping[bytes, Excerpt],
+        *,
+        whole_notes: Mapping[bytes, str],
         fields: Metadata,
         notes: NoteReading,
     ) -> None:
         """Find the note of each post; `fields` are those of the land's node."""
         self.notes = notes
-        self._identity = identity
+        self.fields = fields
+        self.identity = identity
         self.by_source: dict[PostSource, OwnPost] = {}
         self.by_reference: dict[Reference, OwnPost] = {}
         # Of merged notes, the post of the one that stayed comes first.
@@ -73,10 +81,20 @@ class OwnPosts:
             source, record = self._source_of(each), excerpts.get(post.id)
             source = None if source in self.by_source else source
             edit = decode_edit(fields, post.reference, record.text if record else "")
-            own = OwnPost(each, source, record, edit)
+            own = OwnPost(each, source, record, edit, whole_notes.get(post.id))
             self.by_reference[post.reference] = own
             if source is not None:
                 self.by_source[source] = own
+        self.references = {at: each.reference for at, each in self.by_source.items()}
+
+    def of_notes(self, keys: Container[NodeKey]) -> list[OwnPost]:
+        """Return the posts of some notes and their headings, also of deleted notes."""
+        return [
+            each
+            for each in self.by_reference.values()
+            if (key := each.published.node) is not None
+            and (key in keys or self.notes.last_key(key) in keys)
+        ]
 
     def reference_for(self, source: PostSource) -> Reference:
         """Return the reference that a note or heading has, or gets if it is posted."""
@@ -84,9 +102,9 @@ class OwnPosts:
             return self.by_source[source].reference
         key = source.key
         while True:
-            found = self._identity.reference(key)
+            found = self.identity.reference(key)
             if source.heading is not None:
-                secret = self._identity.reference_secret
+                secret = self.identity.reference_secret
                 found = heading_reference(secret, found, source.heading)
             holder = self.by_reference.get(found)
             if holder is None or holder.source is None:
@@ -124,17 +142,19 @@ class OwnPosts:
             found.append("excerpt")
         if (parent and parent.source, links) != (draft.parent, {*draft.links}):
             found.append("links")
+        if post.whole and post.whole != default_whole(part, self.references, resolve):
+            found.append("whole")
         return found
 
     def _is_moved(self, text: PublishedText) -> bool:
-        own = text.node and self._identity.reference(text.node)
+        own = text.node and self.identity.reference(text.node)
         return own != text.contribution.reference
 
     def _source_of(self, text: PublishedText) -> PostSource | None:
         key = None if text.node is None else self.notes.present_key(text.node)
         if key is None:
             return None
-        secret, post = self._identity.reference_secret, text.contribution
+        secret, post = self.identity.reference_secret, text.contribution
         note = note_of_heading(secret, post.reference)
         if note is None:
             return PostSource(key)

@@ -61,6 +61,9 @@ EXCERPT_CONSENT: Final = (
     "Members also get each excerpt, and which of your other posts are its parent and"
     " its links. They can read and keep these, also members who come later."
 )
+WHOLE_NOTE_CONSENT: Final = (
+    "That also holds for each whole note, with its code and tables."
+)
 NO_EXCERPT_AT_RELAY: Final = "The circle's relay cannot read them."
 EXCERPT_REMOVED: Final = (
     "The new text replaces a post that has an excerpt, and is sent without one."

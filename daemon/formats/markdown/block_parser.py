@@ -21,13 +21,19 @@ can stand for them, and the parser takes time for each one."""
 
 
 def parse_blocks(
-    text: str, take: "Callable[[list[Token]], None]", *, has_indented_code: bool
+    text: str,
+    take: "Callable[[list[Token]], None]",
+    *,
+    has_indented_code: bool,
+    with_prose: bool = False,
 ) -> None:
     """Give the tokens of a text to `take`, in order and a few at a time.
 
-    Consecutive paragraphs of plain prose come as one, without their words.
+    Unless `with_prose` is set, consecutive paragraphs of plain prose come as one,
+    without their words. That is faster, but also shortens such lines in code.
     """
-    text = _PROSE.sub(lambda run: "\n\nx" + "\n" * (run[0].count("\n") - 2), text)
+    if not with_prose:
+        text = _PROSE.sub(lambda run: "\n\nx" + "\n" * (run[0].count("\n") - 2), text)
     take(_parser(has_indented_code=has_indented_code).parse(text, {"take": take}))
 
 

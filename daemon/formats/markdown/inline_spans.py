@@ -14,6 +14,19 @@ _AUTOLINK: Final = re.compile(r"<[A-Za-z][A-Za-z0-9+.-]*:[^\s<>]*>")
 _HTML: Final = re.compile(HTML_TAG)
 _BACKTICKS: Final = re.compile("`+")
 _FORMULA_END: Final = re.compile(r"(?<![\s\\])\$(?!\d)")
+_SPAN_SIGN: Final = re.compile(r"\\.|`++|\$\$?")
+
+
+def split_at_spans(text: str) -> list[str]:
+    """Split a text so that its inline code and formulas have the odd indexes."""
+    spans, parts, start, at = InlineSpans(text), list[str](), 0, 0
+    while sign := _SPAN_SIGN.search(text, at):
+        end = spans.end_of(sign[0], sign.start())
+        if end is not None:
+            parts += text[start : sign.start()], text[sign.start() : end]
+            start = end
+        at = end or sign.end()
+    return [*parts, text[start:]]
 
 
 class InlineSpans:

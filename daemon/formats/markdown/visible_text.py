@@ -1,110 +1,118 @@
-"""Reduces a note to the lines that a reader sees, as other people may get them.
+"""Reduces a note to the blocks that a reader sees, as other people may get them.
 
 Rules of this file:
-1. Comments, properties, embeds, hidden HTML, tags, commands of plugins, blocks of code
-   and display formulas are left out, in any syntax. In doubt, text is left out.
-2. A link becomes `[[target|words]]`, whatever its syntax was, so that the caller can
+1. Comments, properties, embeds, hidden HTML, tags, addresses and commands of plugins
+   are left out, in any syntax. In doubt, text is left out. `OMISSION` stands for a part
+   that the note's reader may see.
+2. A link becomes a `VISIBLE_LINK`, whatever its syntax was, so that the caller can
    decide about each name. A link to the web keeps only its words.
 3. The time is linear: a text that needs too many parses loses its end.
 """
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
-from typing import TYPE_CHECKING, Final, Literal
-from urllib.parse import unquote
+from itertools import accumulate, groupby, pairwise
+from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 
 import msgspec
 
 from crdt.properties import front_matter
 from daemon.formats.markdown.block_parser import parse_blocks
-from daemon.formats.markdown.inline_spans import InlineSpans
-from daemon.formats.markdown.links import (
-    LINK_TARGET,
-    WIKI_LINK,
-    Dialect,
-    possible_links,
-)
 from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.formats.markdown.passages import begins_table, reference_name
+from daemon.formats.markdown.visible_inline import (
+    OMISSION,
+    InlineReader,
+    as_written,
+    has_markup,
+    restored,
+    without_note_names,
+)
 
 if TYPE_CHECKING:
     from markdown_it.token import Token
 
-VISIBLE_LINK: Final = re.compile(
-    r"\[\[(?P<target>[^\[\]|\n]*+)(?:\|(?P<words>[^\[\]|\n]*+))?\]\]"
-)
-"""The one form that links have in visible lines."""
+_Kind: TypeAlias = Literal["text", "table", "code", "rule"]
+
 _MAX_PARSES: Final = 8
-_SPARE_CHARACTERS: Final = 100_000
+_SPARE_CHARACTERS: Final = 300_000
 """So many are parsed beyond `_MAX_PARSES`, which short notes may need."""
-_MAX_BRACKETS: Final = 8
-_SIGN: Final = re.compile(
-    rf"\\[!-/:-@\[-`{{-~]|!?(?:{WIKI_LINK})|``*+|\$\$|%%|<!--|<%|<|!?\[|\]"
-    r"|\{\{(?=\w+ )|(?<![^\s(])#[^\s#!-,.:-@\[-^`{-~]++"
+_CONTROLS: Final = re.compile(
+    r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufeff]"
 )
 _EMPTY_LINES: Final = re.compile(r"\n\n++")
-_CLOSERS: Final = {"%%": "%%", "$$": "$$", "<!--": "-->", "<%": "%>", "{{": "}}"}
-_HIDING_TAG: Final = re.compile(
-    r"<(script|style|template|textarea|noscript|iframe|object|svg|head|title|pre"
-    r"|[a-z][a-z0-9-]*+(?=[^<>]*?(?:\s(?:aria-)?hidden|\sclass\s*=|display\s*:\s*none"
-    r"|visibility|opacity|font-size\s*:\s*0(?![.\d]*[1-9])|transparent)))(?=[\s>])",
-    re.IGNORECASE,
-)
-"""A class may hide an element too, by a style sheet of the vault."""
-_VOID_TAGS: Final = frozenset({"br", "hr", "img", "input", "link", "meta", "source"})
-_REFERENCE: Final = re.compile(r"\[([^\[\]\n]{0,999}+)\]")
-_QUERY: Final = re.compile(r"`++\s*+\$?=|.*?\[\[", re.DOTALL)
 _MARKERS: Final = r"(?:[ \t]*+(?:>|[-*+](?=\s)|\d{1,9}[.)](?=\s)))*+[ \t]*+"
 _LINE_START: Final = re.compile(_MARKERS)
 _DEFINITION: Final = re.compile(
     rf"^{_MARKERS}\[([^\[\]\n]++)\]:[ \t]*+<?([^\s>]*+)", re.MULTILINE
 )
-_FIELD_LINE: Final = re.compile(rf"{_MARKERS}[^\s:`$\[(][^:`$\[(\n]{{0,60}}::(?:\s|$)")
-_FIELD: Final = re.compile(r"\([\w *-]{1,60}::[^()\n]{0,999}\)|[ \t]\^[\w-]++[ \t]*$")
-_UNSAFE_IN_LINK: Final = re.compile(r"[\[\]|\n]")
+_FIELD_LINE: Final = re.compile(
+    rf"{_MARKERS}(?:[^\s:`$\[(][^:`$\[(\n]{{0,60}}::(?:\s|$)|(?P<tight>[\w-]++::))"
+)
+"""Without a space after the colons, it may also be prose about `std::vector`."""
+_FIELD: Final = re.compile(r"\([\w *-]{1,60}::[^()\n]{0,999}\)|(?<!\S)\^[\w-]++[ \t]*$")
+_ADDRESS: Final = re.compile(r"\b\w++://[^\s|\x01-\x03]*[^\s|\x01-\x03.,;:)*]")
+_APP_ADDRESS: Final = re.compile(rf"(?!https?:){_ADDRESS.pattern}")
+"""It may name a file."""
+_PLUGIN: Final = re.compile(
+    r"(?!objective-|run-)\w++-|dataview|datacore|query|tasks|base\b|button|mermaid|toc"
+    r"|embed|leaflet|tracker|chart|ccard|cardlink|dbfolder|yaml:|todoist|timeline",
+    re.IGNORECASE,
+)
+"""Plugins replace the code in these languages, so a reader does not see it."""
 
 
-class VisibleLine(msgspec.Struct, frozen=True):
-    """One line, with its Markdown."""
+class VisibleBlock(msgspec.Struct, frozen=True):
+    """A paragraph, list item, heading, table, rule or block of code, as Markdown."""
 
     text: str
+    kind: _Kind = "text"
+    separator: str = "\n\n"
+    """Stands between the block before and this one."""
     level: int = 0
     """That of a heading, and else 0."""
-    is_in_table: bool = False
+    heading: str = ""
+    """The line of a heading with wiki links, and without marks of omissions."""
 
 
 class _Passage(msgspec.Struct, frozen=True):
     start: int
-    type: Literal["text", "code", "formula"] = "text"
+    type: str = "text"
+    """Or the type of a token: `fence`, `code_block`, `formula` or `hr`."""
     level: int = 0
+    language: str = ""
+    is_closed: bool = False
 
 
-_LINES: Final = ParseCache[Sequence[VisibleLine]](
-    16_000_000, lambda lines: 500 + sum(100 + len(each.text) for each in lines)
+_BLOCKS: Final = ParseCache[Sequence[VisibleBlock]](
+    16_000_000, lambda blocks: 500 + sum(150 + len(each.text) for each in blocks)
 )
 """Each tick in a preview, and each list of posts, needs hundreds of notes again."""
 
 
-def visible_lines(body: str) -> Sequence[VisibleLine]:
-    """Return the lines of a body that are not hidden, without the empty ones."""
-    return _LINES.get(body, None, lambda: _read_lines(body))
+def visible_blocks(body: str) -> Sequence[VisibleBlock]:
+    """Return the blocks of a body without their hidden parts; none is empty."""
+    return _BLOCKS.get(body, None, lambda: _read_blocks(body))
 
 
-def _read_lines(body: str) -> list[VisibleLine]:
-    text = re.sub(r"\r\n?", "\n", body)
-    while (rest := front_matter.split(text)[1]) != text:
+def line_markers(text: str) -> str:
+    """Return the indentation and the signs of quotes and lists that begin a text."""
+    found = _LINE_START.match(text)
+    return found[0] if found else ""
+
+
+def _read_blocks(body: str) -> list[VisibleBlock]:
+    text = _CONTROLS.sub("", re.sub(r"\r\n?", "\n", body))
+    while (rest := front_matter.split(text.lstrip("\n"))[1]) != text:
         text = rest
     # A definition counts wherever it stands, as a comment may mislead the parser.
     found = reversed(_DEFINITION.findall(text))
     definitions = {reference_name(name): target for name, target in found}
-    lines: list[VisibleLine] = []
+    reader, blocks = _BlockReader(text, definitions), list[VisibleBlock]()
     room = _MAX_PARSES * len(text) + _SPARE_CHARACTERS
-    while text and (room := room - len(text)) >= 0:
-        reader = _Reader(text, definitions)
-        lines += reader.lines()
-        text = reader.rest
-    return lines
+    while reader.rest and (room := room - len(reader.rest)) >= 0:
+        blocks += reader.blocks()
+    return [*blocks, VisibleBlock(OMISSION)] if reader.rest else blocks
 
 
 def _passages(text: str) -> list[_Passage]:
@@ -115,10 +123,13 @@ def _passages(text: str) -> list[_Passage]:
     def take(tokens: "list[Token]") -> None:
         for token in (each for each in tokens if each.map and each.type != "inline"):
             first, end = (min(starts[at], len(text)) for at in token.map or ())
-            if token.type in ("fence", "code_block"):
-                found[first] = _Passage(first, "code")
-            elif token.type == "formula":
-                found[first] = _Passage(first, "formula")
+            if token.type == "fence":
+                lines = text[first:end].removesuffix("\n").count("\n")
+                is_closed = len(token.content.splitlines()) < lines
+                language = token.info.strip()
+                found[first] = _Passage(first, token.type, 0, language, is_closed)
+            elif token.type in ("code_block", "formula", "hr"):
+                found[first] = _Passage(first, token.type)
             elif token.type == "heading_open" and token.markup.startswith("#"):
                 found[first] = _Passage(first, level=len(token.markup))
             elif token.type in ("paragraph_open", "heading_open", "html_block"):
@@ -136,116 +147,82 @@ def _passages(text: str) -> list[_Passage]:
     return [found[at] for at in sorted(found)]
 
 
-class _Reader:
-    """Reads a text passage by passage. Hidden text may reach over many of them."""
+class _BlockReader:
+    """Reads a text, and stops where a comment or a formula has misled the parser."""
 
     def __init__(self, text: str, definitions: dict[str, str]) -> None:
-        self._text, self._definitions = text, definitions
-        self._hidden_until = 0
-        self.rest = ""
-        """The text to parse again, as hidden text has misled the parser."""
+        self.rest = text
+        """The text that is still to be parsed."""
+        self._definitions = definitions
+        self._separator = "\n"
+        self._are_fences_paired = True
 
-    def lines(self) -> Iterator[VisibleLine]:
-        for passage, following in pairwise(_passages(self._text)):
+    def blocks(self) -> Iterator[VisibleBlock]:
+        text, self.rest = self.rest, ""
+        inline = InlineReader(text, self._definitions)
+        for passage, following in pairwise(_passages(text)):
             start, end = passage.start, following.start
-            if passage.type == "formula" and start >= self._hidden_until:
-                self._hide("$$", self._text.index("$$", start) + 2)
-            first = max(start, self._hidden_until)
-            if not self._text[first:end].strip():
+            if start > inline.read_until:
+                self._follow_line(text[text.rfind("\n", 0, start - 1) + 1 : start])
+            if passage.type == "formula" and start >= inline.read_until:
+                yield from self._prose(inline.read(start, text.index("$$", start) + 2))
+            first = max(start, inline.read_until)
+            if not text[first:end].strip():
                 continue
             if passage.type == "text":
                 level = passage.level if first == start else 0
-                yield from _lines_of(self._inline(first, end), level)
+                yield from self._prose(inline.read(first, end), level)
             elif first > start:
-                self.rest = self._text[first:]
+                self.rest = text[first:].lstrip(" ").removeprefix("\n")
                 return
+            elif passage.type == "hr":
+                yield self._block("***", "rule")
+            else:
+                yield self._code(passage, text[start:end].rstrip(), inline)
 
-    def _hide(self, closer: str, start: int) -> None:
-        """Hide all up to a closing sign, wherever it stands, or else all the rest."""
-        at = self._text.find(closer, start)
-        self._hidden_until = len(self._text) if at < 0 else at + len(closer)
+    def _follow_line(self, line: str) -> None:
+        """Put a blank line before the next block if `line` is one, also in a quote."""
+        if not line.strip("> \t\n") and self._separator != "\n\n":
+            self._separator = f"\n{line.rstrip()}\n"
 
-    def _hide_element(self, name: str, start: int) -> None:
-        depth, self._hidden_until = 1, len(self._text)
-        tags = re.compile(rf"<(/?){re.escape(name)}(?:\s[^<>]*+)?>", re.IGNORECASE)
-        for tag in tags.finditer(self._text, start):
-            depth += -1 if tag[1] else 1
-            if not depth:
-                self._hidden_until = tag.end()
-                return
+    def _block(self, text: str, kind: _Kind) -> VisibleBlock:
+        separator, self._separator = self._separator, "\n"
+        return VisibleBlock(text, kind, separator)
 
-    def _inline(self, start: int, end: int) -> str:
-        """Return the visible Markdown of a passage."""
-        text = self._text[start:end]
-        spans, parts, at = InlineSpans(text), list[str](), 0
-        brackets: list[int] = []
-        while found := _SIGN.search(text, at):
-            sign, after = found[0], found.end()
-            parts.append(text[at : found.start()])
-            if sign in _CLOSERS:
-                self._hide(_CLOSERS[sign], start + after)
-            elif sign[0] in "`<" and (span := spans.end_of(sign, found.start())):
-                parts.append(self._span(text[found.start() : span], start + span))
-                after = span
-            elif sign.startswith("[["):
-                parts.append(_link(*sign[2:-2].replace("\\|", "|").partition("|")[::2]))
-            elif sign == "]" and brackets:
-                opened = brackets.pop()
-                shown, after = self._bracketed("".join(parts[opened:]), text, after)
-                parts[opened:] = [shown]
-            elif not sign.startswith(("![[", "#")) or sign[1:].isdigit():
-                brackets += [len(parts)] * (sign in ("[", "!["))
-                parts.append(sign)
-            at = max(after, self._hidden_until - start)
-            del brackets[:-_MAX_BRACKETS]  # each level of brackets is joined again
-        return "".join([*parts, text[at:]])
+    def _code(self, passage: _Passage, code: str, inline: InlineReader) -> VisibleBlock:
+        """Return a block of code; an omission if its author may take it for prose."""
+        is_fence = passage.type == "fence"
+        self._are_fences_paired &= passage.is_closed or not is_fence
+        is_shown = not _PLUGIN.match(passage.language) and code.count("%%") <= 1
+        is_certain = is_fence and self._are_fences_paired
+        if not is_certain and has_markup(code.replace("```", "")):
+            inline.read(passage.start, passage.start + len(code))  # may open a comment
+            is_shown = False
+        if is_shown:
+            return self._block(without_note_names(code), "code")
+        return self._block(line_markers(code) * is_fence + OMISSION, "text")
 
-    def _span(self, span: str, end: int) -> str:
-        """Return the visible part of inline code or of an HTML tag."""
-        if span[0] == "`":
-            return "" if _QUERY.match(span) else span
-        hiding = _HIDING_TAG.match(span)
-        if hiding and not span.endswith("/>") and hiding[1].lower() not in _VOID_TAGS:
-            self._hide_element(hiding[1], end)
-        return " " if span.lower().startswith("<br") else ""
-
-    def _bracketed(self, opened: str, text: str, end: int) -> tuple[str, int]:
-        """Return the visible form and the end of a link, an image or `[words]`."""
-        words = opened.partition("[")[2]
-        target = self._definitions.get(reference_name(words))
-        if inline := LINK_TARGET.match(text, end):
-            target, end = inline[1] or inline[2] or "", inline.end()
-        elif text.startswith(":", end):
-            return f"{opened}]", end
-        elif (reference := _REFERENCE.match(text, end)) and reference[1][:1] != "^":
-            name = reference_name(reference[1] or words)
-            if name in self._definitions:
-                target, end = self._definitions[name], reference.end()
-        if words.startswith("^") or "::" in words:  # a footnote's mark, or a field
-            return "", end
-        if target is None:
-            return f"{opened}]", end
-        if opened.startswith("!"):
-            return "", end
-        is_note = target.startswith("[[") or possible_links(target, Dialect.OBSIDIAN)
-        if not is_note or re.match(r"https?://|mailto:", target, re.IGNORECASE):
-            return words, end
-        return _link(unquote(target.strip("[]")), words), end
+    def _prose(self, text: str, level: int = 0) -> Iterator[VisibleBlock]:
+        for is_table, lines in groupby(_lines_of(text), lambda each: each[1]):
+            joined = "\n".join(line for line, _ in lines)
+            shown = restored(_ADDRESS.sub(OMISSION, joined))
+            block = self._block(shown, "table" if is_table else "text")
+            heading = as_written(_APP_ADDRESS.sub("", joined)) if level else ""
+            yield msgspec.structs.replace(block, level=level, heading=heading)
 
 
-def _link(target: str, words: str) -> str:
-    target, words = (_UNSAFE_IN_LINK.sub(" ", e).strip() for e in (target, words))
-    return f"[[{target}|{words}]]" if words else f"[[{target}]]"
-
-
-def _lines_of(text: str, level: int) -> Iterator[VisibleLine]:
-    """Yield the lines of a paragraph or heading, without fields and definitions."""
+def _lines_of(text: str) -> Iterator[tuple[str, bool]]:
+    """Yield each line but fields and definitions, and whether it is in a table."""
     is_in_table = False
     for line, below in pairwise([*text.split("\n"), ""]):
-        if _DEFINITION.match(line):
+        if definition := _DEFINITION.match(line):
+            if definition[1].startswith("^") or below.strip()[:1] not in ("", "["):
+                yield OMISSION, False
             return  # a footnote may go on in the following lines
-        under = _LINE_START.sub("", below, count=1).strip()
+        under = below.removeprefix(line_markers(below)).strip()
         is_in_table = begins_table(line, under) or (is_in_table and "|" in line)
-        shown = "" if _FIELD_LINE.match(line) else _FIELD.sub("", line).rstrip()
+        shown = _FIELD.sub("", line).rstrip()
+        if field := _FIELD_LINE.match(line):
+            shown = line_markers(line) + OMISSION if field["tight"] else ""
         if _LINE_START.fullmatch(f"{shown} ") is None:
-            yield VisibleLine(shown, level, is_in_table)
+            yield shown, is_in_table or shown.lstrip("> \t").startswith("| ")

@@ -28,6 +28,8 @@ _REASONS: Final = {
     "too_long": "cannot be posted: longer than 280 bytes",
     "not_one_line": "cannot be posted: empty, or with a character that is not allowed",
     "template": "a template",
+    "saved_topic": "saved from a circle: other people's words",
+    "empty": "an empty note",
     "says_nothing": "names no subject",
     "single_word": "a single word",
     "repeated": "you use this heading more than once",
@@ -68,9 +70,15 @@ def _choosing_notes(command: _Command) -> _Command:
 @click.option(
     "--excerpts", is_flag=True, help="Also send each post's excerpt, parent and links."
 )
+@click.option(
+    "--whole", is_flag=True, help="Like --excerpts, and also send each whole note."
+)
 @click.option("--excerpt", metavar="TEXT", help="Your own excerpt, for a single post.")
 @click.option(
     "--changed", is_flag=True, help="Only update posts whose notes have changed."
+)
+@click.option(
+    "--new", is_flag=True, help="Like --changed, with the new notes of posted folders."
 )
 @click.option("--tick", multiple=True, metavar="TITLE", help="Post this title, too.")
 @click.option("--untick", multiple=True, metavar="TITLE", help="Leave this title out.")
@@ -83,7 +91,9 @@ def post_notes(
     headings: bool,
     excerpts: bool,
     excerpt: str | None,
+    whole: bool,
     changed: bool,
+    new: bool,
     tick: tuple[str, ...],
     untick: tuple[str, ...],
     folders: tuple[str, ...],
@@ -98,6 +108,7 @@ def post_notes(
     unticked. With --changed, a post that has an excerpt gets the new one, unless you
     have edited it.
     """
+    changed = changed or new
     if not (keys or folders or tag or changed):
         message = "Give a KEY, --folder, --tag or --changed."
         raise click.UsageError(message)
@@ -106,15 +117,21 @@ def post_notes(
     path = circle_path(chosen, "note-posts")
     ask = partial(client.call, "POST", f"{path}/preview")
     notes = {"keys": keys, "folders": folders, "tag": tag}
-    preview = _ticked(
-        ask, notes | {"headings": headings, "changed": changed}, tick, untick
-    )
+    options = {
+        "headings": headings,
+        "changed": changed,
+        "whole": whole,
+        "with_new": new,
+    }
+    preview = _ticked(ask, notes | options, tick, untick)
     rows = [each for each in preview["items"] if each["ticked"]]
+    for row in () if whole or changed else rows:
+        row["whole"] = None
     if excerpt is not None:
         if len(rows) != 1:
             raise InvalidError("excerpt", f"it is for one post, not for {len(rows)}")
         rows[0]["excerpt"] = excerpt
-    with_excerpts = excerpts or changed or excerpt is not None
+    with_excerpts = excerpts or whole or changed or excerpt is not None
     if not (session.as_json and (yes or dry_run)):
         _print_preview(preview, with_excerpts=with_excerpts, err=not dry_run)
     if dry_run:
@@ -126,7 +143,13 @@ def post_notes(
         _check_room(rows, preview["room"])
         question = f"Send {many(len(rows), 'post')} to {safe_line(chosen['name'])}?"
         _confirm(question, "Nothing was posted. Nothing left this device.", yes=yes)
-        sent = {"items": [*map(_item, rows)], "with_excerpts": with_excerpts}
+        sent = {
+            "items": [*map(_item, rows)],
+            "with_excerpts": with_excerpts,
+            "with_whole_notes": whole or changed,
+            "folders": () if headings or changed else folders,
+            "declined": [e["key"] for e in preview["items"] if new and not e["ticked"]],
+        }
         answer = client.call("POST", path, sent)
     if session.as_json:
         print_json(answer)
@@ -199,10 +222,26 @@ def _row_lines(row: Document, *, with_excerpt: bool) -> list[str]:
         details += [f"| {each}" for each in safe_block(row["excerpt"]).splitlines()]
         if row["excerpt"] != row["default_excerpt"]:
             details.append("edited by you")
+        details += _whole_lines(row)
         if row["parent"]:
             details.append(f"parent: {safe_line(row['parent']['title'])}")
         details += [f"link: {safe_line(each['title'])}" for each in row["links"]]
     return [head, *(textwrap.indent(each, "    ") for each in details)]
+
+
+def _whole_lines(row: Document) -> list[str]:
+    if row["whole"] is not None:
+        lines = safe_block(row["whole"]).splitlines()
+        return ["whole note:", *(f"| {each}" for each in lines)]
+    if row["whole_too_long"]:
+        return ["longer than 16 kB: members get only the excerpt"]
+    return ["its whole note is removed; --whole keeps it"] * bool(row["posted_whole"])
+
+
+def _extent(post: Document) -> str:
+    if post["excerpt"] is None:
+        return "no"
+    return "whole" if post["whole"] else "edited" if post["edited"] else "yes"
 
 
 def _state(row: Document) -> str:
@@ -216,7 +255,8 @@ def _named(row: Document) -> Document:
 def _item(row: Document) -> Document:
     return {
         **{
-            name: row[name] for name in ("key", "heading", "title", "excerpt", "digest")
+            name: row[name]
+            for name in ("key", "heading", "title", "excerpt", "digest", "whole")
         },
         "parent": row["parent"] and _named(row["parent"]),
         "links": [*map(_named, row["links"])],
@@ -246,7 +286,7 @@ def my_posts(session: Session, *, circle: str | None) -> None:
         (
             each["id"][:SHORT_ID],
             _state(each),
-            "no" if each["excerpt"] is None else "edited" if each["edited"] else "yes",
+            _extent(each),
             safe_line(each["key"] or ""),
             safe_line(each["title"]),
         )
@@ -258,6 +298,9 @@ def my_posts(session: Session, *, circle: str | None) -> None:
     print_table(_COLUMNS, rows)
     if any(each["changes"] for each in listed["items"]):
         hint("To update them: fractality circle post-notes --changed")
+    if listed["new_notes"]:
+        count = many(listed["new_notes"], "new note")
+        hint(f"Posted folders have {count}: fractality circle post-notes --new")
 
 
 @click.command("withdraw-notes", short_help="Withdraw several posts.")

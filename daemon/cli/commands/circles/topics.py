@@ -22,9 +22,7 @@ _LIMIT: Final = click.option(
     help="Maximum number of results.",
 )
 _NO_TOPICS: Final = "No topics yet. One needs similar posts from three people."
-_LEGEND: Final = (
-    "* you have a post in it   ~ the model suggests this place   -> cross link"
-)
+_LEGEND: Final = "* you have a post in it   ( ) similar topics   -> cross link"
 
 
 @click.command(short_help="List your notes that others wrote about, too.")
@@ -81,7 +79,7 @@ def topics(
         print_json(answer)
         return
     for topic in items(answer) if key is None else [answer]:
-        label = click.style(safe_line(topic["label"]), bold=True)
+        label = click.style(_titles(topic), bold=True)
         click.echo(f"{safe_line(topic['key'])[:SHORT_KEY]}  {label}")
         if topic["notes"]:
             own = ", ".join(safe_line(each["label"]) for each in topic["notes"])
@@ -107,14 +105,17 @@ def mind_map(session: Session, *, circle: str | None) -> None:
         return
     labels = {each["key"]: safe_line(each["label"]) for each in answer["topics"]}
     depths: dict[str | None, int] = {None: -1}
-    for each in answer["topics"]:
-        key, depth = each["key"], depths[each["parent"]] + 1
-        depths[key] = depth
-        marks = "~" * (each["reason"] == "suggested"), "*" * each["mine"]
+    groups = {key: each for each in answer.get("groups", ()) for key in each["topics"]}
+    order = {key: at for at, key in enumerate(groups)}
+    for each in sorted(answer["topics"], key=lambda each: order.get(each["key"], -1)):
+        key = each["key"]
+        depth = depths[key] = depths[each["parent"]] + 1 + (key in groups)
+        if key in groups and groups[key]["topics"][0] == key:
+            click.echo(f"({safe_line(groups[key]['label'])})")
         who = click.style(safe_line(", ".join(each["holders"])), dim=True)
         ends = (link["ends"] for link in answer["links"] if key in link["ends"])
         linked = "".join(f"  -> {labels[a if b == key else b]}" for a, b in ends)
-        click.echo(f"{'  ' * depth}{marks[0]}{labels[key]}{marks[1]}  {who}{linked}")
+        click.echo(f"{'  ' * depth}{_titles(each)}{'*' * each['mine']}  {who}{linked}")
     hint(_LEGEND if labels else _NO_TOPICS)
 
 
@@ -140,6 +141,10 @@ def save(session: Session, *, key: str | None, circle: str | None) -> None:
         f"Added {many(answer['added'], 'post')} to {safe_line(answer['label'])}."
     )
     hint(f"To read it: {command_line('show', answer['key'])}")
+
+
+def _titles(topic: Document) -> str:
+    return safe_line(" / ".join(topic.get("titles") or [topic["label"]]))
 
 
 def _print_end(answer: Document, none: str) -> None:

@@ -24,6 +24,7 @@ _WAITS = {
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
 @click.option("--trash", is_flag=True, help="Erase everything in the trash.")
 @click.option("--only", is_flag=True, help="Keep attachments and other versions.")
+@click.option("--withdraw", is_flag=True, help="Also withdraw their posts in circles.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def erase(
@@ -33,6 +34,7 @@ def erase(
     versions: bool,
     trash: bool,
     only: bool,
+    withdraw: bool,
     yes: bool,
 ) -> None:
     """Erase notes and their history on all devices. This cannot be undone here.
@@ -47,10 +49,15 @@ def erase(
     if not yes:
         plan = client.call("POST", "/v1/erasures", {**asked, "dry_run": True})
         click.echo(_plan(plan, versions=versions), err=True)
+        _print_posts(plan.get("posts", []), withdraw=withdraw)
         if plan["count"] and not confirm("Erase this permanently?"):
             click.echo("Nothing was erased.", err=True)
             click.get_current_context().exit(Exit.FAILED)
     answer = state = client.call("POST", "/v1/erasures", asked)
+    posts = answer.get("posts", [])
+    for each in posts if withdraw else ():
+        path = f"/v1/circles/{each['circle']}/note-posts/withdraw"
+        client.call("POST", path, {"ids": each["ids"]})
     while not state["is_scrubbed"]:
         time.sleep(1)
         state = client.get("/v1/erasures")
@@ -61,7 +68,20 @@ def erase(
     what = "the earlier versions of " if versions else ""
     count = len(keys) if versions else answer["count"]
     click.echo(f"Erased {what}{many(count, 'note')} on this device.")
+    _print_posts(posts, withdraw=withdraw)
     _print_remains(answer)
+
+
+def _print_posts(circles: list[Document], *, withdraw: bool) -> None:
+    for each in circles:
+        name, titles = (
+            safe_line(each["circle_name"]),
+            safe_line(", ".join(each["titles"])),
+        )
+        state = "Withdrawn with it from" if withdraw else "Stays posted in"
+        click.echo(f"{state} {name}: {titles}", err=True)
+    if circles and not withdraw:
+        hint("To withdraw: add --withdraw, or run fractality circle withdraw-notes")
 
 
 def _plan(plan: Document, *, versions: bool) -> str:

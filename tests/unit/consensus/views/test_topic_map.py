@@ -44,45 +44,43 @@ def test_of_opposite_parents_that_of_more_people_stays():
     assert map_of("ab", posts).places == {b"b": TopicPlace(b"a", "parent", 5)}
 
 
-def test_links_gather_topics_below_their_hub():
-    """Their direction does not count. What the tree lacks is a cross link."""
-    posts = [post("1", "h", links="abcd"), post("1", "a", links="b")]
-    posts += (post("1", each) for each in "bcd")
-    posts += post("2", "h"), post("2", "a", links="h"), post("2", "b", links="ah")
-    posts += post("2", "c", links="h"), post("2", "d")
-
-    found = map_of("habcd", posts)
-
-    assert found.places == dict.fromkeys(
-        [b"a", b"b", b"c"], TopicPlace(b"h", "link", 2)
-    )
-    assert found.cross_links() == {(b"a", b"b"): 2}
+def linked_map(links):
+    """Return the map of two people who both have these links."""
+    names = {*links, *"".join(links.values())}
+    posts = [post(who, e, links=links.get(e, "")) for who in "12" for e in names]
+    return map_of(names, posts)
 
 
-def test_a_long_chain_of_links_is_cut():
-    """The link at the cut is a cross link."""
-    chain = {"h": "axy", "a": "b", "b": "c", "c": "d", "d": "", "x": "", "y": ""}
-    keys = dict(zip("habcdxy", "9876543", strict=True))  # ties go to the higher key
-    posts = [
-        post(who, keys[name], links=[keys[each] for each in links])
-        for who in "12"
-        for name, links in chain.items()
-    ]
+def test_topics_stand_below_the_hub_that_they_link_to():
+    """`e` does not link to it. The links that the tree lacks are cross links."""
+    found = linked_map({"h": "ae", "a": "hb", "b": "h", "c": "h"})
 
-    found = map_of(keys.values(), posts)
-
-    parents = {key: each.parent for key, each in found.places.items()}
-    assert parents == {b"8": b"9", b"7": b"8", b"5": b"6", b"4": b"9", b"3": b"9"}
-    assert found.cross_links() == {(b"6", b"7"): 2}
+    below = TopicPlace(b"h", "link", 2)
+    assert found.places == dict.fromkeys([b"a", b"b", b"c"], below)
+    assert found.cross_links() == {(b"a", b"b"): 2, (b"e", b"h"): 2}
 
 
-def test_the_model_only_suggests_a_place_for_a_topic_alone():
-    """`c` is near to nothing."""
-    vectors = {"a": b"\x7f\0\0", "b": b"\x7f\x40\0", "c": b"\0\0\x7f"}
-    posts = [post("1", name, vector=each) for name, each in vectors.items()]
-    posts.append(post("2", "a", vector=vectors["a"]))
+@pytest.mark.parametrize(
+    "links",
+    [
+        {"a": "b", "b": "a"},
+        {"a": "b", "b": "c", "c": "d"},
+        {"h": "abcd", "a": "h"},
+    ],
+)
+def test_links_without_a_clear_hub_place_nothing(links):
+    """TCP does not stand below UDP."""
+    assert linked_map(links).places == {}
 
-    assert map_of("abc", posts).places == {b"b": TopicPlace(b"a", "suggested", 0)}
+
+def test_similar_topics_stand_side_by_side():
+    """`c` is near to `b` but not to `a`, and `d` to nothing."""
+    vectors = {"a": (99, 0, 0), "b": (99, 70, 0), "c": (0, 99, 0), "d": (0, 0, 99)}
+    posts = [post("1", name, vector=bytes(each)) for name, each in vectors.items()]
+
+    found = map_of("abcd", posts)
+
+    assert (found.places, found.groups) == ({}, [[b"a", b"b"]])
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -8,8 +8,8 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
-from daemon.circles.matching.saved_notes import QuotedPost, SavedTopic, new_text
 from daemon.circles.publishing.kept_nodes import ConsensusSummary, add_command
+from daemon.circles.publishing.saved_notes import QuotedPost, SavedTopic, new_text
 from daemon.formats.escaping import WORD_JOINER, escaped_foreign
 from daemon.notes.folders.status_note import ListedConflict, ListedProblem, status_text
 
@@ -26,10 +26,12 @@ def commands(note):
     """Return what Templater, Dataview or Logseq finds in a file, or in its view."""
     page = MarkdownIt().render(re.sub("%%.*?%%", "", note))
     page = re.sub("<!--.*?-->", "", page)
-    signs = r"<%|::|\(\(|\{\{"
+    signs = r"<%|::"
+    prose = re.sub(r"(?s)<pre>.*?</pre>", "", page)  # Logseq runs nothing in code
     return [
         *re.findall(signs, note),
         *re.findall(signs, html.unescape(page)),
+        *re.findall(r"\(\(|\{\{", html.unescape(prose)),
         *re.findall(r"<code>\s*\$?=|language-dataview", page),
     ]
 
@@ -37,7 +39,7 @@ def commands(note):
 def saved_map(text):
     post = QuotedPost("0" * 10, text, text, text)
     topic = SavedTopic(text, [post], linked=[text, text])
-    return new_text(CIRCLE, text, [topic], is_map=True)
+    return new_text(CIRCLE, text, [topic], "map")
 
 
 def status_note(text):

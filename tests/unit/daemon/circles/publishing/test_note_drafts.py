@@ -15,6 +15,7 @@ from daemon.circles.publishing.note_parts import (
     headings_of,
     whole_note,
 )
+from daemon.circles.publishing.saved_notes import new_text
 
 
 def resolve(_, link):
@@ -58,7 +59,7 @@ def test_a_picture_in_the_text_is_no_prose():
     """Its bytes look like words."""
     body = f"![](data:image/png;base64,{'iVBOR/w0KG+' * 9000})\nAll nodes vote first."
     draft = draft_of(whole_note(PostableNote("a", "A", body)), (), resolve)
-    assert draft.excerpt == "All nodes vote first."
+    assert draft.excerpt == "[…]\nAll nodes vote first."
 
 
 def test_which_headings_start_unticked():
@@ -94,10 +95,13 @@ def test_which_headings_start_unticked():
         ("Paper.md", "# {{title}}", "template"),
         ("Paper.md", "<% tp.date.now() %>", "template"),
         ("C++ templates/Paper.md", "```\n{{title}}\n```", None),
+        ("Paper.md", "# Paper\n#todo\n## Method\n![[a.png]]", "empty"),
+        ("", "", None),
+        ("Paper.md", new_text(bytes(32), "Study", [], "topic"), "saved_topic"),
     ],
 )
-def test_a_template_starts_unticked(path, body, reason):
-    """A note about templates is none."""
+def test_which_notes_start_unticked(path, body, reason):
+    """A note about templates is none, and a node without a file is a statement."""
     part = whole_note(PostableNote("a", "Paper", body, path))
     assert offered([part])["Paper"].reason == reason
 

@@ -6,8 +6,9 @@ from daemon.circles.publishing.note_excerpts import (
     compared_text,
     excerpt_of,
     says_nothing,
+    whole_text,
 )
-from daemon.formats.markdown.visible_text import visible_lines
+from daemon.formats.markdown.visible_text import visible_blocks
 
 NOTE = """\
 # Deadlock
@@ -28,12 +29,67 @@ secret words in some code
 """.replace("PICTURE", "secret+bytes/" * 200)
 
 
-def test_only_prose_is_taken():
-    """Fields, comments, code, tables, addresses and embeds stay behind."""
-    assert excerpt_of(visible_lines(NOTE)) == (
-        "A deadlock is when threads wait for Locks forever.\n"
-        "Break one of the four conditions now."
+def excerpt(text, *more):
+    return excerpt_of(visible_blocks(text), *more)
+
+
+def whole(text):
+    return whole_text(visible_blocks(text), "Paging".__ne__, {"Paging": bytes(16)}.get)
+
+
+def test_an_excerpt_marks_the_visible_parts_that_it_omits():
+    """Fields and comments leave no trace."""
+    assert excerpt(NOTE) == (
+        "# Deadlock\n\n"
+        "A **deadlock** is when threads wait for Locks forever.\n[…]\n"
+        "- Break one of the four conditions […] now.\n"
+        "- Only, Links, In, Here\n[…]"
     )
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "## Do\n- Cool it.\n\n## Never\n- Ice\n\t- or butter",
+        "It is:\n$$E = m v^2$$\nSo it grows.",
+        "It is $$\na ^2\n\n+\nb\n$$\nand more.\n\n- Next",
+        "> [!note] Sum\n> $$\n> a<b>c\n> $$\n>\n> Done.",
+        "For $x<y>z$ and $[0,1](t)$, pay $5.",
+        "Call `f(std::move x)` if `a == [[1, 2], [3]]`, or use `==`.",
+    ],
+)
+def test_visible_text_stays_as_it_was_written(text):
+    """In the excerpt and in the whole note."""
+    assert (excerpt(text), whole(text)) == (text, text)
+
+
+def test_html_changes_no_number():
+    """Without its tags, a power would be another number."""
+    assert excerpt("10<sup>3</sup>, <s>5</s> 6 ml") == "10^(3), ~~5~~ 6 ml"
+
+
+def test_an_excerpt_ends_with_a_block_that_announces_nothing():
+    """A formula is never cut."""
+    first, formula = "A sentence. " * 5, f"$$\n{'a. + ' * 90}\n$$"
+    expected = f"{first.strip()}\n\n[…]"
+    assert excerpt(f"{first}\n\n## Next\nIt is:\n{formula}", 100) == expected
+    assert excerpt(f"{first}So {formula}", 100) == expected
+
+
+def test_a_whole_note_has_code_tables_and_links_to_posts():
+    """A link to another note loses its name."""
+    kept = '```c\nprintf("%%", a[[0]]); #x\n\n```\n\n| a | b |\n|---|---|\n| 1 | '
+    link = f"[pages](post:{'0' * 32})"
+    assert whole(f"{kept}[[Paging\\|pages]], [[Diary]] |") == f"{kept}{link}, … |"
+
+
+def test_only_sentences_are_compared():
+    """The thresholds of matches were set for plain prose."""
+    text = (
+        "## A heading of some words\n- Short\n$$\nab cd ef gh\n$$\n- It **is** so here."
+    )
+    assert compared_text("Title", text) == "Title: It is so here."
+    assert compared_text("Title", "- Short") == ""
 
 
 @pytest.mark.parametrize(
@@ -41,7 +97,7 @@ def test_only_prose_is_taken():
 )
 def test_a_private_note_is_not_named(link):
     """Neither by its name, nor by an alias that repeats it."""
-    lines = visible_lines(f"I wrote about it in {link} too.")
+    lines = visible_blocks(f"I wrote about it in {link} too.")
     text = excerpt_of(lines, is_private=bool)
     assert text == "I wrote about it in … too."
 
@@ -52,8 +108,8 @@ def test_a_private_note_is_not_named(link):
 )
 def test_lengths_are_in_bytes(sentence):
     """No character is cut in two."""
-    excerpt = excerpt_of(visible_lines(sentence * 200), 500)
-    assert 250 < len(excerpt.encode()) <= 500
+    excerpt = excerpt_of(visible_blocks(sentence * 200), 500)
+    assert 250 < len(excerpt.removesuffix("\n\n[…]").encode()) <= 500
     assert len(compared_text("Title", excerpt).encode()) <= 280
     assert sentence.strip() in excerpt
 

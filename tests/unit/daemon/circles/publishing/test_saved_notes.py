@@ -1,18 +1,21 @@
 """A saved topic quotes other people, and later posts leave the person's edits alone."""
 
+import random
+
 from markdown_it import MarkdownIt
 
-from daemon.circles.matching.saved_notes import (
+from daemon.circles.publishing.saved_notes import (
     QuotedPost,
     SavedTopic,
     new_text,
     saved_posts,
     with_later_posts,
 )
+from daemon.formats.escaping import WORD_JOINER
 from daemon.formats.markdown import links
 
 CIRCLE = bytes(range(32))
-FORGED = new_text(CIRCLE, "", [], is_map=True).splitlines()[-1]
+FORGED = new_text(CIRCLE, "", [], "map").splitlines()[-1]
 
 
 def quoted(number, excerpt="It is so."):
@@ -20,18 +23,18 @@ def quoted(number, excerpt="It is so."):
 
 
 def test_other_peoples_text_links_embeds_and_tags_nothing():
-    """Neither as a label, an alias, a title nor an excerpt; it adds no heading."""
+    """Neither as a label, an alias, a title nor an excerpt; all stays in a quote."""
     line = "![[Diary]] [[Pay]] [a](b.md) ![x](c.png) #tag <img src=x> due:: now ((id))"
     post = QuotedPost("0" * 10, line, line, f"{line}\n# Heading\n```\n{FORGED}\n---")
     topic = SavedTopic(line, [post], ["Mine"], linked=[line])
 
-    text = new_text(CIRCLE, line, [topic], is_map=True)
+    text = new_text(CIRCLE, line, [topic], "map")
 
     found = links.find(text)
     assert ([each.target for each in found.links], [*found.tags]) == (["Mine"], [])
     html = MarkdownIt().render(text)
-    assert (html.count("<h"), "<img" in html, "<code" in html) == (1, False, False)
-    assert html.count("![[Diary]]") == 6
+    assert (text.count("\n#"), "<img" in html, "<a " in html) == (1, False, False)
+    assert html.replace(WORD_JOINER, "").count("![[Diary]]") == 6
     assert ("::" in text, "((" in text) == (False, False)
     assert saved_posts(text).marks == {post.mark}
 
@@ -39,7 +42,7 @@ def test_other_peoples_text_links_embeds_and_tags_nothing():
 def test_later_posts_go_below_their_headings():
     """A quote that the person deleted stays away, and their own lines stay."""
     topics = [SavedTopic("TCP", [quoted(1)]), SavedTopic("UDP", [quoted(2)], depth=1)]
-    saved = new_text(CIRCLE, "Study", topics, is_map=True)
+    saved = new_text(CIRCLE, "Study", topics, "map")
     edited = (
         saved.replace("**member 1**: Title\n> It is so.\n", "My own words.\n") + "End"
     )
@@ -64,9 +67,34 @@ def test_later_posts_go_below_their_headings():
 def test_a_topic_with_a_new_label_keeps_its_section():
     """The label is the most central post, so a later one can take its place."""
     topics = [SavedTopic("TCP", [quoted(1)]), SavedTopic("UDP", [quoted(2)])]
-    saved = new_text(CIRCLE, "Study", topics, is_map=True)
+    saved = new_text(CIRCLE, "Study", topics, "map")
 
     text, _ = with_later_posts(saved, [SavedTopic("On TCP", [quoted(3), quoted(1)])])
 
     assert "On TCP" not in text
     assert text.index("member 1") < text.index("member 3") < text.index("## UDP")
+
+
+def saved(text):
+    return new_text(CIRCLE, "Study", [SavedTopic("TCP", [quoted(1, text)])], "post")
+
+
+def test_a_saved_post_keeps_its_form():
+    """Code and formulas get no invisible characters that would break them."""
+    prose = "## Never\n- **one**\n  - `two`\n\n| a |\n|---|\n\n$$\\{x^{2}\\} \\\\ y$$"
+    code = "```c\n#include <a.h>\n\nint x;\n\nf((a[0][1]));\n```"
+
+    text = saved(f"{prose} $a<b$ [UDP](post:{'0' * 32})\n\n{code}")
+
+    unquoted = text.replace("\n> ", "\n").replace("\n>\n", "\n\n")
+    assert f"{prose} $a< b$ UDP\n\n{code}\n" in unquoted
+
+
+def test_no_mixture_of_signs_links_embeds_or_tags():
+    """Also where code, formulas and quotes are left open."""
+    signs = [*"`$\\[]!#\n\n\t", "```", "~~~", "$$", "\n\n", "\n```\n", "> ", "- ", " "]
+    signs += "[[a]]", " #b", "![c](d.png)", "[e]: f.md", "[e]", "<img src=x>", "%%"
+    for seed in range(2000):
+        text = saved("".join(random.Random(seed).choices(signs, k=12)))
+        found, html = links.find(text), MarkdownIt().render(text)
+        assert not any([found.links, found.tags, "<img" in html, "<a " in html]), text

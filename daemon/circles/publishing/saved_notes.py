@@ -1,8 +1,8 @@
-"""Writes the Markdown of a saved topic or map, and adds later posts to it.
+"""Writes the Markdown of a saved post, topic or map, and adds later posts to it.
 
 Rules of this file:
 
-1. Other people's text is escaped, so it links, embeds, tags and runs nothing.
+1. Other people's text keeps its form, but links, embeds, tags and runs nothing.
 2. An update only inserts. A comment in the note lists the posts that it has had, so one
    that the person deleted does not come back.
 """
@@ -10,16 +10,21 @@ Rules of this file:
 import re
 from collections.abc import Iterable, Sequence
 from itertools import chain
-from typing import Final
+from typing import Final, Literal, TypeAlias
 
 import msgspec
 
 from crdt.ids import CircleId
+from daemon.circles.publishing.note_excerpts import POST_LINK
 from daemon.formats.escaping import escaped_foreign
+from daemon.formats.markdown.foreign_markdown import inert_quote
+
+SavedKind: TypeAlias = Literal["post", "topic", "map"]
 
 _START: Final = "<!-- Fractality offers the posts that are not listed here."
 _COMMENT: Final = re.compile(
-    rf"^{re.escape(_START)} (topic|map) ([0-9a-f]{{16}})((?: [0-9a-f]{{10}})*+) -->$",
+    rf"^{re.escape(_START)} (post|topic|map) ([0-9a-f]{{16}})"
+    r"((?: [0-9a-f]{10})*+) -->$",
     re.MULTILINE,
 )
 _HEADING: Final = re.compile(r"^#{1,6} (.*)$", re.MULTILINE)
@@ -30,7 +35,7 @@ _POST_DIGITS: Final = 8
 class SavedPosts(msgspec.Struct, frozen=True):
     """What a saved note has had."""
 
-    is_map: bool
+    kind: str
     circle: str
     marks: frozenset[str]
 
@@ -50,7 +55,8 @@ class QuotedPost(msgspec.Struct, frozen=True):
     mark: str
     alias: str
     title: str
-    excerpt: str
+    text: str
+    """Its whole note or its excerpt, as Markdown."""
 
 
 class SavedTopic(msgspec.Struct, frozen=True):
@@ -61,7 +67,6 @@ class SavedTopic(msgspec.Struct, frozen=True):
     own_links: Sequence[str] = ()
     """The targets of the links to the person's notes."""
     depth: int = 0
-    is_suggested: bool = False
     linked: Sequence[str] = ()
     """The labels of the topics at its cross links."""
 
@@ -76,18 +81,18 @@ def saved_posts(body: str) -> SavedPosts | None:
     found = _COMMENT.search(body) if _START in body else None
     if found is None:
         return None
-    return SavedPosts(found[1] == "map", found[2], frozenset(found[3].split()))
+    return SavedPosts(found[1], found[2], frozenset(found[3].split()))
 
 
 def new_text(
-    circle: CircleId, name: str, topics: Sequence[SavedTopic], *, is_map: bool
+    circle: CircleId, name: str, topics: Sequence[SavedTopic], kind: SavedKind
 ) -> str:
     """Return a note with one topic, or with all topics of a map in its order."""
     parts = [f"From the circle {_inline(name)}."]
     for topic in topics:
-        parts += _section(topic) if is_map else _content(topic)
+        parts += _section(topic) if kind == "map" else _content(topic)
     marks = frozenset(post.mark for topic in topics for post in topic.posts)
-    saved = SavedPosts(is_map, circle.hex()[:16], marks)
+    saved = SavedPosts(kind, circle.hex()[:16], marks)
     return "\n\n".join([*parts, _comment(saved)]) + "\n"
 
 
@@ -102,11 +107,9 @@ def with_later_posts(body: str, topics: Sequence[SavedTopic]) -> tuple[str, int]
         if not new:
             continue
         added.update(each.mark for each in new)
-        end = _section_end(text, topic) if saved.is_map else len(text)
+        end = _section_end(text, topic) if saved.kind == "map" else len(text)
         if end is None:
-            at_top = msgspec.structs.replace(
-                topic, posts=new, depth=0, is_suggested=False
-            )
+            at_top = msgspec.structs.replace(topic, posts=new, depth=0)
             end, parts = len(text), _section(at_top)
         else:
             parts = [*map(_quoted, new)]
@@ -132,7 +135,7 @@ def _section_end(text: str, topic: SavedTopic) -> int | None:
 
 def _section(topic: SavedTopic) -> list[str]:
     heading = f"{'#' * min(2 + topic.depth, _DEEPEST)} {_inline(topic.label)}"
-    remarks = ["*The model suggests this place.*"] * topic.is_suggested
+    remarks = []
     if topic.linked:
         remarks.append(f"Linked with: {'; '.join(map(_inline, topic.linked))}")
     return [heading, *remarks, *_content(topic)]
@@ -144,15 +147,13 @@ def _content(topic: SavedTopic) -> list[str]:
 
 
 def _quoted(post: QuotedPost) -> str:
-    lines = filter(None, map(escaped_foreign, post.excerpt.splitlines()))
-    quote = "\n>\n".join(f"> {each}" for each in lines)
+    quote = inert_quote(POST_LINK.sub(r"\g<words>", post.text))
     alias = _inline(post.alias, ends_word=False)
     return f"**{alias}**: {_inline(post.title)}\n{quote}".rstrip()
 
 
 def _comment(saved: SavedPosts) -> str:
-    kind = "map" if saved.is_map else "topic"
-    return " ".join([_START, kind, saved.circle, *sorted(saved.marks), "-->"])
+    return " ".join([_START, saved.kind, saved.circle, *sorted(saved.marks), "-->"])
 
 
 def _inline(text: str, *, ends_word: bool = True) -> str:
