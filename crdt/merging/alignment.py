@@ -204,6 +204,45 @@ class Alignment:
                 self.origins[news[at - 1]] = old
 
 
+def aligned_sides(
+    base: Sequence[TextBlock], one: Sequence[TextBlock], two: Sequence[TextBlock]
+) -> tuple[Alignment, Alignment]:
+    """Match both sides with the base. A line that both added is an addition in both.
+
+    By itself, a side may take that line for the edit of a similar one that it removed.
+    The merge would then have the line twice.
+    """
+    sides = Alignment(base, one), Alignment(base, two)
+    ones, twos = (_new_leaves(base, each) for each in (one, two))
+    parents = {each.parent for blocks in (base, one, two) for each in blocks}
+    common = ones.keys() & twos.keys()
+    added = {each[name] for each in (ones, twos) for name in common}
+    mistaken = [
+        (side, old)
+        for side, other in (sides, sides[::-1])
+        for old, new in side.versions.items()
+        if new in added and old not in side.moved
+        if (theirs := other.versions.get(old, old)).key != new.key
+        if (theirs.key == old.key or theirs in added) and theirs not in parents
+    ]
+    for side, old in mistaken:
+        del side.origins[side.versions.pop(old)]
+    return sides
+
+
+def _new_leaves(
+    base: Sequence[TextBlock], blocks: Sequence[TextBlock]
+) -> dict[tuple[str, str], TextBlock]:
+    """Return the new, unique blocks without children, by their parent's and own key."""
+    counts = Counter(each.key for each in (*base, *blocks))
+    parents = {each.parent for each in blocks}
+    return {
+        (each.parent.key if each.parent else "", each.key): each
+        for each in blocks
+        if counts[each.key] == 1 and each not in parents
+    }
+
+
 def _keys(*versions: Sequence[TextBlock]) -> dict[TextBlock, str]:
     """Return what the blocks are compared by. Parents tell repeated lines apart."""
     repeated = {

@@ -13,7 +13,7 @@ from itertools import takewhile
 from typing import NamedTuple, TypeAlias
 
 from crdt.merging.additions import BlockPair, are_mostly_equal, united
-from crdt.merging.alignment import Alignment
+from crdt.merging.alignment import Alignment, aligned_sides
 from crdt.merging.blocks import BlockKind, TextBlock
 from crdt.merging.layout import MergedBlock
 from crdt.merging.line_difference import Hunk, hunks
@@ -48,7 +48,7 @@ class _BlockMerge:
         self, versions: Sequence[Sequence[TextBlock]], merge_edits: EditMerger
     ) -> None:
         self._base, one, two = versions
-        self._sides = Alignment(self._base, one), Alignment(self._base, two)
+        self._sides = aligned_sides(self._base, one, two)
         self._merge_edits = merge_edits
         self._is_new_note = [each.depth for each in self._base] in ([], [1])
         self._moves = BlockMoves(self._base, self._sides)

@@ -5,7 +5,8 @@ A line of the result is doubtful unless all of this holds:
 1. Somebody wrote it, or it joins two edits of what is clearly one line.
 2. It stands below the heading, label and list item where its author put it, and its
    cells stand below their column names.
-3. It is there no more often than the two sides wrote it.
+3. It is there no more often than the two sides wrote it. If it may be an edit on one
+   side and an addition on the other, it is there only once below its parent.
 4. If it is a label, it has the repeated lines below it that both sides kept.
 
 Lines are compared by their words, so indentation, bullets and padding may differ. Front
@@ -67,6 +68,10 @@ def doubtful_lines(
     if wrong := _too_often(found, *written):
         regrouping = Regrouping(versions[0], versions[-1], repeated)
         wrong &= _too_often(found, *map(regrouping.places, versions[:-1]))
+    edited = {*edits[0], *edits[1]} - repeated
+    wrong |= {
+        place for place, n in Counter(found).items() if n > 1 and place[1] in edited
+    }
     doubled = _too_often(*([name for _, name in each] for each in (found, *written)))
     misplaced = _mislabelled(versions, repeated) | _misplaced_cells(
         base, one, two, merged

@@ -86,6 +86,26 @@ def test_what_git_cannot_merge(base, one, two, merged):
     assert merge_texts(base, two, one).text == merged
 
 
+def orders(numbers):
+    return "".join(f"- order {each} is on its way\n" for each in numbers)
+
+
+@pytest.mark.parametrize(
+    ("one", "two", "merged"),
+    [("723", "7123", "723"), ("127", "1237", "127"), ("1783", "12783", "1783")],
+)
+def test_a_line_that_both_added_stays_once_beside_a_removal(one, two, merged):
+    """On one side, it looks like an edit of the removed line."""
+    for sides in ((one, two), (two, one)):
+        found = merge_texts(orders("123"), *map(orders, sides))
+        assert found[:3] == (orders(merged), None, ())
+
+
+def test_a_line_that_may_have_been_doubled_is_a_conflict():
+    """One side may have edited a line into the one that the other side added."""
+    assert merge_texts(*map(orders, ("123", "723", "1237"))).conflicts
+
+
 def test_lines_stay_two_if_their_words_would_fuse():
     """No word and no link comes out that nobody wrote."""
     base = "They will be warned. See [[rules]].\n"
