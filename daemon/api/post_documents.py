@@ -38,7 +38,7 @@ async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
         items += (match_document(each, match) for match in found)
         pending += compared.pending
         causes.append(compared.cause)
-    items.sort(key=lambda each: -each.score)
+    items.sort(key=lambda each: (not each.post.excerpt, -each.score))
     cause = next(filter(None, causes), None)
     return NoteMatches(items, pending, cause, saved_from)
 

@@ -6,6 +6,7 @@ from typing import Final
 
 from aiohttp import web
 
+from consensus.opinions.stances import PASS_MARK
 from consensus.records.vote import Choice
 from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
@@ -217,7 +218,8 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
         shows_guest_votes=_shows_guest_votes(circle),
         new_posts=len(circle.records.arrivals.unseen()) if circle.is_active else 0,
         has_votes=any(
-            each.choice is not Choice.WITHDRAW for each in circle.records.sets.votes
+            each.choice is not Choice.WITHDRAW or PASS_MARK in each.names
+            for each in circle.records.sets.votes
         ),
         connecting=view.is_connecting,
     )

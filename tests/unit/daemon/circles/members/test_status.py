@@ -27,6 +27,7 @@ SILENT = SessionHealth(
     [
         (Facts(), CircleHealth.ALONE),
         (Facts(others=2, devices=3), CircleHealth.ALONE),
+        (Facts(others=2, devices=3, has_just_joined=True), CircleHealth.SYNCING),
         (Facts(others=2, devices=2, sessions=(EQUAL,)), CircleHealth.SYNCED),
         (Facts(others=2, devices=2, sessions=(EQUAL, BEHIND)), CircleHealth.SYNCING),
         (Facts(others=2, devices=2, sessions=(SILENT,)), CircleHealth.SYNCING),
