@@ -18,6 +18,8 @@ _NOISE: Final = re.compile(
     r"|<!--|-->|%%|\[\[|\]\]|\]\("
 )
 """URLs, HTML tags, comment delimiters, and the brackets of a link that was cut."""
+DATA_URL: Final = re.compile(r"data:[\w/+.-]{0,99}+;base64,[A-Za-z0-9+/=]{250,}+")
+"""A picture or other file within a text, if it is longer than a passage."""
 _WORD: Final = re.compile(r"\w")
 DIGEST_BYTES: Final = 300
 """The greatest length of a body's part in a digest, in UTF-8: about 60 tokens."""
@@ -54,7 +56,8 @@ def digest(label: str, body: str) -> str:
     Markup, punctuation, stop words and all that is not prose are left out. If that
     leaves nothing of the body, the digest is the label.
     """
-    prose = _NOT_PROSE.sub(" ", body[:_SEARCHED_CHARACTERS]).strip()
+    start = DATA_URL.sub("", body)[:_SEARCHED_CHARACTERS]
+    prose = _NOT_PROSE.sub(" ", start).strip()
     text = without_markup(prose[:_PROSE_CHARACTERS]).removeprefix(f"{label} ")
     words = _PUNCTUATION.sub(" ", text).split()
     skipped = stop_words(languages_in({word.lower() for word in words}))

@@ -19,7 +19,7 @@ import apsw
 import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
-from crdt.read_model.meaning.model_input import text_hash, without_markup
+from crdt.read_model.meaning.model_input import DATA_URL, text_hash, without_markup
 from crdt.store.bodies import load_body
 
 MODEL_SHIFT: Final = 40
@@ -57,8 +57,10 @@ def cut(body: str, limit: int = MAX_PASSAGES) -> list[Passage]:
     """Return the first passages of a body; none if it is no longer than one.
 
     A passage ends with a paragraph if it can, so most of them stay as they are when the
-    body changes in one place. Otherwise it ends with a sentence, a line or a word.
+    body changes in one place. Otherwise it ends with a sentence, a line or a word. Data
+    URLs are skipped.
     """
+    body = DATA_URL.sub(lambda url: " " * len(url[0]), body)
     found: list[Passage] = []
     start = 0
     while start < len(body) and len(found) < limit:

@@ -14,6 +14,7 @@ from crdt.read_model.meaning.model_input import (
     text_hash,
     without_markup,
 )
+from crdt.read_model.meaning.passages import cut
 from crdt.store.erasures import ErasureKind
 from tests.support.circles.stand_in_model import vector
 from tests.support.replicas.replicas import START_MS
@@ -93,6 +94,17 @@ def test_digests_come_first_and_the_passages_of_recent_notes_next():
 def test_a_digest_has_the_label_and_the_first_words_of_prose(body, expected):
     """Stop words are those of the text's language, and a bare label stays as it is."""
     assert digest("Mill", body) == expected
+
+
+def test_a_picture_within_a_text_is_not_embedded():
+    """Otherwise all notes with such pictures are related, and their words are lost."""
+    body = f"Wheel\n\n![](data:image/png;base64,{'iVBO/w0K' * 50_000})\n\nRye flour"
+
+    passages = cut(body)
+
+    assert digest("Mill", body) == "Mill. Wheel Rye flour"
+    assert "iVBO" not in str(passages)
+    assert body[passages[-1].start : passages[-1].end].endswith("Rye flour")
 
 
 def test_a_passage_and_a_label_never_share_a_vector():
