@@ -51,6 +51,17 @@ def test_a_private_line_in_the_files_of_a_member_breaks_a_law(model):
         check(model, files, files | OWN)
 
 
+def test_a_folder_that_was_set_aside_is_private(model):
+    """Its name begins like that of the shared folder."""
+    files = {"box1/note1.md": NEW + TWO}
+    aside = {"box1 (not shared)/note4.md": "dose4x is 2.0 ml\n"}
+    model.hear("ada0", {}, aside)
+    check(model, files | aside, files)
+
+    with pytest.raises(BrokenLawError, match=r"^audience"):
+        check(model, files | aside, files | aside)
+
+
 def test_a_conflict_excuses_its_lines_until_a_person_settles_it(model):
     """It must not vanish by itself."""
     both = {"box1/note1.md": ONE + NEW + TWO}

@@ -48,7 +48,9 @@ def note_of(path):
 
 
 def folder_of(path):
-    return path.partition("/")[0].partition(" ")[0]
+    """The personal notes that were set aside from a shared folder are no part of it."""
+    top = path.partition("/")[0]
+    return top if "(not shared)" in top else top.partition(" ")[0]
 
 
 def is_secret(path):
@@ -373,7 +375,5 @@ def _below(files, folder):
     return {
         path.partition("/")[2]: text
         for path, text in files.items()
-        if folder_of(path) == folder
-        and not is_secret(path)
-        and "(not shared)" not in path
+        if folder_of(path) == folder and not is_secret(path)
     }
