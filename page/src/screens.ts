@@ -31,6 +31,7 @@ export const SCREENS: Record<string, Screen> = {
   tag: { where: "over", load: async () => (await import("./tree/tagged.tsx")).Tagged },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
   circles: { where: "whole", hasMessages: true, load: async () => (await import("./circles/circles.tsx")).Circles },
+  post: { where: "whole", load: async () => (await import("./circles/reading/post_page.tsx")).PostPage },
   "mind-map": { where: "whole", load: async () => (await import("./mind_map/mind_map.tsx")).MindMap },
   neighbourhood: { where: "whole", load: async () => (await import("./mind_map/neighbourhood.tsx")).Neighbourhood },
   consensus: { where: "whole", load: async () => (await import("./mind_map/consensus_map.tsx")).ConsensusMap },
@@ -39,7 +40,7 @@ export const SCREENS: Record<string, Screen> = {
 
 /** Returns the screen with a name, if there is one. An address can have any name. */
 export function screenOf(name: string): Screen | undefined {
-  if (spaceId !== null && (name === "circles" || name === "consensus")) {
+  if (spaceId !== null && (name === "circles" || name === "consensus" || name === "post")) {
     return SCREENS["home"]; // a shared space has no circles
   }
   return Object.hasOwn(SCREENS, name) ? SCREENS[name] : undefined;

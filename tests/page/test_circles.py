@@ -3,6 +3,7 @@
 One circle lives through these tests, in their order.
 """
 
+import re
 from collections.abc import Iterator
 from typing import Final
 
@@ -23,6 +24,7 @@ from tests.support.daemons.daemons import serving, wait_until
 from tests.support.relay.running import relays
 from tests.support.replicas.replicas import scratch_folder
 
+CIRCLES: Final = re.compile(r"^(Circles|Kreise)( \d+ (new|neu))?$")
 LONG_ALIAS: Final = "Bartholomäus von und zu der alten Mühle am unteren Wehr"
 HOSTILE: Final = "<img src=x onerror=alert(1)>"
 SAID: Final = (
@@ -85,7 +87,7 @@ def test_everything_fits(
     """In each window all three parts can be read without moving them sideways."""
     api = circle.members[0].api
     with signed_in(browser, api, size, color_scheme=scheme) as page:
-        open_view(page, "Circles")
+        open_view(page, CIRCLES)
         news = page.get_by_role("heading", level=1)
         expect(news).to_have_text(
             "Five topics among three people. Opinion is divided on one of them."
@@ -141,7 +143,7 @@ def test_the_land_shows_what_others_say_too(browser: Browser, circle: Circle) ->
         open_view(page, "Graph")
         expect(page.locator(".land-echoes circle")).to_have_count(len(SAID))
         keep_picture(page, "land-echoes")
-        open_view(page, "Kreise")
+        open_view(page, CIRCLES)
         news = page.get_by_role("heading", level=1)
         expect(news).to_contain_text("Bei einem davon seid ihr geteilter Meinung.")
         keep_picture(page, "circle-german")
@@ -150,7 +152,7 @@ def test_the_land_shows_what_others_say_too(browser: Browser, circle: Circle) ->
 def test_a_vote_is_seen_by_all(browser: Browser, circle: Circle) -> None:
     """Also one of somebody else, at once; and it can be taken back."""
     with signed_in(browser, circle.members[0].api) as page:
-        open_view(page, "Circles")
+        open_view(page, CIRCLES)
         page.get_by_role("link", name="Topics", exact=True).click()
         topics = page.get_by_role("region", name="All topics")
         topics.get_by_role("heading", name="Swim in the").get_by_role("link").click()
@@ -171,7 +173,7 @@ def test_what_left_can_be_taken_back(browser: Browser, circle: Circle) -> None:
     api, text = circle.members[0].api, "Plant a lime tree at the gate"
     assert api.put_node("lime", text).status == 201
     with signed_in(browser, api) as page:
-        open_view(page, "Circles")
+        open_view(page, CIRCLES)
         page.get_by_role("link", name="See what you posted").click()
         page.get_by_role("button", name=text).click()
         question = page.get_by_role("dialog", name="Post to The old mill?")
@@ -198,12 +200,12 @@ def test_somebody_comes_and_goes(browser: Browser, circle: Circle) -> None:
         signed_in(browser, circle.members[0].api) as page,
         signed_in(browser, newcomer.api, NARROW, color_scheme="light") as other,
     ):
-        open_view(page, "Circles")
+        open_view(page, CIRCLES)
         page.get_by_role("link", name="Members (3)").click()
         page.get_by_role("button", name="Create invitation").click()
         ticket = page.get_by_role("textbox", name="Invitation").input_value()
 
-        open_view(other, "Circles")
+        open_view(other, CIRCLES)
         news = other.get_by_role("heading", level=1)
         expect(news).to_contain_text("No circles yet.")
         keep_picture(other, "circle-none-narrow-light")
@@ -258,7 +260,7 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         assert (made["mode"], made["preset"]) == ("open", "multilingual")
         ticket = ada.api.request("POST", f"/v1/circles/{made['id']}/invites", {})
 
-        open_view(other, "Circles")
+        open_view(other, CIRCLES)
         field = other.get_by_role("textbox", name="Invitation")
         field.fill(ticket.document["ticket"])
         other.get_by_role("button", name="Join").click()

@@ -23,13 +23,13 @@ from tests.support.daemons.circle import circle_of
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.replicas.replicas import scratch_folder
 
-HOSTILE = "<img src=x onerror=alert(1)> **bold** [[Kernel]] #tag"
+HOSTILE = "<img src=x onerror=alert(1)> [[Kernel]] #tag"
 SWAP = "Paging swap area"
 TEXTS = {
     "Kernel": "The kernel shares one machine among programs",
     "Paging": "Pages of memory are mapped to frames by a table",
     "Threads": f"Threads share an address space {HOSTILE}",
-    SWAP: f"{'Unused data waits on a disk. ' * 20}That is slow",
+    SWAP: f"{'Unused data waits on a disk. ' * 30}That is slow",
 }
 LOCKS = "A lock lets one thread at a time into a section"
 OTHERS_WROTE = "Others wrote about this, too"
@@ -81,7 +81,7 @@ def go(page, circle, place):
 
 
 def test_a_circle_opens_on_what_it_has_for_me(browser, circle):
-    """Gaps and unposted notes have plain excerpts; a topic's votes are folded."""
+    """Gaps and unposted notes have excerpts; a topic's votes are folded."""
     with signed_in(browser, circle.members[0].api, NARROW) as page:
         go(page, circle, "circles")
         gaps = page.get_by_role("region", name="Topics you have no note on")
@@ -102,9 +102,11 @@ def test_a_circle_opens_on_what_it_has_for_me(browser, circle):
         expect(topics.get_by_role("article").first).to_contain_text("Kernel4 people")
         topics.get_by_role("link", name=SWAP).click()
         expect(page.get_by_role("heading", name=SWAP, level=2)).to_be_focused()
-        expect(page.get_by_text("That is slow")).to_have_count(0)
+        text = page.locator(".post-text").first
+        cut = box_of(text)["height"]
         page.get_by_role("button", name="Read more").first.click()
-        expect(page.get_by_text("That is slow")).to_have_count(1)
+        expect(page.get_by_role("button", name="Show less")).to_be_focused()
+        assert box_of(text)["height"] > cut
         votes = page.get_by_role("button", name="Votes", expanded=False)
         votes.click()
         expect(page.get_by_role("button", name="I agree")).to_be_visible()
@@ -179,21 +181,21 @@ def test_a_person_in_no_circle_loads_and_asks_nothing(browser, mill):
 
 
 def test_the_map_has_the_members_structure(browser, circle):
-    """It says who holds a topic, and what is only suggested; so does its export."""
+    """It says who holds a topic, and puts none below a merely similar one."""
     with signed_in(browser, circle.members[0].api, color_scheme="dark") as page:
         go(page, circle, "consensus")
         assert outline_of(page) == (
-            f"The old mill\n  Kernel\n    Paging\n      {SWAP}\n    Threads\n"
+            f"The old mill\n  Kernel\n    Paging\n    Threads\n  {SWAP}\n"
         )
         for label, description in {
             "Kernel": "You, ben, cleo, dan",
             "Paging": "You (unposted), ben, cleo, dan, Linked with Threads",
-            SWAP: "ben, cleo, dan, Place suggested by the model",
+            SWAP: "ben, cleo, dan",
         }.items():
             expect(topic(page, label)).to_have_attribute(
                 "aria-description", description
             )
-        press(page, "End", "Enter")
+        topic(page, "Threads").click()
         panel = page.get_by_role("complementary", name="Selected topic")
         expect(panel).to_contain_text("3 people put this below “Kernel”.")
         expect(panel).to_contain_text(f"{HOSTILE} dan")
@@ -205,11 +207,30 @@ def test_the_map_has_the_members_structure(browser, circle):
         with page.expect_download() as download:
             choose(page, "map", "Export as SVG")
         svg = ElementTree.fromstring(Path(download.value.path()).read_bytes())
-        assert "Place suggested by the model" in svg.itertext()
-        for name in ("is-suggested", "is-mutual"):  # in the map, and in its legend
-            assert sum(name in each.get("class", "") for each in svg.iter()) == 2
+        assert "Linked by members" in svg.itertext()
+        # One is in the map, and one in its legend.
+        assert sum("is-mutual" in each.get("class", "") for each in svg.iter()) == 2
         page.get_by_role("button", name="Outline").click()
-        expect(page.get_by_role("tree")).to_contain_text("Place suggested by the model")
+        expect(page.get_by_role("tree")).to_contain_text("Linked with Threads")
+
+
+def test_similar_topics_stand_side_by_side(browser, circle):
+    """Their branch is no topic, and a topic shows each of its titles."""
+    answer = circle.get(0, "map")
+    kernel, swap = (each for each in answer["topics"] if each["parent"] is None)
+    swap["titles"] = [SWAP, "Swapping"]
+    answer["groups"] = [{"label": "Both", "topics": [kernel["key"], swap["key"]]}]
+    with signed_in(browser, circle.members[0].api) as page:
+        page.route("**/map", lambda each: each.fulfill(json=answer))
+        go(page, circle, "consensus")
+        assert outline_of(page) == (
+            "The old mill\n  Both\n    Kernel\n      Paging\n      Threads\n"
+            f"    {SWAP} · Swapping\n"
+        )
+        topic(page, "Both").click()
+        panel = page.get_by_role("complementary", name="Selected topic")
+        expect(panel).to_contain_text("Similar topics")
+        expect(panel.locator(".post")).to_have_count(0)
 
 
 def test_saved_notes_are_offered_later_posts(browser, circle):

@@ -2,7 +2,15 @@
 // the relay do (consensus/records/published_text.py). Older releases let them through.
 
 const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
-const PUBLISHED_FIELDS = new Set(["text", "label", "name", "alias", "question", "description"]);
+const PUBLISHED_FIELDS = new Set([
+  "text",
+  "label",
+  "titles",
+  "name",
+  "alias",
+  "question",
+  "description",
+]);
 const OF_CIRCLES = /^\w+ \/v1\/(circles|nodes\/\{key\}\/collective)/;
 /** Answers about own thoughts, and the field in which they have texts of circles. */
 const PARTS: Record<string, string> = {

@@ -1,9 +1,10 @@
 // The circles: what resonates in one, who is in it, and what left this person for it.
 
-import { useState } from "preact/hooks";
+import type { ComponentType } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import type { CircleDocument, CircleList } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Everything, titleOfEverything } from "../opinions/everything.tsx";
+import { titleOfEverything } from "../opinions/everything.tsx";
 import { Report } from "../opinions/report.tsx";
 import { Round } from "../opinions/round.tsx";
 import { words } from "../opinions/words.ts";
@@ -18,9 +19,11 @@ import { Enter } from "./enter.tsx";
 import { Guests } from "./guests/guests.tsx";
 import { HealthLine } from "./health.tsx";
 import { ForYou } from "./matches/for_you.tsx";
+import { NewCount } from "./new_count.tsx";
 import { News, PlainLine } from "./news.tsx";
 import { People } from "./people.tsx";
 import { AboutCircle, canModerate } from "./question.tsx";
+import { AllPosts } from "./reading/all_posts.tsx";
 import { Mine, Resonance } from "./resonance.tsx";
 import { Told } from "./told.tsx";
 import { words as topicWords } from "./topics/texts.ts";
@@ -30,7 +33,7 @@ import { TopicPage } from "./topics/topic_page.tsx";
 /** The parts of a circle that have an address of their own; others are consensus nodes. */
 const PARTS = new Map([
   ["for-you", { Part: ForYou, title: () => topicWords.forYou }],
-  ["all", { Part: Everything, title: titleOfEverything }],
+  ["all", { Part: AllPosts, title: titleOfEverything }],
   ["round", { Part: Round, title: () => words.round }],
   ["report", { Part: Report, title: () => words.report }],
   ["guests", { Part: Guests, title: () => laterTexts().guests.title }],
@@ -47,10 +50,16 @@ const TABS = {
   without: ["for-you", TOPICS, MAP, "all", "told", "people", "guests", "round", "report"],
 };
 
+const CONNECTING_MS = 2000; // no event tells that connecting has failed
 const FIRST_SHOWN = 24; // consensus nodes, those with most resonance
 
-export function Circles({ names: [id, part] }: ScreenProps) {
-  const { value: list, problem } = useAnswer("GET /v1/circles", {}, changesCircles);
+export function Circles({ names: [id, part, view] }: ScreenProps) {
+  const { value: list, problem, refresh } = useAnswer("GET /v1/circles", {}, changesCircles);
+  const isConnecting = list?.items.some(({ connecting }) => connecting);
+  useEffect(() => {
+    const timer = isConnecting ? setInterval(refresh, CONNECTING_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isConnecting]);
   if (list === null) {
     return <ErrorLine problem={problem} />;
   }
@@ -58,7 +67,7 @@ export function Circles({ names: [id, part] }: ScreenProps) {
   return (
     <div class="circles">
       <Choice list={list} chosen={circle ?? null} />
-      {circle && id !== NEW ? <Circle circle={circle} part={part} /> : <Enter isFirst={list.items.length === 0} />}
+      {circle && id !== NEW ? <Circle circle={circle} part={part} view={view} /> : <Enter isFirst={list.items.length === 0} />}
     </div>
   );
 }
@@ -71,7 +80,7 @@ function Choice({ list: { items, waiting }, chosen }: { list: CircleList; chosen
         <nav class="circle-choice" aria-label={texts.circles.name}>
           {items.map(({ id, name }) => (
             <a key={id} href={addressTo("circles", id)} aria-current={id === chosen?.id ? "page" : undefined} dir="auto">
-              {name}
+              {name} {items.length > 1 && <NewCount circles={items.filter((each) => each.id === id)} />}
             </a>
           ))}
           <a href={addressTo("circles", NEW)} aria-current={chosen === null ? "page" : undefined}>
@@ -88,13 +97,13 @@ function Choice({ list: { items, waiting }, chosen }: { list: CircleList; chosen
   );
 }
 
-function Circle({ circle, part: named }: { circle: CircleDocument; part: string | undefined }) {
+function Circle({ circle, part: named, view }: { circle: CircleDocument; part: string | undefined; view: string | undefined }) {
   const { id } = circle;
   const part = named || (tabsOf(circle)[0] ?? TOPICS);
   const [limit, setLimit] = useState(FIRST_SHOWN);
   const given = { path: { id }, query: { limit } };
   const { value: found, problem } = useAnswer("GET /v1/circles/{id}/consensus", given, changesCircles);
-  const Part = PARTS.get(part)?.Part;
+  const Part: ComponentType<{ circle: CircleDocument; view?: string | undefined }> | undefined = PARTS.get(part)?.Part;
   const question = circle.state === "active" && circle.question;
   return (
     <>
@@ -103,7 +112,7 @@ function Circle({ circle, part: named }: { circle: CircleDocument; part: string 
       <HealthLine circle={circle} />
       <CircleParts circle={circle} part={part} />
       <ErrorLine problem={problem} />
-      {Part && <Part key={id} circle={circle} />}
+      {Part && <Part key={id} circle={circle} view={view} />}
       {!Part && found && question && <News circle={circle} nodes={found.items} Line={PlainLine} />}
       {!Part && !circle.question && (part === TOPICS ? <TopicList key={id} circle={circle} /> : <TopicPage key={part} circle={circle} of={part} />)}
       {(part === "for-you" || (part === TOPICS && !circle.question)) && <Mine circle={circle} />}
@@ -122,16 +131,18 @@ function Circle({ circle, part: named }: { circle: CircleDocument; part: string 
   );
 }
 
-function tabsOf(circle: CircleDocument): string[] {
+function tabsOf(circle: CircleDocument, open?: string): string[] {
+  const isVoting = circle.question || circle.has_votes || circle.has_guests || open === "round" || open === "report";
   return (circle.question ? TABS.withQuestion : TABS.without)
     .filter((each) => (each !== "round" && each !== "for-you") || circle.state === "active")
+    .filter((each) => (each !== "round" && each !== "report") || isVoting)
     .filter((each) => each !== "guests" || (circle.has_guests && canModerate(circle)));
 }
 
 function CircleParts({ circle, part }: { circle: CircleDocument; part: string }) {
   const { id, name } = circle;
   const open = PARTS.has(part) ? part : TOPICS;
-  const parts = tabsOf(circle).map((each) =>
+  const parts = tabsOf(circle, open).map((each) =>
     each === MAP
       ? { title: laterTexts().mindMap.mindMap, href: addressTo("consensus", id), isOpen: false }
       : { title: PARTS.get(each)?.title(circle) ?? texts.circles.resonance, href: addressTo("circles", id, each), isOpen: each === open },

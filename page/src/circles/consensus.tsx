@@ -7,9 +7,9 @@ import { Facets } from "../opinions/facets.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
+import { PostText } from "./reading/post_text.tsx";
 import { changesTopics } from "./topics/changes.ts";
 import { OwnNotes } from "./topics/own_notes.tsx";
-import { Excerpt } from "./topics/posts.tsx";
 import { TopicVotes } from "./topics/votes.tsx";
 
 const FIRST_SHOWN = 8;
@@ -62,7 +62,7 @@ function Texts({ members, posts }: { members: readonly MemberText[]; posts: read
         {shown.map(({ id, text, alias, mine }) => (
           <li key={id}>
             <q dir="auto">{text}</q>
-            {excerpts.get(id) && <Excerpt text={excerpts.get(id) ?? ""} />}
+            {excerpts.get(id) && <PostText text={excerpts.get(id) ?? ""} />}
             <small dir="auto">{mine ? texts.circles.you : alias}</small>
           </li>
         ))}

@@ -6,10 +6,11 @@ import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
 import { moderation } from "./moderation_texts.ts";
+import { words as topicWords } from "./topics/texts.ts";
 
 /** Who can read the circle, whether all have the same, and whether it was checked. */
 export function HealthLine({ circle }: { circle: CircleDocument }) {
-  const { reader, state, counts, cause, in_step, checks, preset } = circle;
+  const { reader, state, counts, cause, in_step, checks, preset, connecting } = circle;
   const { health } = texts.circles;
   const isAlone = counts.members === 1; // the headline says so
   const isActive = state === "active";
@@ -23,12 +24,13 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
           {reader.cause && ` ${health.readerLacks(messageOf(reader, "cause"))}`}
         </p>
       )}
-      {isActive && !isAlone && cause && (
+      {isActive && connecting && <p role="status">{topicWords.connecting}</p>}
+      {isActive && !isAlone && !connecting && cause && (
         <p>
           {health.notInStep(messageOf(circle, "cause"))} <span class="faint">{messageOf(circle, "fix")}</span>
         </p>
       )}
-      {isActive && !isAlone && !cause && !in_step && <p>{health.exchanging}</p>}
+      {isActive && !isAlone && !connecting && !cause && !in_step && <p>{health.exchanging}</p>}
       {isActive && checks.state === "off" && (
         <>
           <p>

@@ -25,7 +25,7 @@ export function News({ circle, nodes, Line = Headline }: NewsProps) {
   if (circle.state !== "active") {
     return <Line more={news.goneMore}>{circle.state === "left" ? news.left : news.removed}</Line>;
   }
-  if (nodes === null) {
+  if (nodes === null || (circle.connecting && contributions === 0)) {
     return <Line more={texts.common.loading}>{circle.name}</Line>;
   }
   if (nodes.length > 0) {

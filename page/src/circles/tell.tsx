@@ -53,7 +53,7 @@ function FirstPost({ node, circle, onClose }: TellProps) {
   };
   const addExcerpt = () => {
     onClose();
-    askToPost({ circle: circle.id, notes: { keys: [node.key] }, withExcerpts: true });
+    askToPost({ circle: circle.id, notes: { keys: [node.key] }, extent: "beginning" });
   };
   if (label !== null) {
     return <AskLabel key="label" circle={circle} label={label} onClose={onClose} />;

@@ -15,6 +15,7 @@ import { changesCircles } from "./changes.ts";
 import { Tell } from "./tell.tsx";
 
 const MOST_POSTS = 1000; // a circle keeps no more of one person
+const NO_NOTES = new Set(["file", "tag", "consensus", "collective"]);
 
 function changesPosts({ type }: DaemonEvent): boolean {
   return /^(?:circle|node)\./.test(type);
@@ -42,6 +43,7 @@ export function Told({ circle }: { circle: CircleDocument }) {
         <OwnPosts
           circle={circle}
           posts={posts}
+          newNotes={value?.new_notes ?? 0}
           placed={new Map(placed?.items.map((each) => [each.id, each]))}
           onChange={refresh}
         />
@@ -51,6 +53,11 @@ export function Told({ circle }: { circle: CircleDocument }) {
       )}
     </div>
   );
+}
+
+/** A missing note becomes a note when somebody writes in it. */
+function isNote({ label, type, body }: NodeDocument): boolean {
+  return label !== "" && !NO_NOTES.has(type) && (type !== "placeholder" || Boolean(body));
 }
 
 interface OfferProps {
@@ -87,8 +94,9 @@ function Offer({ circle, told, onChange }: OfferProps) {
       <h2 class="kind">{texts.circles.tellMore}</h2>
       <Finder
         name={texts.circles.findThought}
-        canChoose={({ key, label, type }) => label !== "" && type !== "consensus" && !told.has(key)}
+        canChoose={(node) => isNote(node) && !told.has(node.key)}
         onChoose={setChosen}
+        candidates={MOST_POSTS}
       />
       {chosen && <Tell node={chosen} circle={circle} onClose={close} />}
       {isPicking && (

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../api/client.ts";
 import { erases, useAnswer, useReading } from "../api/use_answer.ts";
+import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
@@ -36,7 +37,9 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
     dryRun,
     ({ type }) => type === "node.deleted",
   );
+  const { offer, withdraw } = useWithdrawal(value?.posts ?? [], what !== "versions");
   const erase = async () => {
+    await withdraw();
     onErased(await ask("POST /v1/erasures", { body }));
     afterwards?.();
   };
@@ -58,6 +61,7 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
               <li class="faint">{words.more(value.count - value.items.length)}</li>
             )}
           </ul>
+          {offer}
           <p class="soft">{words.noUndo}</p>
         </>
       )}

@@ -7,6 +7,7 @@ import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
+import { confirmIfPosted } from "../posting/asking.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder, ThoughtChoice } from "../shell/finder.tsx";
@@ -54,7 +55,7 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
           <Button onClick={() => setQuestion("move")}>{several.move}</Button>
           <Button onClick={() => askToMove(nodes, onDone)}>{arrange.move}</Button>
           {keys.length > 1 && <Button onClick={() => setQuestion("merge")}>{several.merge}</Button>}
-          <Button onClick={each("delete_map", several.deleted(keys.length))}>{several.delete}</Button>
+          <Button onClick={() => confirmIfPosted(keys, each("delete_map", several.deleted(keys.length)))}>{several.delete}</Button>
         </>
       )}
       {isTrash && abilities.canAdminister && (

@@ -37,7 +37,7 @@ export function ConsensusPanel({ circle, map, view }: ConsensusPanelProps) {
     <>
       <h2 dir="auto">{selected.label}</h2>
       <p class="soft">
-        {topic?.parent && topic.reason
+        {topic?.parent && (topic.reason === "parent" || topic.reason === "link")
           ? words.reasons[topic.reason](labelOf(topic.parent), topic.agreeing)
           : selected.key === tree.root
             ? words.aboutMap

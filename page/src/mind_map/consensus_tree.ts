@@ -39,22 +39,34 @@ export function consensusTree(
     map.links.flatMap(({ ends }) =>
       ends.includes(key) ? (labels.get(ends.find((each) => each !== key) ?? "") ?? []) : [],
     );
-  // The largest branches come first, so taking turns balances the sides.
-  const tops = map.topics.filter(({ parent }) => parent === null);
-  const sideOf = (at: number) => (at < 0 ? undefined : at % 2 === 0 ? "right" : "left");
+  const groups = (map.groups ?? []).map(({ label, topics }) => ({
+    key: `group ${topics[0]}`,
+    label,
+    parent: ROOT,
+    light: DIM,
+    detail: topicWords.similarTopics,
+    topics,
+  }));
+  const groupOf = (key: string) => groups.find(({ topics }) => topics.includes(key))?.key;
   const topics = map.topics.map(
     (topic): Listed => ({
       key: treeKey(topic.key),
-      label: topic.label,
-      parent: topic.parent === null ? ROOT : treeKey(topic.parent),
-      side: tops.length > MOST_ON_ONE_SIDE ? sideOf(tops.indexOf(topic)) : undefined,
+      label: topic.titles?.join(" · ") || topic.label,
+      parent: topic.parent === null ? (groupOf(topic.key) ?? ROOT) : treeKey(topic.parent),
       light: (0.8 * topic.people) / most,
       detail: holdersOf(topic),
-      remark: remarkOf(topic, linked(topic.key)),
-      isSuggested: topic.reason === "suggested",
+      remark: remarkOf(linked(topic.key)),
       isHollow: !topic.mine && topic.notes.length === 0,
     }),
   );
+  // The largest branches come first, so taking turns balances the sides.
+  const branches: Listed[] = [...groups, ...topics];
+  const tops = branches.filter(({ parent }) => parent === ROOT);
+  if (tops.length > MOST_ON_ONE_SIDE) {
+    for (const [at, top] of tops.entries()) {
+      top.side = at % 2 === 0 ? "right" : "left";
+    }
+  }
   const links = map.links.map(({ ends: [from = "", to = ""] }) => ({
     from: treeKey(from),
     to: treeKey(to),
@@ -65,11 +77,10 @@ export function consensusTree(
     topics.some(({ isHollow }) => !isHollow) && "filled",
     topics.some(({ isHollow }) => isHollow) && "hollow",
     links.length > 0 && "link",
-    topics.some(({ isSuggested }) => isSuggested) && "suggested",
   ];
   const root = { key: ROOT, label: name, parent: null, light: 0.5 };
   return {
-    ...treeOf([root, ...topics, ...(voted ? leavesOf(labels, voted) : [])], links),
+    ...treeOf([root, ...branches, ...(voted ? leavesOf(labels, voted) : [])], links),
     legend: samples.flatMap((sample) =>
       sample ? { sample, text: topicWords.legend[sample] } : [],
     ),
@@ -84,13 +95,8 @@ function holdersOf({ holders, mine, notes }: PlacedTopicDocument): string {
   return `${named.join(", ")}${rest > 0 ? ` +${rest}` : ""}`;
 }
 
-function remarkOf({ reason }: PlacedTopicDocument, linked: readonly string[]): string {
-  return [
-    reason === "suggested" && topicWords.legend.suggested,
-    linked.length > 0 && `${topicWords.linkedWith} ${linked.join(", ")}`,
-  ]
-    .filter(Boolean)
-    .join(" · ");
+function remarkOf(linked: readonly string[]): string {
+  return linked.length > 0 ? `${topicWords.linkedWith} ${linked.join(", ")}` : "";
 }
 
 /** Only a text has votes beside it, and they are the votes on that text. */

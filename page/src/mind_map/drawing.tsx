@@ -5,7 +5,7 @@ import { useMemo } from "preact/hooks";
 import type { Box } from "../land/view.ts";
 import { branchPath, crossLink, FOLD_OFFSET, LONGEST_LINK_LABEL, round } from "./curves.ts";
 import { type Layout, overlaps, type Placed } from "./layout.ts";
-import { DASHES } from "./legend.tsx";
+import { LINK_DASHES } from "./legend.tsx";
 import { SegmentShape } from "./rich_label.tsx";
 import { DETAIL, PADDING, SIGN_WIDTH } from "./sizes.ts";
 import type { CrossLink, Row, Tree } from "./tree.ts";
@@ -32,18 +32,13 @@ export function Drawing({ layout, tree, within, mode, selected, attributesOf }: 
   const colourOf = ({ parent, branch }: Placed) =>
     isColoured && parent ? `mind-map-coloured mind-map-colour-${branch % COLOURS}` : "";
   const branches: Record<string, string> = {};
-  let suggested = "";
   for (const each of layout.topics.values()) {
     if (overlaps(each, within) || each.row.topic.key === selected) {
       shown.push(each);
     }
     if (each.parent !== null && crosses(each, each.parent, within)) {
       const path = branchPath(each.parent, each);
-      if (each.row.topic.isSuggested) {
-        suggested += path;
-      } else {
-        branches[colourOf(each)] = (branches[colourOf(each)] ?? "") + path;
-      }
+      branches[colourOf(each)] = (branches[colourOf(each)] ?? "") + path;
     }
   }
   const isDetailed = ({ row }: Placed) =>
@@ -55,13 +50,6 @@ export function Drawing({ layout, tree, within, mode, selected, attributesOf }: 
           <path class="mind-map-branches" d={path} />
         </g>
       ))}
-      {suggested && (
-        <path
-          class="mind-map-branches is-suggested"
-          d={suggested}
-          stroke-dasharray={DASHES.suggested}
-        />
-      )}
       <CrossLinks layout={layout} links={links} within={within} selected={selected} />
       {mode === "far" && <path class="mind-map-bars" d={shown.map(barPath).join("")} />}
       {shown.filter(isDetailed).map((each) => (
@@ -193,7 +181,7 @@ function CrossLinks({ layout, links, within, selected }: CrossLinksProps) {
     const classes = ["mind-map-link", isMutual && "is-mutual", isSelected && "is-selected"];
     return (
       <g key={index} class={classes.filter(Boolean).join(" ")}>
-        <path d={path} stroke-dasharray={DASHES.link} />
+        <path d={path} stroke-dasharray={LINK_DASHES} />
         {!isMutual && <path d={head} />}
         {label && (
           <text class="mind-map-detail" x={x} y={y + 4} font-size={DETAIL.size}>

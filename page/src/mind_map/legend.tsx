@@ -3,7 +3,7 @@
 import { DETAIL } from "./sizes.ts";
 import type { LegendEntry } from "./tree.ts";
 
-export const DASHES = { link: "4 4", suggested: "0.1 5" };
+export const LINK_DASHES = "4 4";
 export const LEGEND_LINE = 20;
 const SAMPLE_WIDTH = 26;
 
@@ -37,14 +37,10 @@ export function DrawnLegend({ entries }: { entries: readonly LegendEntry[] }) {
 function Sample({ sample }: Pick<LegendEntry, "sample">) {
   const line = `M1 0H${SAMPLE_WIDTH - 1}`;
   switch (sample) {
-    case "suggested":
-      return (
-        <path class="mind-map-branches is-suggested" d={line} stroke-dasharray={DASHES[sample]} />
-      );
     case "link":
       return (
         <g class="mind-map-link is-mutual">
-          <path d={line} stroke-dasharray={DASHES[sample]} />
+          <path d={line} stroke-dasharray={LINK_DASHES} />
         </g>
       );
     case "filled":

@@ -23,7 +23,6 @@ path { fill: none; stroke: #8d8676; stroke-width: 1.3; stroke-linecap: round }
 .mind-map-detail { fill: #574f42; font-family: ${DETAIL_FONT} }
 .mind-map-formula { color: #25211b }
 .is-hollow { fill: none; stroke: #a8470a; stroke-width: 1.3 }
-.is-suggested { stroke-width: 2 }
 .is-mutual path { stroke: #a8470a; opacity: 0.45 }
 .is-legend { text-anchor: start }
 ${labelStyles}

@@ -22,8 +22,6 @@ export interface Topic {
   side?: Side | undefined;
   /** Where the line from the parent has an arrowhead. */
   arrow?: "in" | "out" | "both";
-  /** Whether the line from the parent is dotted. */
-  isSuggested?: boolean;
   /** Whether its light is a ring. */
   isHollow?: boolean;
   /** What the map says by its lines, for the outline and for screen readers. */
@@ -41,7 +39,7 @@ export interface CrossLink {
 }
 
 export interface LegendEntry {
-  sample: "filled" | "hollow" | "link" | "suggested";
+  sample: "filled" | "hollow" | "link";
   text: string;
 }
 

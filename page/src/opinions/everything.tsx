@@ -15,7 +15,7 @@ import { Answers, Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
 const SHOWN = 50;
-const MOST_WORDS = 1000; // characters, as the daemon takes them
+export const MOST_WORDS = 1000; // characters, as the daemon takes them
 
 type Order = keyof typeof words.orders;
 

@@ -1,16 +1,37 @@
-// Opens the preview of many posts from any screen.
+// Opens the dialogs about posts from any screen: the preview, and the question before a deletion.
 
+import { type Answer, ask } from "../api/client.ts";
 import type { NotePreviewContent } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { arranging } from "../tree/arranging.ts";
+import type { Extent } from "./choices.ts";
 
 export interface PostRequest {
   notes: NotePreviewContent;
   /** The id of the circle. Without it, the person chooses one in the preview. */
   circle?: string;
-  /** Whether the person has asked for excerpts already. */
-  withExcerpts?: boolean;
+  /** The choice with which the preview begins. */
+  extent?: Extent;
 }
 
 export function askToPost(request: PostRequest): void {
   arranging.value = { what: "post", ...request };
+}
+
+export type PostsByCircle = Answer<"POST /v1/note-posts/find">["items"];
+
+/** Returns the posts of some notes, and of the notes in some folders. A shared space has none. */
+export async function findPosts(keys: string[], folders: string[] = []): Promise<PostsByCircle> {
+  const body = { keys, folders };
+  return spaceId === null ? (await ask("POST /v1/note-posts/find", { body })).items : [];
+}
+
+/** Runs the deletion of some notes, but asks first if any of them is posted. */
+export async function confirmIfPosted(keys: string[], run: () => Promise<void>): Promise<void> {
+  const posts = await findPosts(keys);
+  if (posts.length === 0) {
+    await run();
+  } else {
+    arranging.value = { what: "delete", items: [], files: keys.length, posts, run };
+  }
 }

@@ -8,6 +8,7 @@ const row = {
   title: "Hash indexes",
   excerpt: "Keys are in memory.",
   parent: { key: "Book", heading: null, title: "Book" },
+  whole: "Keys are in memory. Values are on disk.",
   links: [],
   digest: "0123456789abcdef",
   reason: null,
@@ -15,9 +16,15 @@ const row = {
 
 test("without consent, a request has the title alone", () => {
   const choices = { ticks: new Map(), edits: new Map([[idOf(row), "Mine."]]) };
-  const sent = Object.entries(itemOf(row, choices, false)).filter(([, value]) => value !== null);
+  const sent = Object.entries(itemOf(row, choices, "title")).filter(([, value]) => value !== null);
   assert.deepEqual(Object.keys(Object.fromEntries(sent)), ["key", "heading", "title"]);
-  assert.equal(itemOf(row, choices, true).excerpt, "Mine.");
+  assert.equal(itemOf(row, choices, "beginning").excerpt, "Mine.");
+});
+
+test("a whole note is sent only if that was chosen", () => {
+  const choices = { ticks: new Map(), edits: new Map() };
+  assert.equal(itemOf(row, choices, "beginning").whole, null);
+  assert.equal(itemOf(row, choices, "whole").whole, row.whole);
 });
 
 test("a tick replaces the first one, unless the title cannot be posted", () => {

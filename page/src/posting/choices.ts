@@ -4,6 +4,10 @@ import type { NoteOrHeading, NotePostItem, NotePreviewItem } from "../api/schema
 
 export const MOST_EXCERPT_BYTES = 2000;
 
+/** How much of each note is posted. */
+export const EXTENTS = ["title", "beginning", "whole"] as const;
+export type Extent = (typeof EXTENTS)[number];
+
 /** Ticks and edited excerpts, by the `idOf` their rows. */
 export interface Choices {
   ticks: ReadonlyMap<string, boolean>;
@@ -28,6 +32,11 @@ export function excerptOf(row: NotePreviewItem, { edits }: Choices): string | nu
   return edits.get(idOf(row)) ?? row.excerpt;
 }
 
+/** Returns the whole note that a row shows and sends, if any. */
+export function wholeOf(row: NotePreviewItem, extent: Extent): string | null {
+  return extent === "whole" ? (row.whole ?? null) : null;
+}
+
 export function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;
 }
@@ -43,10 +52,19 @@ export function rowsWith(ticks: Choices["ticks"], tick: boolean): NoteOrHeading[
 }
 
 /** Returns exactly what a row shows, to be sent. */
-export function itemOf(row: NotePreviewItem, choices: Choices, hasExcerpt: boolean): NotePostItem {
+export function itemOf(row: NotePreviewItem, choices: Choices, extent: Extent): NotePostItem {
   const { key, heading, title, parent, links, digest } = row;
-  if (!hasExcerpt) {
-    return { key, heading, title, excerpt: null, parent: null, links: null, digest: null };
+  if (extent === "title") {
+    return {
+      key,
+      heading,
+      title,
+      excerpt: null,
+      whole: null,
+      parent: null,
+      links: null,
+      digest: null,
+    };
   }
   const named = (post: NotePreviewItem["links"][number]) => ({
     key: post.key ?? "",
@@ -57,6 +75,7 @@ export function itemOf(row: NotePreviewItem, choices: Choices, hasExcerpt: boole
     heading,
     title,
     excerpt: excerptOf(row, choices),
+    whole: wholeOf(row, extent),
     parent: parent && named(parent),
     links: links.map(named),
     digest,

@@ -11,7 +11,7 @@ import { addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askToPost } from "./asking.ts";
 import { hasWords } from "./choices.ts";
-import { Changes, Excerpt, Filter, Relatives } from "./post_parts.tsx";
+import { Changes, Filter, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 
 const FIRST_SHOWN = 50;
@@ -19,12 +19,14 @@ const FIRST_SHOWN = 50;
 interface OwnPostsProps {
   circle: CircleDocument;
   posts: readonly NotePostDocument[];
+  /** The number of new notes in posted folders. */
+  newNotes: number;
   /** The same posts with their topics, by id. */
   placed: ReadonlyMap<string, ContributionDocument>;
   onChange: () => void;
 }
 
-export function OwnPosts({ circle, posts, placed, onChange }: OwnPostsProps) {
+export function OwnPosts({ circle, posts, newNotes, placed, onChange }: OwnPostsProps) {
   const [limit, setLimit] = useState(FIRST_SHOWN);
   const [typed, setTyped] = useState("");
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
@@ -46,12 +48,16 @@ export function OwnPosts({ circle, posts, placed, onChange }: OwnPostsProps) {
   const isAll = chosen.length > 0 && chosen.length === found.length;
   return (
     <>
-      {isActive && changed > 0 && (
+      {isActive && changed + newNotes > 0 && (
         <p class="posting-tools">
-          <span class="posting-changed">{words.someChanged(changed)}</span>
+          <span class="posting-changed">
+            {changed > 0 && words.someChanged(changed)} {newNotes > 0 && words.someNew(newNotes)}
+          </span>
           <Button
             kind="others"
-            onClick={() => askToPost({ circle: circle.id, notes: { changed: true } })}
+            onClick={() =>
+              askToPost({ circle: circle.id, notes: { changed: true, with_new: true } })
+            }
           >
             {words.updateOne}
           </Button>
@@ -87,7 +93,7 @@ export function OwnPosts({ circle, posts, placed, onChange }: OwnPostsProps) {
               />
               <bdi>{post.title}</bdi>
             </label>
-            <Excerpt text={post.excerpt} />
+            <PostedText circle={circle.id} post={post} />
             <Relatives parent={post.parent} links={post.links} />
             <p class="posting-about">
               <Standing circle={circle} post={post} placed={placed.get(post.id)} />

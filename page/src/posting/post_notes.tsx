@@ -14,6 +14,8 @@ import type { PostRequest } from "./asking.ts";
 import {
   bytesOf,
   type Choices,
+  EXTENTS,
+  type Extent,
   excerptOf,
   hasWords,
   idOf,
@@ -21,8 +23,9 @@ import {
   itemOf,
   MOST_EXCERPT_BYTES,
   rowsWith,
+  wholeOf,
 } from "./choices.ts";
-import { Filter } from "./post_parts.tsx";
+import { Filter, Option } from "./post_parts.tsx";
 import { PreviewRow } from "./preview_row.tsx";
 import { words } from "./texts.ts";
 
@@ -82,10 +85,13 @@ interface PreviewProps {
   onClose: () => void;
 }
 
-function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewProps) {
+function Preview({ request, circle, onClose }: PreviewProps) {
+  const { notes } = request;
   const isUpdate = notes.changed === true;
   const [headings, setHeadings] = useState(notes.headings === true);
-  const [hasExcerpts, setExcerpts] = useState(isUpdate || withExcerpts === true);
+  // In an update, each row has only as much text as was chosen for its post or its folder.
+  const [extent, setExtent] = useState(isUpdate ? "whole" : (request.extent ?? "title"));
+  const hasExcerpts = extent !== "title";
   const [choices, setChoices] = useState<Choices>({ ticks: NO_TICKS, edits: new Map() });
 
   // An excerpt names only ticked notes, so each tick may change the others.
@@ -95,6 +101,7 @@ function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewP
   const body = {
     ...notes,
     headings,
+    whole: !isUpdate && extent === "whole",
     ticked: rowsWith(ticks, true),
     unticked: rowsWith(ticks, false),
   };
@@ -108,12 +115,23 @@ function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewP
 
   const ticked = preview?.items.filter((row) => isTicked(row, choices)) ?? [];
   const obstacle = preview && obstacleTo(preview, ticked, hasExcerpts ? choices : null);
+  const folders = headings ? [] : [notes.folder ?? [], notes.folders ?? []].flat();
+  const offered = isUpdate || folders.length > 0 ? (preview?.items ?? []) : [];
+  const declined = offered.filter((row) => row.state === "new" && !isTicked(row, choices));
+  const onlyDeclines = isUpdate && ticked.length === 0 && declined.length > 0;
+  const action =
+    isUpdate && ticked.every(({ state }) => state !== "new") ? words.update : words.post;
   const post = async () => {
-    const items = ticked.map((row) => itemOf(row, choices, hasExcerpts));
-    const sent = { items, with_excerpts: hasExcerpts };
+    const sent = {
+      items: ticked.map((row) => itemOf(row, choices, extent)),
+      with_excerpts: hasExcerpts,
+      with_whole_notes: extent === "whole",
+      folders,
+      declined: declined.map(({ key }) => key),
+    };
     const done = await ask("POST /v1/circles/{id}/note-posts", { path, body: sent });
     onClose();
-    tell(words.sent(done.added, done.updated, circle.name), {
+    tell(onlyDeclines ? words.declined : words.sent(done.added, done.updated, circle.name), {
       name: texts.circles.whatLeft,
       run: () => go("circles", circle.id, "told"),
     });
@@ -126,9 +144,19 @@ function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewP
       </div>
       {!isUpdate && (
         <div class="posting-options">
-          <Option name={words.withExcerpts} isOn={hasExcerpts} onChange={setExcerpts}>
-            {words.excerptsMean}
-          </Option>
+          <div role="radiogroup" aria-label={words.extent}>
+            {EXTENTS.map((each) => (
+              <Option
+                key={each}
+                group="extent"
+                name={words.extents[each].name}
+                isOn={each === extent}
+                onChange={() => setExtent(each)}
+              >
+                {words.extents[each].means}
+              </Option>
+            ))}
+          </div>
           <Option name={words.headings} isOn={headings} onChange={setHeadings}>
             {words.headingsMean}
           </Option>
@@ -143,10 +171,10 @@ function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewP
         <Button onClick={onClose}>{texts.common.cancel}</Button>
         <Button
           kind="others"
-          disabled={!isCurrent || ticked.length === 0 || Boolean(obstacle)}
+          disabled={!isCurrent || (ticked.length === 0 && !onlyDeclines) || Boolean(obstacle)}
           onClick={post}
         >
-          {(isUpdate ? words.update : words.post)(ticked.length)}
+          {onlyDeclines ? texts.tell.keepHere : action(ticked.length)}
         </Button>
       </div>
       <ErrorLine problem={problem} onRetry={refresh} />
@@ -157,7 +185,8 @@ function Preview({ request: { notes, withExcerpts }, circle, onClose }: PreviewP
         <Rows
           rows={preview.items}
           choices={choices}
-          hasExcerpts={hasExcerpts}
+          extent={extent}
+          isUpdate={isUpdate}
           onChange={setChoices}
         />
       )}
@@ -185,41 +214,22 @@ function useSettled<T>(value: T): T {
   return settled;
 }
 
-interface OptionProps {
-  name: string;
-  isOn: boolean;
-  onChange: (isOn: boolean) => void;
-  children: string;
-}
-
-function Option({ name, isOn, onChange, children }: OptionProps) {
-  return (
-    <label>
-      <input
-        type="checkbox"
-        checked={isOn}
-        onChange={({ currentTarget }) => onChange(currentTarget.checked)}
-      />
-      <span>
-        {name} <small>{children}</small>
-      </span>
-    </label>
-  );
-}
-
 interface RowsProps {
   rows: readonly NotePreviewItem[];
   choices: Choices;
-  hasExcerpts: boolean;
+  extent: Extent;
+  isUpdate: boolean;
   onChange: (change: (before: Choices) => Choices) => void;
 }
 
-function Rows({ rows, choices, hasExcerpts, onChange }: RowsProps) {
+function Rows({ rows, choices, extent, isUpdate, onChange }: RowsProps) {
+  const hasExcerpts = extent !== "title";
+  const [isExpanded, setExpanded] = useState(false);
   const [typed, setTyped] = useState("");
   const shownExcerpt = (row: NotePreviewItem) => (hasExcerpts ? excerptOf(row, choices) : null);
   // By the excerpt before any edit, so that a row stays while it is edited.
   const found = rows.filter((row) =>
-    hasWords(typed, row.title, row.path, hasExcerpts ? row.excerpt : null),
+    hasWords(typed, row.title, row.path, hasExcerpts ? row.excerpt : null, wholeOf(row, extent)),
   );
   const tick = (some: readonly NotePreviewItem[], isOn: boolean) =>
     onChange(({ ticks, edits }) => ({
@@ -230,7 +240,7 @@ function Rows({ rows, choices, hasExcerpts, onChange }: RowsProps) {
     onChange(({ ticks, edits }) => ({ ticks, edits: new Map(edits).set(idOf(row), text) }));
   const hidden = countTicked(rows, choices) - countTicked(found, choices);
   return (
-    <div>
+    <div class={isExpanded || rows.length === 1 ? "posting-expanded" : "posting-grid"}>
       {rows.length > FEW && (
         <div class="posting-tools">
           <Filter value={typed} onText={setTyped} />
@@ -240,6 +250,11 @@ function Rows({ rows, choices, hasExcerpts, onChange }: RowsProps) {
           <Button kind="text" onClick={() => tick(found, false)}>
             {words.tickNone}
           </Button>
+          {hasExcerpts && (
+            <Button kind="text" onClick={() => setExpanded(!isExpanded)}>
+              {isExpanded ? words.collapseAll : words.expandAll}
+            </Button>
+          )}
         </div>
       )}
       {hidden > 0 && <p class="posting-about posting-changed">{words.hiddenTicks(hidden)}</p>}
@@ -257,6 +272,8 @@ function Rows({ rows, choices, hasExcerpts, onChange }: RowsProps) {
                 row={row}
                 isTicked={isTicked(row, choices)}
                 excerpt={shownExcerpt(row)}
+                extent={extent}
+                isUpdate={isUpdate}
                 onTick={(isOn) => tick([row], isOn)}
                 onEdit={(text) => edit(row, text)}
               />

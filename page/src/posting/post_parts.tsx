@@ -1,15 +1,17 @@
 // The parts of a post that look the same before and after it is sent.
 
+import { ask } from "../api/client.ts";
 import type { NotePostDocument } from "../api/schema.ts";
+import { PostText } from "../circles/reading/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import "./styles.ts";
 import { words } from "./texts.ts";
 
-export function Excerpt({ text }: { text: string | null }) {
-  return text ? (
-    <p class="posting-excerpt" dir="auto">
-      {text}
-    </p>
+/** The text that members have of one of the person's posts. */
+export function PostedText({ circle: id, post }: { circle: string; post: NotePostDocument }) {
+  const loadWhole = () => ask("GET /v1/circles/{id}/posts/{post}", { path: { id, post: post.id } });
+  return post.excerpt || post.whole ? (
+    <PostText text={post.excerpt ?? ""} loadWhole={post.whole ? loadWhole : undefined} />
   ) : null;
 }
 
@@ -36,6 +38,31 @@ export function Changes({ changes }: Pick<NotePostDocument, "changes">) {
     <span class="posting-changed">
       {words.changedIn(changes.map((each) => words.changes[each]).join(", "))}
     </span>
+  );
+}
+
+interface OptionProps {
+  name: string;
+  /** Makes it a radio button of this group. */
+  group?: string;
+  isOn: boolean;
+  onChange: (isOn: boolean) => void;
+  children: string;
+}
+
+export function Option({ name, group, isOn, onChange, children }: OptionProps) {
+  return (
+    <label>
+      <input
+        type={group ? "radio" : "checkbox"}
+        name={group}
+        checked={isOn}
+        onChange={({ currentTarget }) => onChange(currentTarget.checked)}
+      />
+      <span>
+        {name} <small>{children}</small>
+      </span>
+    </label>
   );
 }
 

@@ -10,7 +10,7 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { askToPost, type PostRequest } from "./asking.ts";
-import { Changes, Excerpt, Relatives } from "./post_parts.tsx";
+import { Changes, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 
 interface OfNote {
@@ -57,6 +57,7 @@ interface PostedNoteProps extends OfNote {
 export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
   const isChanged = posts.some(({ state }) => state === "changed");
   const headings = posts.every(({ heading }) => heading !== null);
+  const extent = posts.some(({ whole }) => whole) ? "whole" : "beginning";
   const preview = (request: PostRequest) => {
     onClose();
     askToPost({ ...request, circle: circle.id });
@@ -74,7 +75,7 @@ export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
         {posts.map((post) => (
           <li key={post.id} class="posting-own">
             <bdi class="posting-title">{post.title}</bdi>
-            <Excerpt text={post.excerpt} />
+            <PostedText circle={circle.id} post={post} />
             <Relatives parent={post.parent} links={post.links} />
             <p class="posting-about">
               <Changes changes={post.changes} />
@@ -88,7 +89,7 @@ export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
         <Button onClick={withdraw}>
           {posts.length === 1 ? texts.circles.takeBack : words.withdraw(posts.length)}
         </Button>
-        <Button onClick={() => preview({ notes: { keys: [of], headings }, withExcerpts: true })}>
+        <Button onClick={() => preview({ notes: { keys: [of], headings }, extent })}>
           {posts.some(({ excerpt }) => excerpt !== null) ? words.editExcerpt : words.addExcerpt}
         </Button>
         {isChanged && (

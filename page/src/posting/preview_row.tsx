@@ -3,10 +3,11 @@
 import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { shownText } from "../api/published_text.ts";
 import type { NotePreviewItem } from "../api/schema.ts";
+import { PostText } from "../circles/reading/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { bytesOf, canPost, MOST_EXCERPT_BYTES } from "./choices.ts";
-import { Changes, Excerpt, Relatives } from "./post_parts.tsx";
+import { bytesOf, canPost, type Extent, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
+import { Changes, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 
 interface PreviewRowProps {
@@ -14,19 +15,26 @@ interface PreviewRowProps {
   isTicked: boolean;
   /** Null if the title is sent alone. */
   excerpt: string | null;
+  extent: Extent;
+  isUpdate: boolean;
   onTick: (isTicked: boolean) => void;
   onEdit: (excerpt: string) => void;
 }
 
 /** Is drawn again only if it changes, so its handlers must not depend on other rows. */
 export function PreviewRow(given: PreviewRowProps) {
-  return useMemo(() => <Row {...given} />, [given.row, given.isTicked, given.excerpt]);
+  return useMemo(
+    () => <Row {...given} />,
+    [given.row, given.isTicked, given.excerpt, given.extent],
+  );
 }
 
-function Row({ row, isTicked, excerpt, onTick, onEdit }: PreviewRowProps) {
+function Row({ row, isTicked, excerpt, extent, isUpdate, onTick, onEdit }: PreviewRowProps) {
   const about = useId();
   const isRetitled = row.changes.includes("title");
   const losesExcerpt = isTicked && isRetitled && excerpt === null && row.posted_excerpt !== null;
+  const hasText = isTicked && excerpt !== null;
+  const whole = hasText ? wholeOf(row, extent) : null;
   return (
     <li class={isTicked ? "posting-row" : "posting-row is-unticked"}>
       <label>
@@ -42,11 +50,24 @@ function Row({ row, isTicked, excerpt, onTick, onEdit }: PreviewRowProps) {
       <p id={about} class="posting-about">
         {row.reason && <span class="posting-reason">{words.reasons[row.reason]}</span>}
         {row.state === "posted" && <span class="posting-posted">{words.isPosted}</span>}
+        {isUpdate && row.state === "new" && <span class="posting-changed">{words.isNew}</span>}
         <Changes changes={row.changes} />
         {isRetitled && <span>{words.replaces(row.posted_title ?? "")}</span>}
         {losesExcerpt && <span class="posting-changed">{words.losesExcerpt}</span>}
+        {isUpdate && whole !== null && <span>{words.extents.whole.name}</span>}
+        {hasText && extent === "whole" && row.whole_too_long && (
+          <span class="posting-changed">{words.wholeTooLong}</span>
+        )}
+        {hasText && whole === null && row.posted_whole && (
+          <span class="posting-changed">{words.losesWhole}</span>
+        )}
       </p>
-      {isTicked && excerpt !== null && <RowExcerpt row={row} text={excerpt} onEdit={onEdit} />}
+      {whole !== null && <PostText text={whole} isLazy />}
+      {/* An excerpt that is not edited says nothing but the beginning of the whole note. */}
+      {hasText && (whole === null || excerpt !== row.default_excerpt) && (
+        <RowExcerpt row={row} text={excerpt} onEdit={onEdit} />
+      )}
+      {hasText && <Relatives parent={row.parent} links={row.links} />}
     </li>
   );
 }
@@ -94,10 +115,9 @@ function RowExcerpt({ row, text, onEdit }: RowExcerptProps) {
           onKeyDown={onKeyDown}
         />
       ) : (
-        <Excerpt text={text} />
+        <PostText text={text} isLazy />
       )}
-      <Relatives parent={row.parent} links={row.links} />
-      <p ref={ways} class="posting-about">
+      <p ref={ways} class="posting-about posting-editing">
         <Button kind="text" name={`${action}: ${row.title}`} onClick={() => setEditing(!isEditing)}>
           {action}
         </Button>

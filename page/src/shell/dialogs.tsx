@@ -45,10 +45,11 @@ interface QuestionProps {
   kind?: "main" | "others";
   onYes: () => Promise<unknown>;
   onClose: () => void;
+  children?: ComponentChildren;
 }
 
 /** Asks before something that cannot be undone. */
-export function Question({ title, means, action, kind = "main", onYes, onClose }: QuestionProps) {
+export function Question({ title, means, action, kind = "main", onYes, onClose, children }: QuestionProps) {
   const agree = async () => {
     await onYes();
     onClose();
@@ -60,6 +61,7 @@ export function Question({ title, means, action, kind = "main", onYes, onClose }
           {each}
         </p>
       ))}
+      {children}
       <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.cancel}</Button>
         <Button kind={kind} onClick={agree}>

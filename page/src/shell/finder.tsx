@@ -15,14 +15,16 @@ interface FinderProps {
   name: string;
   canChoose: (node: NodeDocument) => boolean;
   onChoose: (node: NodeDocument) => unknown;
+  /** How many of the most active thoughts are tried before anything is typed. */
+  candidates?: number;
   /** For a field that a button has opened: it has the focus, and Escape closes it. */
   onCancel?: () => void;
 }
 
-export function Finder({ name, canChoose, onChoose, onCancel }: FinderProps) {
+export function Finder({ name, canChoose, onChoose, candidates = MOST_ASKED, onCancel }: FinderProps) {
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
-  const found = useFinding(text, (words, signal) => findThoughts(words, MOST_ASKED, signal));
+  const found = useFinding(text, (words, signal) => findThoughts(words, words === "" ? candidates : MOST_ASKED, signal));
   const nodes = found?.filter(canChoose).slice(0, MOST);
   useLayoutEffect(() => {
     const opener = document.activeElement;

@@ -1,9 +1,11 @@
 // The sidebar. Closed, it is a column of icons; in a narrow window, a bar at the top.
 
+import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { phone } from "../api/companion.ts";
 import { spaceId } from "../api/space.ts";
-import { Resting } from "../api/use_answer.ts";
+import { Resting, useAnswer } from "../api/use_answer.ts";
+import { NewCount } from "../circles/new_count.tsx";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
 import { noteVisit } from "../say/recent.ts";
 import { canEdit } from "../spaces/current.ts";
@@ -95,7 +97,9 @@ export function Sidebar() {
       <nav class="sidebar-foot" aria-label={words.views}>
         <ScreenLink screen="graph" icon="graph" name={texts.shell.land} />
         {spaceId === null && (
-          <ScreenLink screen="circles" icon="circles" name={texts.circles.name} />
+          <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
+            {!isStarting && <NewInCircles />}
+          </ScreenLink>
         )}
         <ScreenLink screen="alive" icon="activity" name={words.activity} />
         <ScreenLink screen="time" icon="patterns" name={words.patterns} />
@@ -134,7 +138,19 @@ export function Tabs() {
   );
 }
 
-function ScreenLink({ screen, icon, name }: { screen: string; icon: IconName; name: string }) {
+function NewInCircles() {
+  const { value } = useAnswer("GET /v1/circles", {}, ({ type }) => type.startsWith("circle."));
+  return <NewCount circles={value?.items ?? []} />;
+}
+
+interface ScreenLinkProps {
+  screen: string;
+  icon: IconName;
+  name: string;
+  children?: ComponentChildren;
+}
+
+function ScreenLink({ screen, icon, name, children }: ScreenLinkProps) {
   return (
     <a
       class="sidebar-item"
@@ -144,6 +160,7 @@ function ScreenLink({ screen, icon, name }: { screen: string; icon: IconName; na
     >
       <Icon name={icon} />
       <span>{name}</span>
+      {children}
     </a>
   );
 }

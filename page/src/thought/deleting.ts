@@ -2,14 +2,17 @@
 
 import { ask } from "../api/client.ts";
 import { erasing } from "../erasing/erasing.ts";
+import { confirmIfPosted } from "../posting/asking.ts";
 import { go, leaveNote } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
 
-export async function deleteNote(key: string): Promise<void> {
-  await ask("POST /v1/tree/delete", { body: { keys: [key] } });
-  leaveNote(key);
-  await tellUndoable(texts.several.deleted(1), () => go("thought", key));
+export function deleteNote(key: string): Promise<void> {
+  return confirmIfPosted([key], async () => {
+    await ask("POST /v1/tree/delete", { body: { keys: [key] } });
+    leaveNote(key);
+    await tellUndoable(texts.several.deleted(1), () => go("thought", key));
+  });
 }
 
 export async function askToErase(key: string): Promise<void> {

@@ -3,7 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import { ask } from "../api/client.ts";
 import type { NodeDocument, ThoughtContent } from "../api/schema.ts";
-import type { PostRequest } from "../posting/asking.ts";
+import type { PostRequest, PostsByCircle } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import type { Space } from "../spaces/current.ts";
 import { isInSharedFolder, spaceOfNew } from "../spaces/new_notes.ts";
@@ -19,7 +19,13 @@ export interface Arranged {
 export type Arranging =
   | { what: "move"; items: readonly Arranged[]; afterwards?: () => void }
   | { what: "new" }
-  | { what: "delete"; items: readonly Arranged[]; files: number }
+  | {
+      what: "delete";
+      items: readonly Arranged[];
+      files: number;
+      posts: PostsByCircle;
+      run: () => Promise<void>;
+    }
   | { what: "place"; source: string }
   | ({ what: "post" } & PostRequest)
   | { what: "share"; path: string }

@@ -4,13 +4,15 @@ import { useLayoutEffect } from "preact/hooks";
 import { spaceId } from "../api/space.ts";
 import { PlaceFolder } from "../notes/place_folder.tsx";
 import { PostNotes } from "../posting/post_notes.tsx";
+import { words as posting } from "../posting/texts.ts";
+import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { readersOfNew } from "../spaces/new_notes.ts";
 import { MoveFiles, ShareFolder } from "../spaces/share.tsx";
 import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { FolderPicker } from "./folder_picker.tsx";
-import { deleteItems, makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
+import { makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
 import { close, NameForm } from "./name_form.tsx";
 import { canMove, sourceOf } from "./paths.ts";
 import { arrange, trash } from "./texts.ts";
@@ -79,20 +81,23 @@ function Move({ items, afterwards }: Extract<Arranging, { what: "move" }>) {
   );
 }
 
-function Delete({ items, files }: Extract<Arranging, { what: "delete" }>) {
+function Delete({ items, files, posts, run }: Extract<Arranging, { what: "delete" }>) {
   const [first] = items;
+  const { offer, withdraw } = useWithdrawal(posts);
   const title =
     first && items.length === 1
       ? trash.deleteOne(shownName(first))
       : trash.deleteSome(items.length);
   return (
     <Question
-      title={title}
-      means={[trash.willMove(files)]}
+      title={first ? title : posting.deleteNotes(files)}
+      means={first ? [trash.willMove(files)] : []}
       action={texts.several.delete}
-      onYes={() => deleteItems(items)}
+      onYes={() => withdraw().then(run)}
       onClose={close}
-    />
+    >
+      {offer}
+    </Question>
   );
 }
 

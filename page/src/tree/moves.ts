@@ -3,6 +3,7 @@
 import { ask } from "../api/client.ts";
 import type { MoveContent, MoveDocument, PlaceChoice } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
+import { findPosts } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import { tell } from "../shell/notice.tsx";
 import { leaveNote } from "../shell/route.ts";
@@ -37,17 +38,19 @@ export async function makeFolder(folder: string, name: string): Promise<void> {
   offerUndo(arrange.madeFolder(lastPart(path)), () => deleteFolder(path));
 }
 
-/** Deletes one file or an empty folder at once, and asks first if it is more. */
+/** Deletes one file or an empty folder at once, and asks first if it is more, or is posted. */
 export async function askToDelete(items: readonly Arranged[]): Promise<void> {
   const { files } = await ask("POST /v1/tree/delete", { body: { ...named(items), dry_run: true } });
-  if (files === 0 || (items.length === 1 && items[0]?.key !== null)) {
+  const { keys, paths } = named(items);
+  const posts = files === 0 ? [] : await findPosts(keys, paths);
+  if (files === 0 || (items.length === 1 && keys.length === 1 && posts.length === 0)) {
     await deleteItems(items);
   } else {
-    arranging.value = { what: "delete", items, files };
+    arranging.value = { what: "delete", items, files, posts, run: () => deleteItems(items) };
   }
 }
 
-export async function deleteItems(items: readonly Arranged[]): Promise<void> {
+async function deleteItems(items: readonly Arranged[]): Promise<void> {
   const open = opened.value;
   const openPath = open?.source ? `${open.source.name}/${open.source.item}` : "";
   const path = items[0]?.path ?? "";

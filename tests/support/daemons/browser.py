@@ -1,6 +1,7 @@
 """The page in Chromium, as a person uses it."""
 
 import os
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -103,7 +104,7 @@ def open_address(page: Page, address: str) -> None:
     wait_until_idle(page)
 
 
-def open_view(page: Page, name: str) -> None:
+def open_view(page: Page, name: str | re.Pattern[str]) -> None:
     """Follow a link of the sidebar, which a narrow window has to open first."""
     tab = page.locator(".tabs [aria-expanded=false]")
     expect(page.get_by_role("banner")).to_be_visible()

@@ -1,4 +1,4 @@
-// What a circle has for this person: topics without a note of theirs, and posts that match one.
+// What a circle has for this person: new posts, topics without a note of theirs, and matches.
 
 import type { ComponentChildren } from "preact";
 import { ask } from "../../api/client.ts";
@@ -10,6 +10,7 @@ import { nameOf } from "../../shell/reading.ts";
 import { addressTo } from "../../shell/route.ts";
 import { messageOf } from "../../texts/messages.ts";
 import { texts } from "../../texts/texts.ts";
+import { NewPosts } from "../reading/new_posts.tsx";
 import { changesTopics } from "../topics/changes.ts";
 import { Posts } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
@@ -46,6 +47,7 @@ export function ForYou({ circle }: { circle: CircleDocument }) {
   return (
     <>
       {problem}
+      <NewPosts circle={id} />
       <p class="topic-remark">{remark()}</p>
       <Section {...words.gaps} list={gaps} onMore={showMore}>
         {gaps.items.map((topic) => (

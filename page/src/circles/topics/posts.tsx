@@ -1,70 +1,92 @@
-// Posts with their excerpts. All of it is other people's plain text.
+// Posts with their authors and excerpts.
 
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { ask } from "../../api/client.ts";
 import { shownText } from "../../api/published_text.ts";
 import type { CirclePost } from "../../api/schema.ts";
 import { addressTo } from "../../shell/route.ts";
 import { addStyles } from "../../shell/styles.ts";
-import { texts } from "../../texts/texts.ts";
-import { shortened } from "./shortening.ts";
+import { ago, texts } from "../../texts/texts.ts";
+import { PostText } from "../reading/post_text.tsx";
 import { words } from "./texts.ts";
 import styles from "./topics.css" with { type: "text" };
 
 addStyles(styles);
 
-interface PostsProps {
-  posts: readonly CirclePost[];
-  /** The heading above them. A post with an excerpt does not repeat it. */
+interface PostOptions {
+  /** The heading above the posts. A post with an excerpt does not repeat it. */
   subject?: string;
   namesCircle?: boolean;
+  /** Whether a post says when it arrived, and that it is new. */
+  isDated?: boolean;
 }
 
+type PostProps = PostOptions & { post: CirclePost };
+
 /** They stand side by side where there is room. */
-export function Posts({ posts, subject = "", namesCircle = false }: PostsProps) {
+export function Posts({ posts, ...options }: PostOptions & { posts: readonly CirclePost[] }) {
   return (
     <ul class="posts">
-      {posts.map(({ id, circle, circle_name, alias, mine, title, excerpt }) => (
-        <li key={`${circle} ${id}`} class={mine ? "post is-own" : "post"}>
-          <p class="post-author">
-            <bdi>{mine ? texts.circles.you : shownText(alias)}</bdi>
-            {namesCircle && (
-              <a href={addressTo("circles", circle)} dir="auto">
-                {shownText(circle_name)}
-              </a>
-            )}
-          </p>
-          {(excerpt === "" || title.toLowerCase() !== subject.toLowerCase()) && (
-            <p class="post-title" dir="auto">
-              {shownText(title)}
-            </p>
-          )}
-          {excerpt === "" ? <p class="post-bare">{words.titleOnly}</p> : <Excerpt text={excerpt} />}
-        </li>
+      {posts.map((post) => (
+        <Post key={`${post.circle} ${post.id}`} post={post} {...options} />
       ))}
     </ul>
   );
 }
 
-export function Excerpt({ text }: { text: string }) {
-  const [isWhole, setWhole] = useState(false);
-  const start = shortened(text);
+function Post({ post, subject = "", ...options }: PostProps) {
+  const { id, circle, mine, title, excerpt, whole } = post;
+  const [isRead, setRead] = useState(false);
+  // It is marked only afterwards, or it would leave the list of new posts while it is read.
+  useEffect(() => (isRead ? () => markAsSeen(post) : undefined), [isRead]);
+  const loadWhole = () =>
+    ask("GET /v1/circles/{id}/posts/{post}", { path: { id: circle, post: id } });
+  const hasTitle = excerpt === "" || title.toLowerCase() !== subject.toLowerCase();
   return (
-    <>
-      {(isWhole ? text : start).split(/\n+/).map((line, at) => (
-        <p key={at} class="post-excerpt" dir="auto">
-          {shownText(line)}
+    <li class={mine ? "post is-own" : "post"}>
+      <Byline post={post} {...options} linksToPost={!hasTitle} />
+      {hasTitle && (
+        <p class="post-title" dir="auto">
+          <a href={addressTo("post", id)}>{shownText(title)}</a>
         </p>
-      ))}
-      {start !== text && (
-        <button
-          type="button"
-          class="button button-text"
-          aria-expanded={isWhole}
-          onClick={() => setWhole(!isWhole)}
-        >
-          {isWhole ? words.readLess : words.readMore}
-        </button>
       )}
-    </>
+      {excerpt === "" && !whole ? (
+        <p class="post-bare">{words.titleOnly}</p>
+      ) : (
+        <PostText
+          text={excerpt}
+          loadWhole={whole ? loadWhole : undefined}
+          onToggle={() => setRead(true)}
+        />
+      )}
+    </li>
   );
+}
+
+export function Byline({
+  post,
+  namesCircle,
+  isDated,
+  linksToPost,
+}: PostProps & { linksToPost?: boolean }) {
+  const author = <bdi>{post.mine ? texts.circles.you : shownText(post.alias)}</bdi>;
+  return (
+    <p class="post-author">
+      {linksToPost ? <a href={addressTo("post", post.id)}>{author}</a> : author}
+      {namesCircle && (
+        <a class="post-bare" href={addressTo("circles", post.circle)} dir="auto">
+          {shownText(post.circle_name)}
+        </a>
+      )}
+      {isDated && post.arrived && <span class="post-bare">{ago(post.arrived)}</span>}
+      {isDated && post.new && <small class="new-badge">{words.isNew}</small>}
+    </p>
+  );
+}
+
+export function markAsSeen(post: CirclePost): void {
+  if (post.new) {
+    const given = { path: { id: post.circle }, body: { ids: [post.id] } };
+    ask("POST /v1/circles/{id}/posts/seen", given).catch(() => undefined); // it stays new
+  }
 }

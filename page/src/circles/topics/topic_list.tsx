@@ -47,6 +47,11 @@ export function TopicList({ circle: { id } }: { circle: CircleDocument }) {
   );
 }
 
+/** The titles of a topic's posts that clearly differ from its label. */
+export function OtherTitles({ topic: { titles = [] } }: { topic: CircleTopicDocument }) {
+  return titles.length > 1 && <bdi class="topic-titles">{titles.slice(1).join(" · ")}</bdi>;
+}
+
 export function ListedTopic({ circle, topic }: { circle: string; topic: CircleTopicDocument }) {
   const { key, label, people, holders, posts, post_count } = topic;
   const count = Math.min(holders.length, SIDE_BY_SIDE);
@@ -56,6 +61,7 @@ export function ListedTopic({ circle, topic }: { circle: string; topic: CircleTo
         <h3 dir="auto">
           <a href={addressTo("circles", circle, key)}>{label}</a>
         </h3>
+        <OtherTitles topic={topic} />
         <small>{words.size(people, post_count)}</small>
         <OwnNotes circle={circle} topic={topic} />
       </div>

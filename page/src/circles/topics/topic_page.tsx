@@ -12,6 +12,7 @@ import { changesTopics } from "./changes.ts";
 import { OwnNotes } from "./own_notes.tsx";
 import { Posts } from "./posts.tsx";
 import { words } from "./texts.ts";
+import { OtherTitles } from "./topic_list.tsx";
 import { TopicVotes } from "./votes.tsx";
 
 const FIRST_SHOWN = 12;
@@ -35,6 +36,7 @@ export function TopicPage({ circle, of: key }: { circle: CircleDocument; of: str
             <h2 ref={heading} tabIndex={-1} dir="auto">
               {topic.label}
             </h2>
+            <OtherTitles topic={topic} />
             <small>{words.size(topic.people, topic.post_count)}</small>
             <OwnNotes circle={circle.id} topic={topic} />
           </div>

@@ -51,7 +51,7 @@ function nodeOf(part: Part, context: Context): Node | string {
     return part;
   }
   if ("formula" in part) {
-    return formulaOf(part.formula, context.embeds);
+    return formulaOf(part.formula, context.embeds.formulas);
   }
   if ("embed" in part) {
     return embedded(part.embed, context);
@@ -92,7 +92,7 @@ function htmlBlock(source: string, context: Context): Node {
   return withAttributes(element("div", "html-block", ...(content ?? [source])), AUTO);
 }
 
-function formulaOf(written: string, { formulas }: Embeds): Node {
+export function formulaOf(written: string, formulas: Embeds["formulas"]): Node {
   const source = withAttributes(element("code", "", written), { dir: "ltr" });
   try {
     const tex = written.replace(/^\$\$?|\$\$?$/g, "");

@@ -1,4 +1,4 @@
-// Turns a whole text into elements, for printing and for HTML files. It reads the text as the editor does.
+// Turns a whole text into elements, for printing, HTML files and posts. It reads the text as the editor does.
 //
 // What people wrote only ever becomes a text node, the address of a link to the web, or HTML of the allowlist.
 
@@ -16,6 +16,7 @@ import { calloutOf } from "../preview/callouts.ts";
 import { loadedParser } from "../preview/code_languages.ts";
 import { embedOf, styleOf } from "../preview/inline.ts";
 import { cellsOf, sidesOf } from "../preview/table.ts";
+import { writtenLink } from "../preview/targets.ts";
 import { listsSavedPosts } from "../saved_posts.ts";
 import { codeOf, diagramOf, sourceOf } from "../sources.ts";
 
@@ -32,7 +33,12 @@ export type Part =
 export interface Source {
   doc: Text;
   isDendron: boolean;
+  isPost?: boolean;
 }
+
+/** The inline syntax that has an effect in a post, besides links to posts. */
+const IN_POSTS =
+  /^(?:(?:Strong)?Emphasis|Strikethrough|Marked|InlineCode|Escape|Entity|Formula|HardBreak|Footnote(?:Name)?|(?:Quote|Header)Mark)$/;
 
 /** Returns the blocks of a text. A first heading that repeats `title` is left out, as in the editor. */
 export function partsOfText(text: string, title: string, isDendron = false): Part[] {
@@ -44,6 +50,17 @@ export function partsOfText(text: string, title: string, isDendron = false): Par
     first.from < 3 &&
     read(first, source).slice(1).trim() === title;
   return nodes.slice(Number(isTitle)).flatMap((node) => block(node, source));
+}
+
+/** Returns the blocks of a post. Its only links are `<a data-post="REFERENCE">`, and it embeds nothing. */
+export function partsOfPost(text: string): Part[] {
+  const source = { doc: Text.of(text.split(/\r\n?|\n/)), isDendron: false, isPost: true };
+  try {
+    const nodes = childrenOf(parser.parse(source.doc.toString()).topNode);
+    return nodes.flatMap((node) => block(node, source));
+  } catch {
+    return [tagged("pre", {}, [text])]; // it is nested too deeply for the stack
+  }
 }
 
 /** Returns the words of a heading as they are read. */
@@ -138,8 +155,10 @@ function block(node: SyntaxNode, source: Source): Part[] {
       const text = sourceOf(node, source.doc);
       return listsSavedPosts(text) ? [] : [tagged("div", { class: "source", dir: "ltr" }, [text])];
     }
+    case "LinkReference":
+      return source.isPost ? [tagged("p", side, [read(node, source)])] : [];
     default:
-      return []; // marks, and the definitions of links
+      return []; // marks
   }
 }
 
@@ -187,7 +206,7 @@ function code(node: SyntaxNode, source: Source): Part {
   }
   const text = codeOf(node, source.doc);
   const info = node.getChild("CodeInfo");
-  const tree = info && loadedParser(read(info, source))?.parse(text);
+  const tree = info && !source.isPost && loadedParser(read(info, source))?.parse(text);
   const parts: Part[] = tree ? [] : [text];
   if (tree) {
     const put = (piece: string, names: string) =>
@@ -261,6 +280,9 @@ function inline(node: SyntaxNode, { from, to }: Span, source: Source): Part[] {
 function span(node: SyntaxNode, source: Source): Part[] {
   const { name } = node;
   const written = read(node, source);
+  if (source.isPost && !IN_POSTS.test(name)) {
+    return inertSpan(node, source);
+  }
   const embed = embedOf(node, source.doc);
   if (embed !== null) {
     return [{ embed }];
@@ -296,6 +318,17 @@ function span(node: SyntaxNode, source: Source): Part[] {
         ),
       ]
     : [tagged("a", { href: target ?? "", rel: "noreferrer" }, said)];
+}
+
+/** Returns a link of a post as its words, unless it leads to a post. Other syntax stays as it is written. */
+function inertSpan(node: SyntaxNode, source: Source): Part[] {
+  const link = writtenLink(node, source.doc);
+  if (link === null) {
+    return inline(node, node, source);
+  }
+  const said = inline(node, link.read, source);
+  const reference = node.name === "Link" && /^post:([\da-f]+)$/.exec(link.address)?.[1];
+  return reference ? [tagged("a", { "data-post": reference }, said)] : said;
 }
 
 /** Returns parts without the blanks and line breaks at their ends. */
