@@ -172,6 +172,8 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "mine": ("", "maybe"),
     "hidden": ("", "maybe"),
     "posted": ("", "maybe"),
+    "author": ("", "ab", "g" * 64),
+    "matches_first": ("", "maybe"),
     "gaps": ("", "maybe"),
     "min_score": ("", "-1", "2", "nan", "much"),
     "decay": ("", "-1", "2", "nan", "much"),
@@ -702,7 +704,7 @@ EXAMPLES: Final = {
     "POST /v1/circles/{id}/posts/seen": Example(
         CIRCLE,
         document={"ids": ["0" * 64]},
-        broken={"ids": (1, None, ["a"]), "up_to": (-1, "a", 1)},
+        broken={"ids": (1, None, "a"), "up_to": (-1, "a")},
     ),
     "GET /v1/circles/{id}/matches": Example(CIRCLE, refusal=404),
     "GET /v1/circles/{id}/topics": Example(CIRCLE, refusal=404),
