@@ -310,10 +310,7 @@ def test_the_posts_of_a_folder_or_a_map_are_found(circle):
     api = circle.members[0].api
     api.put_node("rivers", "Rivers")
     api.put_node("rhine", "The Rhine", type="topic")
-    assert (
-        api.batch([{"op": "put_edge", "source": "rivers", "target": "rhine"}]).status
-        == 200
-    )
+    assert api.put_edge("rivers", "rhine").status == 201
     post(circle, preview(circle, folder="Vault/OS", keys=["rhine"]).values())
 
     def found(**notes):

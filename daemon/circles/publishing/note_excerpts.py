@@ -36,6 +36,7 @@ _LABELLED: Final = re.compile(
     re.IGNORECASE,
 )
 """A line that serves as a property at the beginning of a note."""
+_LINK_ITEM: Final = re.compile(rf"\s*+[-*+] {VISIBLE_LINK.pattern}")
 _DOTTED_NAME: Final = re.compile(r"[\w-]++(?:\.[\w-]++)++(?:#.*)?")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
 _WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
@@ -85,7 +86,9 @@ def excerpt_of(
         if size + length > (2 if is_short else 1) * most_bytes:
             if is_short and (start := _shortened(block.text, most_bytes - size)):
                 taken.append(_with_text(block, start))
-            taken = [*_without_lead_in(taken), VisibleBlock(OMISSION)]
+            taken = [*_without_lead_in(taken)]
+            if taken and not taken[-1].text.endswith(f"\n{OMISSION}"):
+                taken.append(VisibleBlock(OMISSION))
             break
         taken.append(block)
         size += length
@@ -165,18 +168,20 @@ def _words(link: re.Match[str], is_private: _IsPrivate) -> str:
 
 def _excerpt_blocks(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
     """Yield the blocks after leading labels, with omissions for code and tables."""
-    has_begun = False
+    has_begun = is_below_label = False
     for block in blocks:
         if block.kind != "text":
             markers = line_markers(block.text)
             text = (markers if markers.strip() else "") + OMISSION
             yield VisibleBlock(text * (block.kind != "rule"), "text", block.separator)
-        elif has_begun:
+        elif has_begun or block.level:
+            is_below_label = False
             yield block
-        else:
+        elif not (is_below_label and _LINK_ITEM.fullmatch(block.text)):
+            is_below_label = block.text.endswith(":")
             lines = dropwhile(_LABELLED.match, block.text.split("\n"))
             rest = _with_text(block, "\n".join(lines))
-            has_begun = has_content(rest) and not block.level
+            has_begun = has_content(rest)
             yield rest
 
 

@@ -47,7 +47,7 @@ def inert_quote(text: str) -> str:
     parse_blocks(text, take, has_indented_code=True, with_prose=True)
     parts, at = list[str](), 0
     for block in blocks:
-        start, end = block.map or ()
+        start, end = block.map or (at, at)
         parts += _prose("\n".join(lines[at:start])), _fenced(block)
         at = end
     parts.append(_prose("\n".join(lines[at:])))

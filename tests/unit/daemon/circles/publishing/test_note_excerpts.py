@@ -119,3 +119,10 @@ def test_titles_without_a_subject():
     titles = "Chapter 2", "Week 3 notes", "2026-01-05", "Untitled 1", "ch04", "Summary"
     assert all(map(says_nothing, titles))
     assert not any(map(says_nothing, ("Chapter 2: Paging", "TCP", "C++", "C", "死锁")))
+
+
+def test_leading_tags_are_skipped_with_their_list():
+    """Without its label, the list would read as the note's first statement."""
+    assert (
+        excerpt("Tags:\n- [[Math]]\n---\n## Type: odd\n- [[A]]") == "## Type: odd\n- A"
+    )
