@@ -157,7 +157,9 @@ def test_a_vote_is_seen_by_all(browser: Browser, circle: Circle) -> None:
         topics = page.get_by_role("region", name="All topics")
         topics.get_by_role("heading", name="Swim in the").get_by_role("link").click()
         texts = page.locator(".topic-page")
-        expect(texts.get_by_text("We swim in the pond again")).to_be_visible()
+        expect(
+            texts.get_by_role("link", name="We swim in the pond again")
+        ).to_be_visible()
         expect(texts).to_contain_text("3 agree.")
 
         texts.get_by_role("button", name="I disagree").click()

@@ -132,7 +132,7 @@ function Circle({ circle, part: named, view }: { circle: CircleDocument; part: s
 }
 
 function tabsOf(circle: CircleDocument, open?: string): string[] {
-  const isVoting = circle.question || circle.has_votes || circle.has_guests || open === "round" || open === "report";
+  const isVoting = circle.question || (circle.has_votes ?? true) || circle.has_guests || open === "round" || open === "report";
   return (circle.question ? TABS.withQuestion : TABS.without)
     .filter((each) => (each !== "round" && each !== "for-you") || circle.state === "active")
     .filter((each) => (each !== "round" && each !== "report") || isVoting)

@@ -51,7 +51,7 @@ export function consensusTree(
   const topics = map.topics.map(
     (topic): Listed => ({
       key: treeKey(topic.key),
-      label: topic.titles?.join(" · ") || topic.label,
+      label: (voted === null && topic.titles?.join(" · ")) || topic.label,
       parent: topic.parent === null ? (groupOf(topic.key) ?? ROOT) : treeKey(topic.parent),
       light: (0.8 * topic.people) / most,
       detail: holdersOf(topic),

@@ -3,8 +3,11 @@
 import { type Answer, ask } from "../api/client.ts";
 import type { NotePreviewContent } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
+import { isOfOlderDaemon } from "../circles/older_daemon.ts";
 import { arranging } from "../tree/arranging.ts";
 import type { Extent } from "./choices.ts";
+
+const MOST_KEYS = 3000; // of one request
 
 export interface PostRequest {
   notes: NotePreviewContent;
@@ -22,8 +25,13 @@ export type PostsByCircle = Answer<"POST /v1/note-posts/find">["items"];
 
 /** Returns the posts of some notes, and of the notes in some folders. A shared space has none. */
 export async function findPosts(keys: string[], folders: string[] = []): Promise<PostsByCircle> {
-  const body = { keys, folders };
-  return spaceId === null ? (await ask("POST /v1/note-posts/find", { body })).items : [];
+  const circles = spaceId === null ? (await ask("GET /v1/circles", {})).items : [];
+  if (circles.length === 0 || circles.some(isOfOlderDaemon)) {
+    return [];
+  }
+  const body = { keys: keys.slice(0, MOST_KEYS), folders };
+  const { items } = await ask("POST /v1/note-posts/find", { body });
+  return keys.length > MOST_KEYS ? [...items, ...(await findPosts(keys.slice(MOST_KEYS)))] : items;
 }
 
 /** Runs the deletion of some notes, but asks first if any of them is posted. */

@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
+import { isOfOlderDaemon, requestFor } from "../circles/older_daemon.ts";
 import { Readers } from "../circles/tell.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
@@ -107,7 +108,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   };
   const { value, problem, refresh } = useAnswer("POST /v1/circles/{id}/note-posts/preview", {
     path,
-    body,
+    body: requestFor(circle, body),
   });
   const last = useLast(value && { preview: value, headings });
   const preview = last?.headings === headings ? last.preview : null;
@@ -126,10 +127,13 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       items: ticked.map((row) => itemOf(row, choices, extent)),
       with_excerpts: hasExcerpts,
       with_whole_notes: extent === "whole",
-      folders,
+      ...(!isOfOlderDaemon(circle) && { folders }),
       declined: declined.map(({ key }) => key),
     };
-    const done = await ask("POST /v1/circles/{id}/note-posts", { path, body: sent });
+    const done = await ask("POST /v1/circles/{id}/note-posts", {
+      path,
+      body: requestFor(circle, sent),
+    });
     onClose();
     tell(onlyDeclines ? words.declined : words.sent(done.added, done.updated, circle.name), {
       name: texts.circles.whatLeft,
@@ -145,7 +149,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       {!isUpdate && (
         <div class="posting-options">
           <div role="radiogroup" aria-label={words.extent}>
-            {EXTENTS.map((each) => (
+            {EXTENTS.filter((each) => each !== "whole" || !isOfOlderDaemon(circle)).map((each) => (
               <Option
                 key={each}
                 group="extent"

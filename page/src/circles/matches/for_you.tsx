@@ -47,7 +47,7 @@ export function ForYou({ circle }: { circle: CircleDocument }) {
   return (
     <>
       {problem}
-      <NewPosts circle={id} />
+      {Boolean(circle.new_posts) && <NewPosts circle={id} />}
       <p class="topic-remark">{remark()}</p>
       <Section {...words.gaps} list={gaps} onMore={showMore}>
         {gaps.items.map((topic) => (

@@ -11,6 +11,7 @@ import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { addressTo, goInstead } from "../../shell/route.ts";
 import { texts } from "../../texts/texts.ts";
 import { changesCircles } from "../changes.ts";
+import { isOfOlderDaemon } from "../older_daemon.ts";
 import { canModerate } from "../question.tsx";
 import { Posts } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
@@ -27,6 +28,9 @@ interface AllPostsProps {
 }
 
 export function AllPosts({ circle, view: named }: AllPostsProps) {
+  if (isOfOlderDaemon(circle)) {
+    return <Everything circle={circle} />;
+  }
   const view = named ?? (circle.question || circle.has_guests ? VOTES : TEXTS);
   return view === VOTES ? (
     <>

@@ -10,6 +10,7 @@ import styles from "./reading.css" with { type: "text" };
 addStyles(styles);
 
 const PLACEHOLDER_LENGTH = 300;
+const LAST_MARGIN = 8; // pixels below the last block, which may be cut off
 
 export const PostMarkdown = onDemand(
   async () => (await import("./post_markdown.tsx")).PostMarkdown,
@@ -35,7 +36,14 @@ export function PostText({ text, isLazy = false, loadWhole, onToggle }: PostText
   const [expanded, setExpanded] = useState<Partial<WholeNote> | null>(null);
   useLayoutEffect(() => {
     const outer = frame.current as HTMLElement;
-    const observer = new ResizeObserver(() => setCut(outer.scrollHeight > outer.clientHeight + 8));
+    // Reading `scrollHeight` here would lay out a long list once for each of its texts.
+    const heights = { frame: 0, text: 0 };
+    const observer = new ResizeObserver((entries) => {
+      for (const { target, contentRect } of entries) {
+        heights[target === outer ? "frame" : "text"] = contentRect.height;
+      }
+      setCut(heights.text > heights.frame + LAST_MARGIN);
+    });
     observer.observe(outer);
     observer.observe(outer.firstElementChild as Element);
     return () => observer.disconnect();

@@ -47,6 +47,11 @@ export function TopicList({ circle: { id } }: { circle: CircleDocument }) {
   );
 }
 
+/** Under several titles, each post says which one is its own. */
+export function subjectOf({ label, titles = [] }: CircleTopicDocument): string {
+  return titles.length > 1 ? "" : label;
+}
+
 /** The titles of a topic's posts that clearly differ from its label. */
 export function OtherTitles({ topic: { titles = [] } }: { topic: CircleTopicDocument }) {
   return titles.length > 1 && <bdi class="topic-titles">{titles.slice(1).join(" · ")}</bdi>;
@@ -65,7 +70,7 @@ export function ListedTopic({ circle, topic }: { circle: string; topic: CircleTo
         <small>{words.size(people, post_count)}</small>
         <OwnNotes circle={circle} topic={topic} />
       </div>
-      <Posts posts={posts.filter(({ mine }) => !mine).slice(0, count)} subject={label} />
+      <Posts posts={posts.filter(({ mine }) => !mine).slice(0, count)} subject={subjectOf(topic)} />
     </article>
   );
 }

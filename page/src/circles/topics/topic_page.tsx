@@ -12,7 +12,7 @@ import { changesTopics } from "./changes.ts";
 import { OwnNotes } from "./own_notes.tsx";
 import { Posts } from "./posts.tsx";
 import { words } from "./texts.ts";
-import { OtherTitles } from "./topic_list.tsx";
+import { OtherTitles, subjectOf } from "./topic_list.tsx";
 import { TopicVotes } from "./votes.tsx";
 
 const FIRST_SHOWN = 12;
@@ -48,13 +48,14 @@ export function TopicPage({ circle, of: key }: { circle: CircleDocument; of: str
   );
 }
 
-export function TopicPosts({ topic: { label, posts } }: { topic: CircleTopicDocument }) {
+export function TopicPosts({ topic }: { topic: CircleTopicDocument }) {
+  const { posts } = topic;
   const [isWhole, setWhole] = useState(false);
   const ordered = [...posts].sort((one, other) => Number(one.mine) - Number(other.mine));
   const shown = isWhole ? ordered : ordered.slice(0, FIRST_SHOWN);
   return (
     <>
-      <Posts posts={shown} subject={label} />
+      <Posts posts={shown} subject={subjectOf(topic)} />
       {shown.length < posts.length && (
         <Button onClick={() => setWhole(true)}>
           {texts.circles.moreTexts(posts.length - shown.length)}
