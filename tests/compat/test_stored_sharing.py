@@ -203,9 +203,14 @@ def test_posts_keep_their_excerpts_and_links(kept, source, ending):
 
 
 def test_the_vectors_of_passages_are_searched(kept, ending):
-    """Nothing is queued for embedding, so it is the release's vectors that answer."""
-    desk = kept.serve(ending, "desk", **WITH_MODEL)
+    """The migration queues nothing, and passages are found right after the start.
+
+    Only the model queues the notes, to replace the release's vectors by its own kind.
+    """
+    desk = kept.serve(ending, "desk")
     assert desk.api.get("/v1/status")["embeddings"]["queued"] == 0
+    desk.stop()
+    desk = TODAY.serve(ending, desk.home, **WITH_MODEL)
 
     hit, *_ = desk.api.get("/v1/search", q="zebra", mode="vector")["items"]
 
