@@ -12,6 +12,7 @@ from crdt.ids import NodeKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 from daemon.circles.boxes import exchange
 from daemon.circles.records.excerpts import ExcerptDraft
+from daemon.sync.store_and_forward import box_client
 from relay.database.stored_space import QuotaError
 from tests.support.circles.box_relay import RELAY, BoxesInMemory, BoxRelay
 from tests.support.circles.people import Circle
@@ -258,8 +259,9 @@ async def test_a_whole_note_leaves_the_mailbox(relay, members, how):
         assert (boxed(relay), await each.records.whole_notes([said.id])) == (0, {})
 
 
-async def test_whole_notes_are_fetched_last_and_once(relay, members):
+async def test_whole_notes_are_fetched_last_and_once(relay, members, monkeypatch):
     """A new member has all titles and excerpts before the first whole note."""
+    monkeypatch.setattr(box_client, "ITEMS_AT_ONCE", 4)  # names come in random order
     ada, ben, _ = members
     for number in range(30):
         await post_whole(ada, f"{number}")
