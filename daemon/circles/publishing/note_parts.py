@@ -79,7 +79,7 @@ def whole_note(note: PostableNote) -> PostablePart:
     blocks, title = visible_blocks(text), unicodedata.normalize("NFC", note.title)
     # A label that comes from a heading has the heading's comments and links.
     label = next(iter(visible_blocks(f"# {title}")), VisibleBlock(""))
-    if _HIDING_SIGN.search(title):
+    if (note.body or note.path) and _HIDING_SIGN.search(title):
         title = _title_of(label)
     if blocks and blocks[0].level and _title_of(blocks[0]) == _title_of(label):
         label, blocks = blocks[0], blocks[1:]

@@ -41,7 +41,7 @@ EMBED_TIMEOUT_SECONDS: Final = 60.0
 CONSENT: Final = (
     "Every member of the circle can read this text and keep it, also members who come"
     " later. It is sent with its vector, which also reveals what was said. It goes out"
-    " under your pseudonym in this circle, with the week in which it was published."
+    " under your pseudonym in this circle, and members see roughly when you sent it."
 )
 """The notice that the user sees before publishing a note."""
 ENCRYPTED: Final = "It is encrypted for the circle."

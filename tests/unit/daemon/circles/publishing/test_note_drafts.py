@@ -122,3 +122,17 @@ def test_only_its_author_finds_the_note_of_a_heading():
     assert note_of_heading(secret, note) is None
     assert note_of_heading(b"t" * 32, first) is None
     assert sum(a == b for a, b in zip(first, second, strict=True)) <= 1
+
+
+@pytest.mark.parametrize(
+    ("title", "body"),
+    [
+        ("Save the #mill", ""),
+        ("List<T>", "Text"),
+        ("std::vector", "Text"),
+        ("a[i]", "Text"),
+    ],
+)
+def test_a_title_that_hides_nothing_stays(title, body):
+    """Another title would cost its post the votes."""
+    assert whole_note(PostableNote("a", title, body)).title == title
