@@ -4,19 +4,15 @@
 """
 
 import os
-from contextlib import ExitStack
 from dataclasses import replace
-from functools import cache
 from pathlib import Path
 
 import pytest
 
-from tests.compat.programs import TODAY
 from tests.support.household.household import play
 from tests.support.household.laws import BrokenLawError
 from tests.support.household.steps import WEIGHTS
 from tests.support.household.stories import new_story, parse, shrunk
-from tests.support.replicas.replicas import scratch_folder
 
 STEPS = int(os.environ.get("STEPS") or 12)
 SHRINKS = os.environ.get("SHRINK") == "1"
@@ -24,17 +20,10 @@ FAILED_ONCE = Path(__file__).parents[1] / "support" / "household" / "failed_once
 STORIES = [*map(Path, os.environ.get("STORY", "").split())]
 
 
-@pytest.fixture(scope="module")
-def relay():
-    """Give what returns the invitation of a relay, which starts on first use."""
-    with scratch_folder() as folder, ExitStack() as ending:
-        yield cache(lambda: TODAY.relay(ending, folder / "relay").invitation)
-
-
-def check(story, relay):
+def check(story):
     """Fail with the story that breaks a law; with `SHRINK`, with its few steps."""
     try:
-        play(story, relay)
+        play(story)
     except BrokenLawError as error:
         broken = [error]
     else:
@@ -42,7 +31,7 @@ def check(story, relay):
 
     def fails(part):
         try:
-            play(part, relay)
+            play(part)
         except BrokenLawError as error:
             broken.extend([error] * (error.law == broken[0].law))
             return error.law == broken[0].law
@@ -55,15 +44,15 @@ def check(story, relay):
 
 @pytest.mark.timeout(7200 if SHRINKS else 900)
 @pytest.mark.parametrize("seed", range(6))
-def test_a_seeded_story_breaks_no_law(seed, relay):
+def test_a_seeded_story_breaks_no_law(seed):
     """The laws are those of `tests.support.household.laws`."""
-    check(new_story(seed, STEPS, WEIGHTS), relay)
+    check(new_story(seed, STEPS, WEIGHTS))
 
 
 @pytest.mark.timeout(7200 if SHRINKS else 900)
 @pytest.mark.parametrize(
     "path", STORIES or sorted(FAILED_ONCE.iterdir()), ids=lambda path: path.stem
 )
-def test_a_story_that_once_failed_breaks_no_law(path, relay):
+def test_a_story_that_once_failed_breaks_no_law(path):
     """They are kept as steps, because a new kind of step changes every seed."""
-    check(parse(path.read_text()), relay)
+    check(parse(path.read_text()))

@@ -365,13 +365,17 @@ def _kill_time(dice):
     return dice.random() ** 3 if dice and dice.random() < 0.3 else None
 
 
-def play(story, relay=None, release=LAST_RELEASE):
-    """Raise `BrokenLawError` if a story breaks a law. `relay` returns an invitation."""
+def play(story, release=LAST_RELEASE):
+    """Raise `BrokenLawError` if a story breaks a law."""
     with scratch_folder() as folder, ExitStack() as stack:
         house = Household(folder, story.setting, release)
         stack.enter_context(ending(house.computers))
         (folder / "stick").mkdir()
-        routes = {"folder": lambda: folder / "stick", "relay": relay}
+        routes = {
+            "folder": lambda: folder / "stick",
+            # Not shared between stories: it limits the codes that one address tries.
+            "relay": lambda: TODAY.relay(stack, folder / "relay").invitation,
+        }
         house.begin(routes.get(story.setting.get("route"), lambda: None)())
         for done, each in enumerate(story.steps):
             try:
