@@ -160,6 +160,9 @@ class Computer:
             self.run("sync", *space, check=False)
         elif code in ("attention.removed", "attention.expelled"):
             self.run("space", "follow", entry["space"], check=False)
+        elif code == "sync.paused_here" and self.is_old:
+            # Right after a start, 0.8.0 resumes no space that is still opening.
+            self.run("sync", "--resume", *space, check=False)
         elif code == "folder.paused_since_restore":
             self.run("folder", "resume", entry["subject"], *space, check=False)
         elif code == "notes_folder.erased":
