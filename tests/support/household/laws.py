@@ -324,6 +324,10 @@ class Model:
         if was_shared and not is_shared:
             return dict.fromkeys(lines, REMOVED)
         if is_shared and not was_shared:
+            # Since an unsharing, the partner may have a personal note of that name.
+            theirs = self.views[PARTNER[edit.person]].notes()[edit.note]
+            if not all(self._is_linked(folder_of(each)) for each in theirs):
+                self.doubled.add(edit.note)
             return dict.fromkeys(edit.kept, PRESENT) | changes
         return changes if is_shared else {}
 
