@@ -322,6 +322,10 @@ class Model:
             return dict.fromkeys(lines if edit.leaves_folder else changes, OPEN)
         was_shared, is_shared = (e and self._is_linked(e) for e in edit.folders)
         if was_shared and not is_shared:
+            # Edits just before a move may leave with the file, before they are read.
+            for each in self.edits[: self.edits.index(edit)] if edit.folders[1] else ():
+                if (each.computer, each.note) == (edit.computer, edit.note):
+                    lines += each.removed
             return dict.fromkeys(lines, REMOVED)
         if is_shared and not was_shared:
             # Since an unsharing, the partner may have a personal note of that name.
