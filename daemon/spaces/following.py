@@ -7,11 +7,13 @@ docs/protocol/memberships.md.
 
 import hashlib
 import secrets
+from contextlib import suppress
 from typing import Final
 
 import msgspec
 from msgspec.structs import replace
 
+from crdt.errors import InvalidError
 from crdt.ids import DeviceId, parse_id
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES, new_paired_identity
@@ -35,6 +37,7 @@ from daemon.spaces.open_space import (
 )
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import DeviceRecord, with_key
+from transport.addresses import parse_address
 
 _MAX_ACCESS_BYTES: Final = 256 * 1024
 """Other members decide how large a roster is, and must not fill the personal space."""
@@ -88,16 +91,26 @@ async def take_welcome(person: PersonSpaces, space: RunningSpace) -> None:
     if sealed := max(
         (each.welcomes.get(own.device, b"") for each in joined), default=b""
     ):
-        statements = unseal_access(sealed, view.keys.space, own.hpke_seed).statements
+        access = unseal_access(sealed, view.keys.space, own.hpke_seed)
         now_ms = space.wall_ms()
         change = await space.owner.run(
-            lambda e: e.receive_statements(statements, now_ms)
+            lambda e: e.receive_statements(access.statements, now_ms)
         )
         if change.statements:
             space.mesh.roster_changed(change)
+        _learn_addresses(space, access)
     member = view.member(own.device)
     if joined and member and member.is_removed and not member.renamings:
         person.state.of(space.space).choice = "follow"  # only its addition is void
+
+
+def _learn_addresses(space: RunningSpace, access: SpaceAccess) -> None:
+    """Add the addresses in a welcome: a backup may have none, or outdated ones."""
+    addresses = space.mesh.device_addresses
+    for device, text in access.addresses:
+        if device in space.mesh.view.other_devices:
+            with suppress(InvalidError):
+                addresses.learn(DeviceId(device), [parse_address(text)])
 
 
 def expelled_devices(

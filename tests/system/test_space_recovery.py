@@ -9,6 +9,7 @@ import pytest
 from crdt.errors import WrongKeyError
 from crdt.replica.backup import verify_seal
 from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.settings import write_addresses
 from crdt.store.space_state import read_local_spaces, read_sponsor
 from daemon.core.home.backup_archive import open_archive
 from daemon.core.home.setup import open_key
@@ -16,7 +17,7 @@ from fractality_client import open_graph
 from fractality_client.spaces import folder_of_space
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import wait_until
-from tests.support.daemons.device_groups import start
+from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.households import (
     codes,
     household,
@@ -244,3 +245,27 @@ def test_a_backup_of_a_revoked_device_comes_back_through_another(house, role):
     wait_node(new, space, "later")
     wait_calm(ada, desk, new)
     assert role_in(new, space) == role
+
+
+def test_a_backup_without_addresses_gets_them_from_another_device(house):
+    """A backup lacks the addresses that were second-hand, or not stored yet."""
+    ada, lost = house.first("ada"), house.first("bob")
+    desk, space = house.further(lost, "desk"), new_space(ada)
+    join_space(ada, space, lost, "Bob")
+    wait_role(desk, space, "writer")
+    wait_calm(ada, lost, desk)
+    run(lost, "backup", backup := house.folder / "all.backup")
+    lost.kill()
+    new = house.regained("new", "bob", "restore", backup)
+    new.stop()
+    path, key = folder_of_space(new.home, space), open_key(new.home, None).key
+    with closing(connect(path / DATABASE_NAME, key)) as store:
+        write_addresses(store, {})
+    start(new)
+    in_space(ada, space).put_node("later")
+
+    for flags in ((), ("--space", space)):
+        run(new, "sync", "--resume", *flags)
+    run(new, "peers", "--add", f"127.0.0.1:{peer_port(desk)}")
+
+    wait_node(new, space, "later")
