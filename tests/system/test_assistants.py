@@ -86,6 +86,7 @@ async def test_an_assistant_reads_and_writes(daemon: Daemon, api: Api) -> None:
         "links",
         "recent_thoughts",
         "list_folder",
+        "read_daily_note",
     }
 
 
