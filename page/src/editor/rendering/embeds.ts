@@ -43,6 +43,7 @@ export class Embeds {
   readonly diagrams = new Map<string, HTMLImageElement | null>();
   /** By the key of the note and the target. Null if there is nothing to show. */
   readonly #found = new Map<string, EmbeddedPicture | EmbeddedNote | null>();
+  readonly #outdated = new Set<string>();
   readonly #contents = new Map<string, Blob>();
   #bytes = 0;
 
@@ -58,12 +59,20 @@ export class Embeds {
     return this.#contents.get(address) ?? new Blob();
   }
 
-  /** Keeps only the pictures: the rest can change. */
-  forgetTexts(): void {
+  /** Lets the next `load` fetch all but the pictures again. Until then the former texts are printed. */
+  expireTexts(): void {
     for (const [name, found] of this.#found) {
       if (found === null || "texts" in found) {
-        this.#found.delete(name);
+        this.#outdated.add(name);
       }
+    }
+  }
+
+  /** Keeps only the pictures: the rest can change. */
+  forgetTexts(): void {
+    this.expireTexts();
+    for (const name of this.#outdated) {
+      this.#found.delete(name);
     }
   }
 
@@ -92,7 +101,7 @@ export class Embeds {
     await Promise.all(drawing);
     for (const target of targets) {
       const name = `${from}\n${target}`;
-      if (!this.#found.has(name) && this.#bytes < mostBytes) {
+      if (this.#bytes < mostBytes && (this.#outdated.delete(name) || !this.#found.has(name))) {
         this.#found.set(name, await this.#fetch(from, target).catch(whenMissing));
       }
       const found = this.#found.get(name);

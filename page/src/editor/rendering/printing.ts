@@ -7,7 +7,7 @@ import type { EditorView } from "@codemirror/view";
 import { abilities } from "../../api/abilities.ts";
 import { Problem } from "../../api/client.ts";
 import type { DaemonEvent } from "../../api/event_stream.ts";
-import { afterEvents } from "../../api/events.ts";
+import { afterEvents, atEvents } from "../../api/events.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { changesEdges, erases } from "../../api/use_answer.ts";
 import { viewerFor } from "../../thought/file.ts";
@@ -117,10 +117,12 @@ function loadAhead(
   );
   const concerns = (event: DaemonEvent) => changesEdges(key)(event) || erases(event);
   const stop = afterEvents(concerns, () => {
-    embeds.forgetTexts();
+    embeds.expireTexts();
     queue();
   });
+  const stopErasing = atEvents((event) => erases(event) && embeds.forgetTexts());
   signal.addEventListener("abort", stop);
+  signal.addEventListener("abort", stopErasing);
 }
 
 /** Without the daemon, the text is printed all the same. */
