@@ -23,9 +23,9 @@ LEAST_PEOPLE: Final = 2
 GROUPED_FROM: Final = 0.45
 """The least similarity of any two topics in a group."""
 MIN_HUB_LINKS: Final = 4
-"""With so many topics a hub is linked, each time by `LEAST_PEOPLE`."""
+"""The minimum number of topics that `LEAST_PEOPLE` link with a hub."""
 HUB_RATIO: Final = 2
-"""A hub has so many times the backlinks of a topic below it."""
+"""The minimum ratio of a hub's backlinks to the backlinks of a topic below it."""
 
 PlaceReason: TypeAlias = Literal["parent", "link"]
 _Pair: TypeAlias = tuple[bytes, bytes]

@@ -257,7 +257,7 @@ class RelayVisitor:
         ]
 
     async def _leave_ways_on(self) -> None:
-        """Leave in the boxes of former epochs what leads on, and no texts of posts."""
+        """Put statements about later epochs into former mailboxes; remove texts."""
         for epoch, hashes in ways_on(self._records.membership).items():
             if (epoch, hashes) in self._left:
                 continue

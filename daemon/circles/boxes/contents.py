@@ -49,7 +49,7 @@ class BoxContents:
         return found
 
     async def whole_notes_among(self, names: Collection[bytes]) -> set[bytes]:
-        """Return the names that are tagged as those of whole notes."""
+        """Return the item names that carry the tag of a whole note."""
         if not names:
             return set()
         return await asyncio.to_thread(lambda: {*filter(self._keys.is_deferred, names)})

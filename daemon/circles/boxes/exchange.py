@@ -64,7 +64,7 @@ async def bring_in_step(
 
 
 async def remove_texts(client: BoxClient, view: BoxView, contents: BoxContents) -> None:
-    """Read what is new in a box, then remove all texts; list it before."""
+    """Read a listed mailbox's new items, then remove its excerpts and whole notes."""
     if all(map(is_lasting, view.names)):
         return
     before = _texts_among(await contents.places())
@@ -98,7 +98,7 @@ async def read_new(
 async def _read(
     client: BoxClient, contents: BoxContents, names: set[bytes]
 ) -> set[bytes]:
-    """Fetch and store items; return the names of those that can never stand again."""
+    """Fetch and store items; return the names of superseded or withdrawn items."""
     gone: set[bytes] = set()
     async for items in client.fetch(names):
         gone |= await contents.keep(items)

@@ -42,7 +42,7 @@ class ReadTexts:
 
     @property
     def names(self) -> Collection[bytes]:
-        """Those that were refused, and those that were read since `take_changed`."""
+        """The names of refused texts, and of texts read since `take_changed`."""
         return self._read.keys()
 
     def note(self, name: bytes, kind: ItemKind, text: TextRecord) -> bool:

@@ -26,7 +26,7 @@ class IndexedPost(MappedPost, frozen=True, kw_only=True):
     excerpt: str = ""
     excerpt_id: bytes = b""
     compared: str = ""
-    """What is embedded of it; empty without prose."""
+    """The text that is embedded for matches; empty without prose."""
     is_named: bool = True
 
 
