@@ -1,5 +1,7 @@
 """Devices agree on a merge, also if their histories of a text differ."""
 
+import pytest
+
 from crdt.ids import NodeKey
 from crdt.merging.version_history import TextHistory
 from crdt.yjs.document import BodyDocument
@@ -36,3 +38,27 @@ def test_a_merge_is_accepted_that_does_not_name_a_split_device():
     ).outcome()
 
     assert outcome.merged.text == merged
+
+
+@pytest.mark.parametrize(
+    ("one", "two", "is_conflict"),
+    [
+        ("Give her 5.0 ml\nRest.\n", "Give her 5.3 ml\nRest.\n", True),
+        ("Rest.\nGive her 5.0 ml\n", "Rest.\nGive her 5.3 ml\n", True),
+        ("# Day\nPlans:\n- Call the vet\n", "# Day\nPlans:\n- Buy bread\n", False),
+        ("Rest.\n- [ ] Call the vet\n", "Rest.\n- [x] Call the vet\n", False),
+        ("# Day\nCall the vet at 9\n", "# Day\nCall the vet at 11\n", False),
+    ],
+)
+def test_separately_created_copies_conflict_where_one_was_edited(one, two, is_conflict):
+    """Two computers move a file into a shared folder. Daily notes still just join."""
+    versions = [
+        Version(at, 1, VersionKind.WHOLE, {}, BodyDocument(at + 1, []).put(text, KEY))
+        for at, text in enumerate((one, two))
+    ]
+
+    merged = TextHistory(versions).outcome().merged
+
+    lines = merged.text.splitlines()
+    assert len(lines) == len({*lines})
+    assert len(merged.conflicts) == is_conflict
