@@ -428,6 +428,15 @@ class DeriveLabel(Command, frozen=True, tag="derive_label", kw_only=True):
     former: str
 
 
+class DeriveTime(Command, frozen=True, tag="derive_time", kw_only=True):
+    """Advance a note's time of change to the recorded modification time of its file.
+
+    The node keeps its version. This command never comes from JSON.
+    """
+
+    key: str
+
+
 class ItemCommand(Command, frozen=True, kw_only=True):
     """The base of commands for an item of a source, see `source_items`.
 
@@ -555,5 +564,5 @@ PlainCommand: TypeAlias = (
 
 SourceCommand: TypeAlias = TakeItem | TakeLinks | SaidItem | DropItem | MoveItem
 
-Executable: TypeAlias = PlainCommand | SourceCommand | DeriveLabel
+Executable: TypeAlias = PlainCommand | SourceCommand | DeriveLabel | DeriveTime
 """All that the replica can carry out. Only `AnyCommand` may come from outside."""

@@ -47,6 +47,8 @@ _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
 NOT_SET_ASIDE: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
+SAVED_MS: Final = f"json_extract(metadata, '$.\"{_TIME}\"[1]')"
+"""The SQL for `saved_ms`."""
 NOT_ERASED: Final = f"instr(coalesce(metadata, ''), '\"{_ERASED}\":') = 0"
 UNMARKED: Final = (
     f"{NOT_SET_ASIDE} AND {NOT_ERASED}"
@@ -239,6 +241,15 @@ def file_time(node: Node, digest: bytes) -> int:
             return time_ms
         case _:
             return node.updated_ms
+
+
+def saved_ms(metadata: Metadata) -> int | None:
+    """Return the modification time that a notes folder last recorded for a file."""
+    match metadata.get(_TIME):
+        case [str(), int(time_ms)] if time_ms > 0:
+            return time_ms
+        case _:
+            return None
 
 
 def is_unused(node: Node) -> bool:

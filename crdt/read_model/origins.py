@@ -8,7 +8,7 @@ import msgspec
 
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
-from crdt.graph.origin import MOVED, Origin, moved_to, origin_of
+from crdt.graph.origin import MOVED, SAVED_MS, Origin, moved_to, origin_of
 from crdt.graph.records import LAND_KEY, MINOR_TYPES, Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED
@@ -166,6 +166,19 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
         (source,),
     )
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
+
+
+def read_backdated(
+    connection: apsw.Connection, source: str, now_ms: int
+) -> list[NodeKey]:
+    """Return the unedited nodes from this device that are older than their files."""
+    rows = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND +state = 1"
+        " AND version = 1 AND changed_by = ?"
+        f" AND {SAVED_MS} BETWEEN updated_ms + 1 AND ?",
+        (source, OWN_DEVICE, now_ms),
+    )
+    return [NodeKey(str(key)) for (key,) in rows]
 
 
 def newest_without_file(connection: apsw.Connection, limit: int) -> list[int]:

@@ -17,6 +17,7 @@ from crdt.graph.commands import (
     DeleteNode,
     DeriveEdges,
     DeriveLabel,
+    DeriveTime,
     DropItem,
     Executable,
     ImportNode,
@@ -54,6 +55,7 @@ from crdt.replica.commands.conflict_recording import (
 )
 from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
+from crdt.replica.commands.file_times import dated_by_file, derive_time
 from crdt.replica.commands.imported_order import (
     follow_order,
     is_rearranged,
@@ -105,6 +107,8 @@ def carry_out(batch: WriteBatch, command: Executable) -> Outcome:
             return _move_item(batch, command)
         case DeriveLabel():
             return _derive_label(batch, command)
+        case DeriveTime():
+            return derive_time(batch, command.key)
         case _:
             return execute(batch, command)
 
@@ -176,8 +180,11 @@ def _is_from(node: Node, source: str, item: str) -> bool:
 
 def _make(batch: WriteBatch, command: TakeItem) -> Outcome:
     if not command.is_trial:
+        command = dated_by_file(command, batch.now_ms)
         _put(batch, command.node, command.origin, command.own)
         _put_text(batch, command)
+        if command.own:
+            derive_time(batch, command.node.key)
     return Outcome(command.node.key, is_created=True)
 
 

@@ -241,6 +241,7 @@ class FolderCycle:
                 self._is_begun = False
             if has_new_rules or not self._is_begun:
                 self.save()
+                self._graph.intake.correct_times()
                 self._begin()
             self._forget_disks()
             self._queue_due()

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
+    DeriveTime,
     Executable,
     Pulse,
     RestoreNode,
@@ -26,6 +27,8 @@ from crdt.graph.origin import as_dated, became, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.origins import read_backdated
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from crdt.store.sources.notes_folders import (
@@ -203,6 +206,18 @@ class FileIntake:
             return agreed
 
         return self._in_owner(agree)
+
+    def correct_times(self) -> None:
+        """Give the notes that 0.8.0 dated by a property the times of their files."""
+
+        def correct(replica: Replica) -> None:
+            now_ms = self._wall_ms()
+            find = partial(read_backdated, source=self._source.name, now_ms=now_ms)
+            commands = [DeriveTime(key=key) for key in replica.read_store(find)]
+            if commands and replica.may_write and replica.installation is None:
+                replica.apply(commands, now_ms, UNDO_REQUEST)
+
+        self._in_owner(correct)
 
     def _stage(self, replica: Replica, read: ReadNote) -> _Staged | NodeKey:
         """Return a file's changes, or the key of the other node that now has it."""
