@@ -44,6 +44,7 @@ from crdt.read_model.node_lists import (
     ChosenNodes,
     RecentQuery,
     TimePlace,
+    count_of_type,
     read_by_key,
     read_liveliest,
     read_recent,
@@ -382,6 +383,10 @@ class GraphReader(StoreReader):
                 return edge
         message = Message("edge.not_found", "There is no edge '{id}'.", id=identity)
         raise NotFoundError(message)
+
+    def count_of_type(self, node_type: str) -> int:
+        """Return the number of visible nodes of a type other than the default one."""
+        return count_of_type(self._connection, node_type)
 
     def edge_types(self, limit: int) -> list[str]:
         """Return the first types that edges have or had."""

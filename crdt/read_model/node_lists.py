@@ -155,6 +155,15 @@ def last_changed(
     return [number for (number,) in rows]
 
 
+def count_of_type(connection: apsw.Connection, node_type: str) -> int:
+    """Return the number of visible nodes of a type other than the default one."""
+    query = (
+        "SELECT count(*) FROM node INDEXED BY node_by_type"
+        f" WHERE type = ? AND type != '{DEFAULT_NODE_TYPE}' AND state = {VISIBLE}"
+    )
+    return int(connection.execute(query, (node_type,)).get)
+
+
 def has_changes_between(
     connection: apsw.Connection, after_ms: int, until_ms: int
 ) -> bool:

@@ -399,7 +399,7 @@ def node_document(
     consensus: list[str],
 ) -> NodeDocument:
     """Return a node as a document; `consensus` has keys of consensus nodes."""
-    origin, created = origin_of(node), format_time(node.created_ms)
+    created = format_time(node.created_ms)
     is_unchanged = node.updated_ms == node.created_ms
     return NodeDocument(
         node.key,
@@ -416,8 +416,14 @@ def node_document(
         consensus,
         node.has_body,
         msgspec.UNSET if node.deleted_ms is None else format_time(node.deleted_ms),
-        msgspec.UNSET if origin is None else NodeSource(origin.source, origin.item),
+        source_of(node),
     )
+
+
+def source_of(node: NodeRecord) -> NodeSource | msgspec.UnsetType:
+    """Return the field `source` of a node's document."""
+    origin = origin_of(node)
+    return msgspec.UNSET if origin is None else NodeSource(origin.source, origin.item)
 
 
 def edge_document(edge: Edge) -> EdgeDocument:

@@ -10,6 +10,7 @@ from aiohttp import web
 
 from crdt.confidential import Confidential
 from crdt.errors import ConflictError
+from crdt.graph.records import MINOR_TYPES
 from crdt.ids import format_id
 from crdt.roster.member_names import device_part, member_of
 from crdt.roster.roster import Role
@@ -70,6 +71,10 @@ class SpaceDocument(WithMessages, frozen=True):
     """Why the space could not be opened, or has failed."""
     nodes: int
     members: list[SpaceMemberDocument]
+    notes: int = 0
+    """The nodes other than attachments, tags and placeholders."""
+    files: int = 0
+    """The attachments."""
 
 
 class OtherSpace(msgspec.Struct, frozen=True):
@@ -195,6 +200,8 @@ async def list_spaces(call: Call) -> web.Response:
         me=None,
         closed=None,
         nodes=service.owner.replica.totals.nodes,
+        notes=_count_notes(service),
+        files=service.reader.count_of_type("file"),
         members=[],
     )
     shared.sort(key=lambda each: (each.name.casefold(), each.id))
@@ -343,6 +350,11 @@ def _lost_as_unavailable() -> Iterator[None]:
         raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error)) from None
 
 
+def _count_notes(service: Service) -> int:
+    others = sum(map(service.reader.count_of_type, MINOR_TYPES))
+    return max(0, service.owner.replica.totals.nodes - others)
+
+
 def _own_role(service: Service) -> str | None:
     own = service.mesh.view.member(service.identity.device)
     return None if own is None else "removed" if own.is_removed else own.role.value
@@ -375,6 +387,8 @@ def _open_document(service: Service) -> SpaceDocument:
         me=me,
         closed=None,
         nodes=service.owner.replica.totals.nodes,
+        notes=_count_notes(service),
+        files=service.reader.count_of_type("file"),
         members=[
             SpaceMemberDocument(
                 member.name,

@@ -401,6 +401,7 @@ def test_a_mind_map_is_edited_on_both_sides(home: PhoneHome) -> None:
     phone.read("yeast")
     page = phone.page
     page.get_by_role("button", name="Actions").click()
+    page.get_by_role("menuitem", name="View").click()
     page.get_by_role("menuitem", name="Open as mind map").click()
     page.get_by_role("button", name="Add child").click()
     page.keyboard.type("Rye\n")

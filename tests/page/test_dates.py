@@ -84,8 +84,6 @@ def test_screens_name_the_right_days(browser, daemon, today, long_name, earlier)
         days = show("alive/time")
         for name, label in (("Today", new), ("Yesterday", recent), (earlier, old)):
             expect(days.get_by_role("region", name=name)).to_contain_text(label)
-        expect(show("alive/today").locator(".alive li")).to_contain_text([new])
-        expect(page.get_by_role("main")).not_to_contain_text(recent)
         rows = show("home").get_by_role("listitem")
         expect(rows.filter(has_text=recent)).to_contain_text("yesterday")
         expect(show("trash")).to_contain_text("2 days ago")

@@ -98,7 +98,7 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
                     bar = page.get_by_role("banner")
                     expect(bar).to_contain_text("Synced to 2 devices")
                 wait_in_step(laptop, phone)
-                open_view(there, "Activity")
+                open_view(there, "Recent notes")
                 expect(there.get_by_role("link", name="Who pays")).to_be_visible()
                 open_settings(there, "Devices")
                 expect(there.locator(".device").first).to_be_visible()

@@ -26,7 +26,7 @@ def empty() -> Iterator[Api]:
 
 def open_list(page: Page, name: str) -> None:
     """Go to a list as a person does."""
-    open_view(page, "Activity")
+    open_view(page, "Recent notes")
     lists = page.get_by_role("navigation", name="Lists")
     lists.get_by_role("link", name=name).click()
 
@@ -61,7 +61,7 @@ def test_thoughts_are_moved_and_merged(browser: Browser, mill: Api) -> None:
     mill.put_node("attic", "The attic")
     mill.put_edge("father", "attic", type="child")
     with signed_in(browser, mill, WIDE, color_scheme="light") as page:
-        open_list(page, "Today")
+        open_list(page, "By date")
         for name in ("The loft", "The attic"):
             page.get_by_role("checkbox", name=name).check()
         page.get_by_role("button", name="Move…").click()
@@ -90,7 +90,7 @@ def test_thoughts_are_moved_and_merged(browser: Browser, mill: Api) -> None:
 def test_what_was_deleted_comes_back(browser: Browser, mill: Api) -> None:
     """The trash has it, and gives it back."""
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        open_view(page, "Activity")
+        open_list(page, "By energy")
         mark = page.get_by_role("checkbox", name="Take the slow train to the sea")
         mark.check()
         keep_picture(page, "lists-marked-narrow-light")
@@ -113,7 +113,7 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
         empty.put_node(key, key.title(), type=kind)
     empty.request("DELETE", node_path("old"))
     with signed_in(browser, empty, WIDE, color_scheme="light") as page:
-        open_list(page, "Today")
+        open_list(page, "By date")
         choice = page.get_by_role("combobox", name="All types")
         expect(choice.get_by_role("option")).to_have_text(
             ["All types", "plan", "quick note"]
@@ -130,11 +130,11 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
         expect(choice).to_have_count(0)
 
 
-def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
-    """Behind another screen they ask nothing; on the way back they show the newest."""
+def test_the_hidden_graph_rests(browser: Browser, empty: Api) -> None:
+    """Behind another screen it asks nothing; on the way back it shows the newest."""
     with signed_in(browser, empty, WIDE) as page:
         open_view(page, "Graph")
-        expect(page.get_by_text("Create your first one.")).to_be_visible()
+        expect(page.locator(".land-empty")).to_be_visible()
         open_list(page, "By date")
         expect(page.get_by_role("heading", name="No notes yet")).to_be_visible()
         asked = list[str]()
@@ -145,10 +145,10 @@ def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
         expect(
             page.get_by_role("main").get_by_role("link", name="Close the roof")
         ).to_be_visible()
-        assert [url for url in asked if "/v1/activity" in url or "limit=9" in url] == []
+        assert [url for url in asked if "/v1/activity" in url] == []
         page.get_by_role("link", name="Graph").first.click()
-        lists = page.get_by_role("region", name="Recently active")
-        expect(lists.get_by_role("link", name="Close the roof")).to_be_visible()
+        graph = page.get_by_role("group", name="Graph")
+        expect(graph.get_by_role("link", name="Close the roof")).to_be_visible()
 
 
 def test_a_long_list_goes_on(browser: Browser, empty: Api) -> None:

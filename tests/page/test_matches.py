@@ -248,6 +248,7 @@ def test_saved_notes_are_offered_later_posts(browser, circle):
         expect(text).to_contain_text("<\u2060img src=x onerror=alert(1)>")
         expect(text).not_to_contain_text("Fractality offers")
         page.get_by_role("button", name="Actions").click()
+        page.get_by_role("menuitem", name="Export").click()
         with page.expect_download() as download:
             page.get_by_role("menuitem", name="Save as HTML").click()
         html = Path(download.value.path()).read_text("utf-8")

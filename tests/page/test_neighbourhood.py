@@ -30,6 +30,7 @@ def test_one_and_two_steps(browser, api):
     with signed_in(browser, api) as page:
         open_address(page, f"http://127.0.0.1:{api.port}/#/thought/Roof")
         page.get_by_role("button", name="Actions").click()
+        page.get_by_role("menuitem", name="View").click()
         page.get_by_role("menuitem", name="Open local graph").click()
         expect(page.get_by_role("tree", name="Local graph: Roof")).to_be_focused()
         assert (

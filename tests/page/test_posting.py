@@ -123,6 +123,7 @@ def update_with_an_edit(page, circle):
     paging.write_text("Pages all have one size, unlike [[Segments]].\n")
     expect(mark).to_contain_text("Changed since posted")
     page.get_by_role("button", name="Actions").click()
+    page.get_by_role("menuitem", name="Circles").click()
     page.get_by_role("menuitem", name="Post to The old mill…").click()
     expect(dialog).to_contain_text("Paging maps memory")
     expect(dialog).not_to_contain_text("Keep private")

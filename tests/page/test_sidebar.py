@@ -156,7 +156,13 @@ def test_the_palette_has_every_action(browser, api):
         ).all_inner_texts()
         open_note(page, api, "Soup")
         page.locator(".sheet-bar [aria-haspopup=menu]").click()
-        names += page.locator("[role=menuitem], [role=tab]").all_inner_texts()
+        actions = page.locator("[role=menuitem]:not([aria-expanded]), [role=tab]")
+        names += actions.all_inner_texts()
+        for submenu in ("View", "Add", "Export", "Erase"):
+            page.get_by_role("menuitem", name=submenu, exact=True).click()
+            expect(page.get_by_role("menuitem", expanded=True)).to_be_visible()
+            names += actions.all_inner_texts()
+            page.keyboard.press("ArrowLeft")
         page.keyboard.press("Escape")
         page.keyboard.press("Control+p")
 
@@ -173,6 +179,9 @@ def test_old_addresses_keep_working(browser, api):
             "devices": ".devices",
             "notes": ".notes-browse",
             "spaces": ".spaces",
+            "alive": ".parts [aria-current]:text('By energy')",
+            "alive/today": ".parts [aria-current]:text('By date')",
+            "time": ".parts [aria-current]:text('Timeline')",
             "alive/trash": "[aria-current][title=Trash]",
         }.items():
             open_address(page, f"http://127.0.0.1:{api.port}/#/{old}")

@@ -197,7 +197,7 @@ def expect_no_edits(reader: Page) -> None:
     expect(open_panel(reader, "Related")).to_contain_text("Energy")
     expect(reader.get_by_role("button", name=edits)).to_have_count(0)
     reader.locator(".sheet-bar [aria-haspopup=menu]").click()
-    expect(reader.get_by_role("menuitem", name="History")).to_be_visible()
+    expect(reader.get_by_role("menuitem", name="View")).to_be_visible()
     expect(reader.get_by_role("menu").get_by_label(edits)).to_have_count(0)
     reader.keyboard.press("Escape")
 
@@ -302,9 +302,10 @@ def test_personal_files_are_shared_only_after_a_question(
         visit(page, ada, space, "notes")
         for answer in ("Cancel", "Share the files"):
             assert shared.get("/v1/notes-folders")["items"] == []
-            page.get_by_label("Path of a notes folder").fill(str(folder))
+            page.locator(".notes-browse > button").click()
+            page.get_by_role("dialog").get_by_role("textbox").fill(str(folder))
             press(page, "Keep in sync")
-            expect(page.get_by_role("dialog")).to_contain_text("is not empty")
+            expect(page.get_by_role("dialog")).to_have_text([re.compile("not empty")])
             check(page, "share-files")
             press(page, answer)
         wait_until(

@@ -60,7 +60,7 @@ def test_a_label_is_text(browser: Browser, mill: Api) -> None:
     """A label that looks like HTML is shown as it was written."""
     mill.put_node("hostile", HOSTILE)
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        open_view(page, "Activity")
+        open_view(page, "Recent notes")
         expect(page.get_by_role("link", name="Who pays")).to_be_visible()
         keep_picture(page, "lists-narrow-light")
 

@@ -58,10 +58,13 @@ def test_the_land_is_lit_as_it_was(
             handle.press("ArrowRight")
 
         expect(late).to_be_hidden()
-        if size == WIDE:
-            then = page.get_by_role("region", name="Active on ")
-            expect(then.get_by_role("link").first).to_contain_text("Garden")
         keep_picture(page, f"time-then-{colours}-{size[0]}")
+        open_view(page, "Recent notes")
+        page.get_by_role("link", name="Timeline").click()
+        then = page.get_by_role("region", name="Active on ")
+        expect(then.get_by_role("link").first).to_contain_text("Garden")
+        keep_picture(page, f"timeline-then-{colours}-{size[0]}")
+        open_view(page, "Graph")
         page.get_by_role("button", name="Back to now").click()
         expect(late).to_be_visible()
 
@@ -98,10 +101,7 @@ def test_ridges_and_patterns_are_said_in_words(
 def test_month_names_fit_on_any_day(
     browser: Browser, lived: Api, screen: str, window: int
 ) -> None:
-    """A name starts at its month's first day, or as far right as it fits.
-
-    The axis is shortest at 1,001 pixels, the narrowest window with two columns.
-    """
+    """A name starts at its month's first day, or as far right as it fits."""
     with signed_in(browser, lived, (window, 740), timezone_id="UTC") as page:
         open_address(page, f"{page.url}#/{screen}")
         for today, days in {
@@ -129,13 +129,14 @@ def test_time_begins_empty(browser: Browser, api: Api) -> None:
     """Without a past there is no strip, and the screen says what will stand there."""
     with signed_in(browser, api, WIDE, color_scheme="light") as page:
         open_view(page, "Graph")
-        expect(page.get_by_text("Create your first one.")).to_be_visible()
+        expect(page.locator(".land-empty")).to_be_visible()
         expect(page.get_by_role("slider")).to_be_hidden()
-        open_view(page, "Patterns")
+        open_view(page, "Recent notes")
+        page.get_by_role("link", name="Timeline").click()
         expect(page.get_by_role("heading", name="No patterns yet.")).to_be_visible()
         lists = page.get_by_role("navigation", name="Views")
-        here = lists.get_by_role("link", name="Patterns")
+        here = lists.get_by_role("link", name="Recent notes")
         expect(here).to_have_attribute("aria-current", "page")
         keep_picture(page, "time-empty-light")
-        lists.get_by_role("link", name="Activity").click()
+        lists.get_by_role("link", name="Trash").click()
         expect(here).not_to_have_attribute("aria-current", "page")

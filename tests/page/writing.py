@@ -1,9 +1,22 @@
 """What tests of the editor share."""
 
+import re
+from pathlib import PurePosixPath
+
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.daemons.browser import open_address
 from tests.support.daemons.daemons import Api, node_path, wait_until
+
+SUBMENUS = {
+    "View": "Open as mind map|Open local graph|Show in graph|History|(Unf|F)old all",
+    "Add": "Add a property|Attach a file|Insert table",
+    "Export": "Print|Save as",
+    "Circles": "Post |Search a collective map",
+    "Erase": "Erase",
+    "Endgültig löschen": "Endgültig löschen",
+}
+"""For each submenu of a note's menu, a pattern for the beginnings of its entries."""
 
 
 def put_note(api: Api, key: str, text: str, **fields: object) -> None:
@@ -15,8 +28,10 @@ def put_note(api: Api, key: str, text: str, **fields: object) -> None:
 def open_note(page: Page, api: Api, key: str, at: str = "") -> Locator:
     """Open a thought, perhaps at a percent-encoded place, and return its editor."""
     open_address(page, f"http://127.0.0.1:{api.port}/#/thought/{key}{at and '/'}{at}")
-    label = api.get(node_path(key))["label"]
-    expect(page.get_by_role("heading", level=1)).to_have_text(label)
+    node = api.get(node_path(key))
+    file = PurePosixPath(node.get("source", {}).get("item", ""))
+    name = file.stem if file.suffix == ".md" else node["label"]
+    expect(page.get_by_role("heading", level=1)).to_have_text(name)
     text = page.get_by_role("textbox", name="Text", exact=True)
     expect(text).to_be_visible()
     return text
@@ -25,7 +40,9 @@ def open_note(page: Page, api: Api, key: str, at: str = "") -> Locator:
 def choose_action(page: Page, name: str) -> None:
     """Choose an entry of the open note's menu."""
     page.locator(".sheet-bar [aria-haspopup=menu]").click()
-    page.get_by_role("menu").get_by_label(name, exact=True).click()
+    submenus = [each for each, entries in SUBMENUS.items() if re.match(entries, name)]
+    for each in (*submenus, name):
+        page.get_by_role("menu").get_by_label(each, exact=True).click()
 
 
 def body_of(api: Api, key: str) -> str:

@@ -35,6 +35,7 @@ from tests.support.daemons.phone import (
     open_data_channel,
 )
 from tests.support.replicas.replicas import scratch_folder
+from tests.system.test_api_tree import imported, zipped
 from transport.links.ice_lite import public_certificate
 from transport.phones.frames import FrameKind
 from transport.phones.sealing import ice_password
@@ -288,6 +289,22 @@ async def test_a_forged_or_malformed_entry_is_refused(
     assert {(await link.request("POST", OUTBOX, x)).status for x in bad} == {422}
     assert await hand_in(link, good) == [1]
     assert api.get(node_path("good-a2"))["label"] == "Good"
+
+
+async def test_a_label_with_a_name_renames_the_file(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """Links follow and the heading stays. A name that is taken becomes the label."""
+    imported(api, zipped({"weir.md": "# The weir\n", "Way.md": "[[weir]]"}))
+
+    await hand_in(link, phone.entry("label", "weir", "Dam", name="Dam"))
+    node = api.get(node_path("weir"))
+    assert (node["source"]["item"], node["label"]) == ("Dam.md", "The weir")
+    assert text_of(api, "Way") == "[[Dam]]"
+
+    assert await hand_in(link, phone.entry("label", "weir", "Way", name="Way")) == [2]
+    node = api.get(node_path("weir"))
+    assert (node["source"]["item"], node["label"]) == ("Dam.md", "Way")
 
 
 async def test_an_edit_outlives_what_the_desk_did_to_its_thought(

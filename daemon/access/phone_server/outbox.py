@@ -56,6 +56,7 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     """The text that the phone had before."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
+    """Of the attached file. With `label`: the new name of the node's own file."""
     type: str = ""
     """The media type of the file."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
@@ -159,7 +160,8 @@ def _change(key: str, entry: OutboxEntry, before: list[Executable]) -> list[Exec
     if entry.kind == "text":
         is_new = any(isinstance(each, ImportNode) for each in before)
         return [MergeBody(key=key, read="" if is_new else entry.read, text=entry.text)]
-    return [PatchNode(key, _label(entry))] if entry.kind == "label" else []
+    is_label = entry.kind == "label" and not entry.name
+    return [PatchNode(key, _label(entry))] if is_label else []
 
 
 def _node(replica: Replica, key: str) -> Node | None:

@@ -10,8 +10,14 @@ import msgspec
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from crdt.errors import ConflictError, InvalidError, PeerError, decoder_message
-from crdt.graph.commands import AddNode, Executable, PutEdge
+from crdt.errors import (
+    ConflictError,
+    InvalidError,
+    PeerError,
+    RefusedError,
+    decoder_message,
+)
+from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
 from daemon.access.phone_server.app_files import app_address, check_host
 from daemon.access.phone_server.invitation import PhoneInvitationState
@@ -23,6 +29,7 @@ from daemon.access.phone_server.outbox import (
 )
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
+from daemon.api.graph.arranging import MoveContent, move_files
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.api.shapes import Request
 from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
@@ -229,7 +236,17 @@ async def post_outbox(call: Call) -> web.Response:
         await service.wikilinks.link_new(
             taken.key, entry.label, taken.request, placeholders=False
         )
+    elif taken is not None and entry.kind == "label" and entry.name:
+        await _rename_file(call, taken.key, entry.name)
     return json_response(OutboxDocument(await _taken(call)))
+
+
+async def _rename_file(call: Call, key: str, name: str) -> None:
+    """Rename a node's file. A name that is refused becomes its label instead."""
+    try:
+        await move_files(call, MoveContent(keys=[key], name=name))
+    except RefusedError:
+        await call.service.owner.write(PatchNode(key, name))
 
 
 @route(

@@ -146,6 +146,11 @@ class PlaceChoice(shapes.Request, frozen=True):
 )
 async def post_move(call: ScopedCall, body: MoveContent) -> web.Response:
     """Change paths, and the links that would mean something else; one undo for all."""
+    return json_response(await move_files(call, body))
+
+
+async def move_files(call: ScopedCall, body: MoveContent) -> MoveDocument:
+    """Carry out a move with its links, or raise a `RefusedError`."""
     if not isinstance(call.holder, Program) or call.holder.scope.covers(body.to or ""):
         _check_personal(_shared_folders(call), body.to)
     call.service.owner.check_writable()
@@ -165,7 +170,7 @@ async def post_move(call: ScopedCall, body: MoveContent) -> web.Response:
 
     run = call.service.wikilinks.run
     done, personal = await keeping_links(call, lambda: run(change, step))
-    return json_response(msgspec.structs.replace(done, texts=done.texts + personal))
+    return msgspec.structs.replace(done, texts=done.texts + personal)
 
 
 def _canvas_files(files: Attachments | GrantedFiles) -> AttachmentsInThreads:

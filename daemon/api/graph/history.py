@@ -117,6 +117,7 @@ class UndoneNode(msgspec.Struct, frozen=True):
     label: str
     effect: str
     """`remove`, `restore` or `change`."""
+    source: shapes.NodeSource | msgspec.UnsetType = msgspec.UNSET
 
 
 class UndoDocument(msgspec.Struct, frozen=True):
@@ -370,7 +371,9 @@ async def _plan(call: Call, redo: int = 0, chosen: int | None = None) -> UndoDoc
         nodes=len(plan.effects),
         edges=plan.shown_edges,
         first=[
-            UndoneNode(node.key, node.label, plan.effects[number])
+            UndoneNode(
+                node.key, node.label, plan.effects[number], shapes.source_of(node)
+            )
             for number, node in nodes.items()
         ],
     )

@@ -21,6 +21,7 @@ from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
 from daemon.api.graph.thoughts import check_text
 from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import source_of
 from daemon.embeddings.meaning import EmbeddedQuestion
 from daemon.formats.timestamps import format_time, parse_time
 from fractality_client.messages import Message, message_of
@@ -260,6 +261,7 @@ async def _shown(
             service.reader.atp(node.key, now_ms),
             None if place is None else _place(place),
             bool(service.bridge.placement.of(node.key)),
+            source_of(node),
         )
         for (number, node), place in zip(found, places, strict=True)
     ]

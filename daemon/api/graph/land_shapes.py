@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 import msgspec
 
-from daemon.api.shapes import Limit, Request
+from daemon.api.shapes import Limit, NodeSource, Request
 from fractality_client.shapes import WithMessages
 
 MOST_READ = 1_000
@@ -125,6 +125,7 @@ class ShownNode(msgspec.Struct, frozen=True):
     place: PlaceDocument | None
     has_echo: bool
     """Whether people in a circle say nearly the same, as far as this device knows."""
+    source: NodeSource | msgspec.UnsetType = msgspec.UNSET
 
 
 class ShownNodes(msgspec.Struct, frozen=True):

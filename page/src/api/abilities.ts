@@ -6,7 +6,7 @@ import type { NodeDocument } from "./schema.ts";
 export interface Outbox {
   change(
     node: Pick<NodeDocument, "key" | "label">,
-    to: { read: string; text: string } | { label: string },
+    to: { read: string; text: string } | { label: string; name?: string },
   ): Promise<void>;
   /** Whether the daemon lacks something that was written here; with a key, of this thought. */
   isOnlyHere(key?: string): boolean;

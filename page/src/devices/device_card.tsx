@@ -114,9 +114,9 @@ function Missing({ device, missing: { items, complete } }: { device: DeviceDocum
 function Thoughts({ items }: Pick<MissingNodes, "items">) {
   return (
     <ul class="device-missing">
-      {items.map(({ key, label, atp }) => (
-        <li key={key}>
-          <ThoughtLine node={{ key, label, energy: { atp } }} />
+      {items.map((node) => (
+        <li key={node.key}>
+          <ThoughtLine node={{ ...node, energy: { atp: node.atp } }} />
         </li>
       ))}
     </ul>

@@ -9,6 +9,7 @@ import type { Outbox } from "../api/abilities.ts";
 import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { keepRefused, release } from "../shell/saving.tsx";
+import { countEdit } from "../thought/pulses.ts";
 import type { LiveText, Opening } from "./live_text.ts";
 import { replaceText } from "./replace_text.ts";
 
@@ -30,6 +31,7 @@ export async function openKeptText({ key, title, signal }: Opening, outbox: Outb
     for (let now = text.toString(); now !== read; now = text.toString()) {
       await outbox.change({ key, label: title() }, { read, text: now });
       read = now;
+      countEdit(key);
     }
     release(text);
   };

@@ -9,6 +9,7 @@ import { Problem, ask } from "../api/client.ts";
 import { spaceId } from "../api/space.ts";
 import { proxyFault } from "../shell/notice.tsx";
 import { keep, keepRefused, release } from "../shell/saving.tsx";
+import { countEdit } from "../thought/pulses.ts";
 import { Receipt } from "./receipt.ts";
 import { words } from "./texts.ts";
 
@@ -110,7 +111,7 @@ async function prepareReturn(provider: WebsocketProvider, key: string, end: (cod
  *
  * Returns what to call if the daemon takes no more.
  */
-function keepUntilStored(provider: WebsocketProvider, { title, signal, onEnd }: Opening): (code: number) => void {
+function keepUntilStored(provider: WebsocketProvider, { key, title, signal, onEnd }: Opening): (code: number) => void {
   const receipt = new Receipt(provider.doc);
   const describe = () => ({ title: title(), text: receipt.passages().join("\n\n") });
   let isOver = false;
@@ -129,6 +130,7 @@ function keepUntilStored(provider: WebsocketProvider, { title, signal, onEnd }: 
   provider.doc.on("update", (update: Uint8Array, origin: unknown) => {
     if (origin !== provider && !isOver) {
       receipt.expect(update);
+      countEdit(key);
       settle();
     }
   });

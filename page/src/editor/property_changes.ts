@@ -6,6 +6,7 @@ import { Problem, ask } from "../api/client.ts";
 import type { NamedNode } from "../api/schema.ts";
 import { type Command, refusalIn, sendBatch, tagging } from "../lists/steps.ts";
 import { loadMessages } from "../texts/messages.ts";
+import { countEdit } from "../thought/pulses.ts";
 import { namesIn } from "./property_values.ts";
 
 const REFUSED = 422;
@@ -24,6 +25,7 @@ export async function changeProperty(key: string, name: string, value: unknown):
   if (refusal !== null) {
     throw new Problem(refusal.detail, REFUSED);
   }
+  countEdit(key);
 }
 
 async function linkChanges(key: string, metadata: Properties, name: string, value: unknown): Promise<Command[]> {

@@ -7,9 +7,10 @@ import { busyUntil } from "../api/idle.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
 import { PartNotLoaded } from "../shell/loading.ts";
+import { tellNotLoaded } from "../shell/notice.tsx";
 import { InPane, visits } from "../shell/panes.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
-import { readable } from "../shell/reading.ts";
+import { fileNameOf, readable } from "../shell/reading.ts";
 import { isWritingAhead, takeWrittenAhead, takesTyping } from "../shell/written_ahead.ts";
 import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
@@ -34,8 +35,7 @@ interface TextProps {
 
 export function Text({ node, onEditor }: TextProps) {
   const host = useRef<HTMLDivElement>(null);
-  const { editor, problem, retry } = useEditor(host, node);
-  const viewed = viewerFor(node) && fileOf(node);
+  const { editor, problem, retry } = useEditor(host, { ...node, label: fileNameOf(node) ?? node.label });
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLate(true), WAITING_MS);
@@ -52,7 +52,7 @@ export function Text({ node, onEditor }: TextProps) {
     if (editor === null || visit === null || key !== node.key) {
       return undefined;
     }
-    if (!editor.returnTo(visit) && at !== "" && !(viewed && at.startsWith("#"))) {
+    if (!editor.returnTo(visit) && at !== "") {
       editor.show(at);
     }
     if (takesTyping(visit) && isWritingAhead()) {
@@ -69,13 +69,27 @@ export function Text({ node, onEditor }: TextProps) {
   return (
     <>
       <Properties node={node} />
-      {viewed && <Viewer node={node} file={viewed} />}
       <div class="thought-text" dir="auto">
         <div ref={host} hidden={editor === null} />
         {editor === null && isLate && <Waiting of={node.key} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
       {editor && host.current && canEdit.value && <TouchBar editor={editor} host={host.current} />}
+    </>
+  );
+}
+
+/** Stands in place of the editor of an attachment, whose file could take no text. An earlier text can be read. */
+export function FileContent({ node }: { node: NodeDocument }) {
+  const viewed = viewerFor(node) && fileOf(node);
+  return (
+    <>
+      {viewed && <Viewer node={node} file={viewed} />}
+      {node.body && (
+        <div class="thought-text" dir="auto">
+          <Waiting of={node.key} />
+        </div>
+      )}
     </>
   );
 }
@@ -88,7 +102,7 @@ function Viewer({ node, file }: { node: NodeDocument; file: FileOfNode }) {
     const leaving = new AbortController();
     loadingEditor.then(
       ({ openViewer }) => host.current && busyUntil(openViewer(host.current, node, file, at, leaving.signal), leaving.signal),
-      () => undefined, // `useEditor` tells of it
+      tellNotLoaded,
     );
     return () => leaving.abort();
   }, [node.key, file.hash, at]);

@@ -10,6 +10,7 @@ import { canCreate } from "../spaces/new_notes.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { Cards } from "./cards.tsx";
+import { RecentTabs } from "./tabs.tsx";
 
 const RECENT = { order: "updated", written: true, subtopics: false, limit: 12 } as const;
 const words = texts.home;
@@ -20,6 +21,7 @@ export function Home() {
   return (
     <div class="home-screen">
       <Headline>{isEmpty ? words.empty : words.recent}</Headline>
+      <RecentTabs current="latest" />
       <p class="home-actions">
         {canCreate.value && (
           <Button kind="main" onClick={askForNote}>

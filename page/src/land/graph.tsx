@@ -1,9 +1,8 @@
-// The Graph view: the notes and their links, the most active ones, and a slider for the past.
+// The Graph view: the notes and their links, and a slider for the past.
 
 import { useState } from "preact/hooks";
 import type { LandNames } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Lists } from "../lists/lists.tsx";
 import { texts } from "../texts/texts.ts";
 import { Strip } from "../time/strip.tsx";
 import { Controls, useMatches } from "./controls.tsx";
@@ -33,7 +32,6 @@ export function Graph() {
           )}
         </div>
         <Controls typed={typed} onInput={setTyped} {...filtered} />
-        <Lists />
         <Strip />
       </div>
       <Land regions={names?.items ?? []} matches={filtered.matches?.numbers ?? null} />

@@ -1,7 +1,7 @@
 // Which names stand on the land at one moment, and where.
 
 import type { ShownNode } from "../api/schema.ts";
-import { readable, shortened } from "../shell/reading.ts";
+import { nameOf, shortened } from "../shell/reading.ts";
 import { type Placed, type Wish, placeNames } from "./names.ts";
 import type { Picture } from "./scene.ts";
 import { type Box, type Point, onScreen } from "./view.ts";
@@ -59,7 +59,7 @@ export function namesOn(
     if (node === undefined || !node.label) {
       return [];
     }
-    const whole = readable(node.label);
+    const whole = nameOf(node);
     const text = shortened(whole, Math.min(LONGEST, SHARE * (frame.right - frame.left)));
     const wish = { at: onScreen(view, light), width: widthOf(text, false), height: LINE, beside: GAP };
     return [{ ...wish, text, whole, of: node.key, light: light.light }];

@@ -156,11 +156,10 @@ function useFocus(scene: Scene | null): Focused | null {
   return focused;
 }
 
-/** Returns what the title, the lists and the strip leave free. */
+/** Returns what the title, the filter and the strip leave free. */
 function frameOf(element: HTMLElement): Box {
   const { clientWidth: width, clientHeight: height } = element;
-  const lists = element.parentElement?.querySelector(".lists")?.getBoundingClientRect().width ?? 0;
-  const [top, bottom, left, right] = lists > 0 ? [64, 72, lists + 48, 24] : [160, 72, 12, 12];
+  const [top, bottom, left, right] = matchMedia("(max-width: 1099px)").matches ? [160, 72, 12, 12] : [120, 72, 24, 24];
   return { left: left - width / 2, top: top - height / 2, right: width / 2 - right, bottom: height / 2 - bottom };
 }
 

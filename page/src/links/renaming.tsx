@@ -1,33 +1,39 @@
-// Gives a thought another name, and asks whether the texts that name it shall follow.
+// Gives a thought another name, and its file, too. Without a file, it asks whether the links shall follow.
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask, isReachable } from "../api/client.ts";
+import type { NodeDocument } from "../api/schema.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { nameOf } from "../shell/reading.ts";
+import { fileNameOf, nameOf } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
+import { rename as renameFile } from "../tree/moves.ts";
 import { linkTexts } from "./texts.ts";
 
-interface Named {
-  key: string;
-  label: string;
-}
+const MOST_LETTERS = 255; // of a name in a phone's outbox
+
+type Named = Pick<NodeDocument, "key" | "label" | "type" | "source">;
 
 /** Returns a function that renames a thought, and the question that it may ask. */
 export function useRenaming(): [rename: (node: Named, label: string) => Promise<void>, question: VNode | null] {
   const [asked, setAsked] = useState<{ node: Named; label: string; count: number } | null>(null);
   const rename = async (node: Named, label: string) => {
+    const { key, type, source } = node;
+    const hasFile = source && (type === "file" || fileNameOf(node) !== undefined);
     if (abilities.outbox && !isReachable.value) {
-      return abilities.outbox.change(node, { label });
+      return abilities.outbox.change(node, hasFile ? { label, name: [...label].slice(0, MOST_LETTERS).join("") } : { label });
+    }
+    if (hasFile) {
+      return renameFile({ key, path: `${source.name}/${source.item}` }, label);
     }
     const body = { label, dry_run: true };
     const planned = await ask("POST /v1/nodes/{key}/relabel", { path: { key: node.key }, body });
-    if (planned.texts === 0 || planned.moves_file) {
-      await relabel(node.key, label, true); // a notes folder lets links follow a file in any case
+    if (planned.texts === 0) {
+      await relabel(node.key, label, true);
     } else {
       setAsked({ node, label, count: planned.texts });
     }

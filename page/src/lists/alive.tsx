@@ -1,17 +1,17 @@
-// All lists as a screen of their own: alive now, today, by time, and the trash.
+// The long lists: the recent notes by energy and by date, and the trash.
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
+import { RecentTabs } from "../home/tabs.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { canEdit, spaceWith } from "../spaces/current.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 import { Choice, type Filter } from "./choice.tsx";
-import { type Day, byDay, midnight } from "./days.ts";
-import { KINDS, type Kind, ListParts } from "./list_parts.tsx";
+import { type Day, byDay } from "./days.ts";
 import { Marked } from "./marked.tsx";
 import { changedMarks } from "./marks.ts";
 import { networkOf } from "./network.ts";
@@ -19,10 +19,13 @@ import { type Pages, type Query, usePages } from "./pages.ts";
 import { Row } from "./row.tsx";
 import { followRows, rowAfterMarks } from "./row_keys.ts";
 
+/** The name of a list is the second part of its address. */
+const KINDS = ["now", "time", "trash"] as const;
+type Kind = (typeof KINDS)[number];
+
 const ARRANGING = "fractality tag garden KEY KEY\nfractality move KEY KEY --parent KEY\nfractality merge KEY --into KEY";
 const SCRIPTS: Record<Kind, string> = {
   now: ARRANGING,
-  today: `fractality today\n${ARRANGING}`,
   time: `fractality log --limit 100\n${ARRANGING}`,
   trash: "fractality list --trash\nfractality restore-node KEY\nfractality erase --trash",
 };
@@ -35,12 +38,16 @@ export function Alive({ names: [name] }: ScreenProps) {
   const isFiltered = Object.keys(filter).length > 0;
   const all = useRef(pages.nodes); // what there is to choose from
   all.current = isFiltered ? all.current : pages.nodes;
-  const { title, more, none, noneMore } = texts.alive.kinds[kind];
+  const { trash } = texts.alive.kinds;
   const isEmpty = pages.nodes?.length === 0 && !isFiltered;
   return (
-    <>
-      <Headline more={isEmpty ? (canEdit.value ? noneMore : "") : more}>{isEmpty ? none : title}</Headline>
-      {kind !== "trash" && <ListParts current={kind} />}
+    <div class="home-screen">
+      {kind === "trash" ? (
+        <Headline more={trash.more}>{isEmpty ? trash.none : trash.name}</Headline>
+      ) : (
+        <Headline>{isEmpty ? texts.home.empty : texts.home.recent}</Headline>
+      )}
+      {kind !== "trash" && <RecentTabs current={kind} />}
       {kind === "now" && <p class="soft screen-about">{texts.thought.whatIsEnergy}</p>}
       {kind !== "now" && all.current && (
         <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
@@ -53,7 +60,7 @@ export function Alive({ names: [name] }: ScreenProps) {
       <ErrorLine problem={pages.problem} />
       {isEmpty || <Thoughts key={kind} kind={kind} pages={pages} />}
       <FromScript>{SCRIPTS[kind]}</FromScript>
-    </>
+    </div>
   );
 }
 
@@ -61,11 +68,8 @@ function queryOf(kind: Kind, filter: Filter): Query {
   if (kind === "now") {
     return { order: "energy", written: true };
   }
-  // Placeholders, files and tags are shown to whoever chooses their type.
+  // Files are shown to whoever chooses their type.
   const query: Query = { order: "updated", written: kind !== "trash" && filter.type === undefined, subtopics: filter.type !== undefined || kind === "trash", ...filter };
-  if (kind === "today") {
-    return { ...query, since: midnight(Date.now()) };
-  }
   return kind === "trash" ? { ...query, trash: true } : query;
 }
 
@@ -126,7 +130,7 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
 }
 
 function noteOf(kind: Kind, node: NodeDocument): string {
-  const times = { now: "", today: clock(node.updated_at), time: clock(node.updated_at), trash: ago(node.updated_at) };
+  const times = { now: "", time: clock(node.updated_at), trash: ago(node.updated_at) };
   const space = node.moved_to && spaceWith(node.moved_to);
   return [space && texts.trash.movedTo(space.name), networkOf(node), times[kind]].filter(Boolean).join(" · ");
 }

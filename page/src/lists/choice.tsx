@@ -2,7 +2,6 @@
 
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { MINOR_TYPES } from "../land/columns.ts";
 import { texts } from "../texts/texts.ts";
 import { nameOfNetwork } from "./network.ts";
 import { FIRST } from "./pages.ts";
@@ -24,7 +23,7 @@ export function Choice({ nodes, filter, onChoose }: ChoiceProps) {
   const allTypes = useAnswer("GET /v1/land/names", {}).value?.types ?? [];
   const isWhole = nodes.length < FIRST;
   const networks = isWhole ? [...new Set(nodes.map((node) => node.network))].sort() : allNetworks;
-  const minor = allTypes.filter((type) => MINOR_TYPES.includes(type));
+  const minor = allTypes.filter((type) => type === "file");
   const types = isWhole ? [...new Set([...nodes.map((node) => node.type).sort(), ...minor])] : allTypes;
   const { network: _, ...noNetwork } = filter;
   const { type: __, ...noType } = filter;
@@ -39,7 +38,7 @@ export function Choice({ nodes, filter, onChoose }: ChoiceProps) {
       />
       <Select
         name={texts.alive.allTypes}
-        values={types}
+        values={types.filter((type) => type !== "placeholder" && type !== "tag")}
         nameOf={(type) => texts.thought.kind(type, "")}
         chosen={filter.type}
         onChoose={(type) => onChoose(type ? { ...filter, type } : noType)}

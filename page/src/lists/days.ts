@@ -22,13 +22,6 @@ export function byDay(nodes: readonly NodeDocument[], timeOf: (node: NodeDocumen
   return days;
 }
 
-/** Returns the last midnight, as the API takes it. */
-export function midnight(now: number): string {
-  const day = new Date(now);
-  day.setHours(0, 0, 0, 0);
-  return day.toISOString();
-}
-
 function dateOf(time: string): string {
   return new Date(time).toDateString();
 }

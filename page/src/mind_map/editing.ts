@@ -5,6 +5,7 @@ import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { keepRefused } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
+import { countEdit } from "../thought/pulses.ts";
 import { copyBranches, withTexts } from "./clipboard.ts";
 import type { Change, EditableMap, Named } from "./editable_map.ts";
 import { applied, beside, type Edit, lastChildOf, moveAllTo, type Position } from "./edits.ts";
@@ -71,6 +72,7 @@ export class Editing {
   }
 
   #change(edits: readonly Edit[], typed = ""): Change | null {
+    countEdit(this.#stored.root);
     return this.map.change(edits, typed);
   }
 

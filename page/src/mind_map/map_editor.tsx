@@ -9,6 +9,7 @@ import { Finder } from "../shell/finder.tsx";
 import { canEdit } from "../spaces/current.ts";
 import { moveCommands } from "../spaces/move.tsx";
 import { deleteNote } from "../thought/deleting.ts";
+import { useCountedReading } from "../thought/pulses.ts";
 import type { Action, ActionEntry } from "./actions.ts";
 import { editActions, linkActions, typeOver, useClipboard } from "./edit_actions.ts";
 import type { Named } from "./editable_map.ts";
@@ -53,6 +54,7 @@ export function MapEditor(props: MapEditorProps) {
   const [draft, isLinking] = [editing.draft.value, editing.linkStart.value !== null];
   editing.view = view;
   useClipboard(editing, view);
+  useCountedReading(node.key);
   const attach = (note: Named) => editing.attach(note, selected.key);
   const isResting = draft === null && mayEdit;
   const suggestions = useSuggestions(

@@ -2,6 +2,7 @@
 
 import type { Neighbour } from "../api/schema.ts";
 import { brightness } from "../shell/ember.tsx";
+import { nameOf } from "../shell/reading.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./texts.ts";
 import { type Topic, type Tree, treeOf } from "./tree.ts";
@@ -26,7 +27,8 @@ export function neighbourhoodOf(
   first: Around,
   further: readonly Around[],
 ): Tree {
-  const { key, label, energy, body } = middle;
+  const { key, energy, body } = middle;
+  const label = nameOf(middle);
   const root = { key, label, parent: null, light: brightness(energy.atp), hasText: Boolean(body) };
   const listed = new Map<string, Listed>([[key, root]]);
   for (const around of [first, ...further]) {
@@ -53,7 +55,7 @@ function topicOf({ node, edges = [] }: Neighbour, parent: string): Listed {
   const isUnwritten = node.type === "placeholder" && !node.body;
   return {
     key: node.key,
-    label: node.label,
+    label: nameOf(node),
     parent,
     light: brightness(node.energy.atp),
     detail: isUnwritten ? words.unwritten : [...new Set(relations)].join(", ") || undefined,

@@ -4,13 +4,13 @@ import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { AddField, Entry, Part } from "../devices/parts.tsx";
+import { Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { words as spaceWords } from "../spaces/texts.ts";
 import { messageOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { Browse, unquoted } from "./browse.tsx";
+import { Browse } from "./browse.tsx";
 import { download } from "./export.tsx";
 import { usePolling } from "./polling.ts";
 import { browse, words } from "./texts.ts";
@@ -52,9 +52,6 @@ export function Backup() {
         </ul>
       )}
       {value?.folder === null && <Browse name={browse.backups} action={words.backups.add} onChoose={schedule} />}
-      {value?.folder === null && (
-        <AddField name={words.backups.field} like={words.backups.like} action={words.backups.add} onAdd={(path) => schedule(unquoted(path))} />
-      )}
       {value?.attachments_elsewhere ? <p class="device-behind">{words.backups.elsewhere(value.attachments_elsewhere)}</p> : null}
       <label class="notes-choice">
         <input type="checkbox" checked={attachments} onChange={({ currentTarget }) => setAttachments(currentTarget.checked)} />

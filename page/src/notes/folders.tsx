@@ -5,7 +5,7 @@ import { Problem, type SourceChoice, ask } from "../api/client.ts";
 import type { NotesFolderDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { AddField, Entry, Part } from "../devices/parts.tsx";
+import { Entry, Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -13,7 +13,7 @@ import { goInstead } from "../shell/route.ts";
 import { ShareFiles } from "../spaces/share_files.tsx";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { Browse, unquoted } from "./browse.tsx";
+import { Browse } from "./browse.tsx";
 import { usePolling } from "./polling.ts";
 import { Reasons } from "./reasons.tsx";
 import { browse, words } from "./texts.ts";
@@ -29,7 +29,7 @@ export function NotesFolders({ isOpening }: { isOpening: boolean }) {
   usePolling(refresh);
   const add = async (path: string, source: string | null = null, shares = false) => {
     try {
-      await ask("POST /v1/notes-folders", { body: { path: unquoted(path), source, new_thoughts: takesNew, share_existing: shares, status_note: hasStatusNote } });
+      await ask("POST /v1/notes-folders", { body: { path, source, new_thoughts: takesNew, share_existing: shares, status_note: hasStatusNote } });
       setUnclear(null);
       if (isOpening) {
         goInstead("home");
@@ -74,8 +74,6 @@ export function NotesFolders({ isOpening }: { isOpening: boolean }) {
       <Browse kind="main" startsOpen={isOpening} name={browse.notes} action={words.folders.add} onChoose={add}>
         {choice}
       </Browse>
-      <AddField name={words.folders.field} like={words.folders.like} action={words.folders.add} onAdd={add} />
-      {choice}
       {personal !== null && <ShareFiles path={personal} onYes={() => add(personal, null, true)} onClose={() => setPersonal(null)} />}
     </Part>
   );

@@ -100,8 +100,8 @@ function ofViews(): MenuEntry[] {
     view(sidebar.allNotes, "alive", "time"),
     view(texts.shell.land, "graph"),
     spaceId === null && view(texts.circles.name, "circles"),
-    view(sidebar.activity, "alive"),
-    view(sidebar.patterns, "time"),
+    view(`${texts.home.recent}: ${texts.alive.kinds.now.name}`, "alive"),
+    view(`${texts.home.recent}: ${texts.time.name}`, "time"),
     view(texts.alive.kinds.trash.name, "trash"),
   ];
 }

@@ -1,6 +1,7 @@
 // Finds kept notes by words and by names, while there is no daemon to ask.
 
 import type { SearchHit } from "../api/schema.ts";
+import { nameOf } from "../shell/reading.ts";
 import type { Note } from "./storage.ts";
 
 const [BEFORE, AFTER] = [40, 120]; // characters of an excerpt
@@ -17,7 +18,7 @@ export function found(notes: readonly Note[], asked: string): SearchHit[] {
   const words = folded(asked).match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
   const hits = notes.flatMap((note): SearchHit[] => {
     const { node, text = "" } = note;
-    const [label, body] = [folded(node.label), foldedTexts.get(note) ?? folded(text)];
+    const [label, body] = [folded(`${nameOf(node)}\n${node.label}`), foldedTexts.get(note) ?? folded(text)];
     foldedTexts.set(note, body);
     const others = words.filter((each) => !label.includes(each));
     if (words.length === 0 || !others.every((each) => body.includes(each))) {

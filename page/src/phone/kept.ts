@@ -6,6 +6,7 @@ import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
 import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
+import { fileNameOf } from "../shell/reading.ts";
 import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
 import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
@@ -66,14 +67,16 @@ function withKey(note: Note, key: string): Note {
 }
 
 /** Returns a note as it is after an entry. */
-export function after(note: Note | undefined, { kind, key, label, time, text }: Entry): Note {
+export function after(note: Note | undefined, { kind, key, label, name, time, text }: Entry): Note {
   const at = new Date(time).toISOString();
   const node = note?.node ?? madeNode(key, label, at);
   const written = kind === "thought" ? "" : (text ?? note?.text);
+  const { source } = node;
+  const renamed = name && source && fileNameOf(node) ? { source: { ...source, item: `${source.item.replace(/[^/]+$/, "")}${name}.md` } } : { label };
   return {
     ...note,
     ...(written === undefined ? {} : { text: written }),
-    node: { ...node, label: kind === "label" ? label : node.label, updated_at: at, body: node.body || Boolean(written) },
+    node: { ...node, ...(kind === "label" && renamed), updated_at: at, body: node.body || Boolean(written) },
     rank: time,
   };
 }

@@ -52,7 +52,7 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
     <ul>
       {hits.map((hit) => {
         const { node, highlight, found_in, location, passage } = hit;
-        const isInTitle = found_in === "label" && !highlight?.startsWith("…") && !node.label.includes("[[");
+        const isInTitle = found_in === "label" && !highlight?.startsWith("…") && node.label === nameOf(node);
         const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressTo(...placeOfHit(hit, words)) };
         return (
           <li key={node.key}>
@@ -69,7 +69,7 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
               <small class="say-folder" dir="auto">
                 {isUnwritten(hit) ? finding.unwritten : folderOf(hit)}
               </small>
-              {highlight && found_in !== "label" && (
+              {highlight && (found_in !== "label" || readable(node.label) !== nameOf(node)) && (
                 <small class="say-excerpt" dir="auto">
                   {location?.page && `${finding.page(location.page)} · `}
                   <Marked highlight={highlight} />

@@ -263,7 +263,7 @@ function firstChoice(found: Worded, isAll: boolean): string | undefined {
 }
 
 function hasTwin({ items, words }: Worded): boolean {
-  return items.some((hit) => !isUnwritten(hit) && isSameTitle(hit.node.label, words));
+  return items.some((hit) => !isUnwritten(hit) && [hit.node.label, nameOf(hit.node)].some((name) => isSameTitle(name, words)));
 }
 
 interface ChoiceProps {

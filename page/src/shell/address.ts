@@ -26,6 +26,7 @@ const MOVED = new Map<string, Place>([
   ["devices", ["settings", "devices"]],
   ["notes", ["settings", "folders"]],
   ["spaces", ["settings", "sharing"]],
+  ["alive/today", ["alive", "time"]],
   ["alive/trash", ["trash"]],
 ]);
 

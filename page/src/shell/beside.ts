@@ -27,13 +27,13 @@ export const mapTitle = signal<string | null>(null);
 
 const title = computed(() => {
   const names: Record<string, string> = {
-    alive: texts.sidebar.activity,
+    alive: texts.sidebar.home,
     say: texts.say.name,
     graph: texts.shell.land,
     trash: texts.alive.kinds.trash.name,
     settings: texts.sidebar.settings,
     circles: texts.circles.name,
-    time: texts.sidebar.patterns,
+    time: texts.sidebar.home,
   };
   const [screen] = place.value;
   if (screen === "thought" && opened.value !== null && !hidesTitles.value) {

@@ -25,13 +25,23 @@ export interface MenuItem {
 /** `false` is left out, and so is a separator that separates nothing. */
 export type MenuEntry = MenuItem | "separator" | false;
 
+/** Its items take the place of the menu's, which also fits a narrow window. */
+export interface Submenu {
+  name: string;
+  items: MenuItem[];
+}
+
+export function isSubmenu(entry: MenuEntry | Submenu): entry is Submenu {
+  return typeof entry === "object" && "items" in entry;
+}
+
 /** An element, or a point of the window such as `{ x: event.clientX, y: event.clientY }`. */
 export type MenuAnchor = Element | { x: number; y: number };
 
 interface MenuProps {
   /** What a screen reader says. */
   name: string;
-  entries: readonly MenuEntry[];
+  entries: readonly (MenuEntry | Submenu)[];
   at: MenuAnchor;
   /** Must stop rendering the menu. */
   onClose: () => void;
@@ -42,7 +52,9 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
   const element = useRef<HTMLDivElement>(null);
   const opener = useRef<Element | null>(null);
   const typed = useRef({ letters: "", time: 0 });
-  const shown = withoutIdleSeparators(entries);
+  const [last, setLast] = useState({ name: "", isOpen: false });
+  const submenu = entries.filter(isSubmenu).find((each) => last.isOpen && each.name === last.name);
+  const shown = withoutIdleSeparators(submenu ? [submenu, "separator", ...submenu.items] : entries);
   const items = () => [...(element.current?.querySelectorAll("button") ?? [])];
   const close = useRef(onClose);
   close.current = () => {
@@ -54,8 +66,11 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
     const menu = element.current as HTMLDivElement;
     opener.current = focused();
     menu.showPopover?.(); // in the top layer, no ancestor clips it
-    items()[0]?.focus({ preventScroll: true });
   }, []);
+  useLayoutEffect(() => {
+    const first = submenu ? items()[1] : items().find((each) => each.textContent === last.name);
+    (first ?? items()[0])?.focus({ preventScroll: true });
+  }, [submenu?.name]);
   useLayoutEffect(() => {
     const menu = element.current as HTMLDivElement;
     const onPress = (event: Event) => {
@@ -72,7 +87,7 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
     addEventListener("resize", () => position(menu, at), { signal });
     addEventListener("pointerdown", onPress, { capture: true, signal });
     return () => ending.abort();
-  }, [at, shown.length]);
+  }, [at, shown.length, submenu?.name]);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const { key, timeStamp } = event;
@@ -88,7 +103,11 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
     const before = timeStamp - typed.current.time < TYPING_MS ? typed.current.letters : "";
     const isLetter = /^.$/u.test(key) && !event.ctrlKey && !event.metaKey && !event.altKey;
     event.stopPropagation();
-    if (key === "Escape" || key === "Tab") {
+    if (submenu && (key === "ArrowLeft" || key === "Escape")) {
+      choose(submenu);
+    } else if (key === "ArrowRight" && all[current]?.matches("[aria-expanded=false]")) {
+      all[current].click();
+    } else if (key === "Escape" || key === "Tab") {
       close.current();
     } else if (step !== undefined) {
       all.at(step)?.focus();
@@ -101,10 +120,12 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
     }
     event.preventDefault();
   };
-  const choose = ({ isDisabled, run }: MenuItem) => {
-    if (!isDisabled) {
+  const choose = (item: MenuItem | Submenu) => {
+    if (isSubmenu(item)) {
+      setLast({ name: item.name, isOpen: !submenu });
+    } else if (!item.isDisabled) {
       close.current();
-      void attempt(run);
+      void attempt(item.run);
     }
   };
   const keepInside = (event: Event) => event.stopPropagation();
@@ -128,14 +149,26 @@ export function Menu({ name, entries, at, onClose }: MenuProps) {
         entry === "separator" ? (
           <hr key={index} />
         ) : (
-          <Item key={entry.name} item={entry} onChoose={() => choose(entry)} />
+          <Item
+            key={entry.name}
+            item={entry}
+            isExpanded={isSubmenu(entry) ? entry === submenu : undefined}
+            onChoose={() => choose(entry)}
+          />
         ),
       )}
     </div>
   );
 }
 
-function Item({ item, onChoose }: { item: MenuItem; onChoose: () => void }) {
+interface ItemProps {
+  item: Omit<MenuItem, "run">;
+  /** Only a submenu has it. */
+  isExpanded: boolean | undefined;
+  onChoose: () => void;
+}
+
+function Item({ item, isExpanded, onChoose }: ItemProps) {
   const { name, keys, isChecked, isDisabled, kind } = item;
   const role =
     isChecked === undefined
@@ -148,6 +181,7 @@ function Item({ item, onChoose }: { item: MenuItem; onChoose: () => void }) {
       {...role}
       aria-label={name}
       aria-keyshortcuts={keys}
+      aria-expanded={isExpanded}
       aria-disabled={isDisabled}
       // A menu that scrolls needs a focusable child for axe. Tab closes the menu in any case.
       tabIndex={0}
@@ -201,7 +235,7 @@ export function MenuButton({ name, entries, class: className, children }: MenuBu
   );
 }
 
-function withoutIdleSeparators(entries: readonly MenuEntry[]): (MenuItem | "separator")[] {
+function withoutIdleSeparators(entries: MenuProps["entries"]) {
   const given = entries.filter((entry) => entry !== false);
   const last = given.findLastIndex((entry) => entry !== "separator");
   const followsItem = (index: number) => typeof given[index - 1] === "object";

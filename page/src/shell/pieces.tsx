@@ -62,7 +62,7 @@ export function Headline({ children, more, as: Heading = "h1" }: { children: str
 }
 
 /** What a list shows of a thought. */
-export type ShortNode = Pick<NodeDocument, "key" | "label" | "energy">;
+export type ShortNode = Pick<NodeDocument, "key" | "label" | "energy" | "source">;
 
 interface ThoughtLineProps {
   node: ShortNode;

@@ -11,6 +11,8 @@ test("a text is read without keys and signs", () => {
 test("each thought is called something", () => {
   assert.equal(nameOf({ label: "Bees in the [[Garden]]" }), "Bees in the Garden");
   assert.equal(nameOf({ label: "" }), "Untitled");
+  assert.equal(nameOf({ label: "The mill", source: { name: "Vault", item: "a.md/v1.2.MD" } }), "v1.2");
+  assert.equal(nameOf({ label: "A row", source: { name: "table.csv", item: "7" } }), "A row");
 });
 
 test("a long label ends after a word, and never within a character", () => {

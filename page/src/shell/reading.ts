@@ -1,5 +1,6 @@
 // Texts as people read them: instead of `[[KEY|name]]` stands the name.
 
+import type { NodeDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 
 /** A thought in a text. Its parts are the key and the name, if it has one. */
@@ -15,9 +16,14 @@ export function readable(text: string): string {
     .replace(CUT, "$1");
 }
 
-/** Returns how a thought is called. */
-export function nameOf({ label }: { label: string }): string {
-  return readable(label) || texts.common.unnamed;
+/** Returns the name of a note's file without `.md`; undefined if it has no such file. */
+export function fileNameOf({ source }: Pick<NodeDocument, "source">): string | undefined {
+  return /([^/]+)\.md$/i.exec(source?.item ?? "")?.[1];
+}
+
+/** Returns how a thought is called: by its file, as in the tree, or else by its label. */
+export function nameOf(node: Pick<NodeDocument, "label" | "source">): string {
+  return fileNameOf(node) ?? (readable(node.label) || texts.common.unnamed);
 }
 
 /** Cuts a label to a number of characters, if possible after a word. */

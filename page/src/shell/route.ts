@@ -59,7 +59,7 @@ function remember(now: Place): void {
     behind.value = now;
     beforeSettings = screen === "settings" ? beforeSettings : visits.main.peek();
   }
-  if (["home", "graph", "alive"].includes(screen)) {
+  if (["home", "graph", "alive", "time"].includes(screen)) {
     beforeNote = now;
   }
   if ((screen === "thought" || screen === "mind-map") && key !== undefined) {

@@ -101,8 +101,7 @@ export function Sidebar() {
             {!isStarting && <NewInCircles />}
           </ScreenLink>
         )}
-        <ScreenLink screen="alive" icon="activity" name={words.activity} />
-        <ScreenLink screen="time" icon="patterns" name={words.patterns} />
+        <ScreenLink screen="home" icon="activity" name={words.home} />
         <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
         <ScreenLink screen="settings" icon="settings" name={words.settings} />
         {!phone && (
@@ -151,12 +150,13 @@ interface ScreenLinkProps {
 }
 
 function ScreenLink({ screen, icon, name, children }: ScreenLinkProps) {
+  const open = ["alive", "time"].includes(place.value[0]) ? "home" : place.value[0]; // its tabs
   return (
     <a
       class="sidebar-item"
       href={addressTo(screen)}
       title={name}
-      aria-current={place.value[0] === screen ? "page" : undefined}
+      aria-current={open === screen ? "page" : undefined}
     >
       <Icon name={icon} />
       <span>{name}</span>

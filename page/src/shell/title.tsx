@@ -98,7 +98,14 @@ async function finish(
   if (written === "" || written === inOneLine(before)) {
     heading.replaceChildren(readable(title));
   } else {
-    await save({ title, text: written }, () => onRename?.(written));
+    let isStored = false;
+    await save({ title, text: written }, async () => {
+      await onRename?.(written);
+      isStored = true;
+    });
+    if (!isStored && !heading.isContentEditable && inOneLine(heading.textContent ?? "") === written) {
+      heading.replaceChildren(readable(title));
+    }
   }
 }
 

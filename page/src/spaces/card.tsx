@@ -93,7 +93,7 @@ export function OtherSpaceCard(props: { id: string; name: string; following: boo
 }
 
 function Standing({ space }: { space: Space }) {
-  const { closed, role, personal, nodes } = space;
+  const { closed, role, personal, notes = 0, files = 0 } = space;
   if (closed || role === "removed") {
     return (
       <p class="device-behind">{closed ? messageOf(space, "closed") : words.wasRemovedMore}</p>
@@ -101,7 +101,8 @@ function Standing({ space }: { space: Space }) {
   }
   return (
     <p class="soft">
-      {words.nodes(nodes)} {personal ? words.personalMeans : role === null && words.follow.joining}
+      {words.content(notes, files)}{" "}
+      {personal ? words.personalMeans : role === null && words.follow.joining}
     </p>
   );
 }

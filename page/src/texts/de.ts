@@ -32,7 +32,7 @@ const TYPES = new Map([
   ["note", "Notiz"],
   ["tag", "Tag"],
   ["file", "Datei"],
-  ["placeholder", "Platzhalter"],
+  ["placeholder", "noch nicht erstellt"],
   ["consensus", "Thema"],
 ]);
 
@@ -98,8 +98,6 @@ export const de: Texts = {
     today: "Heute",
     allNotes: "Alle Notizen",
     views: "Ansichten",
-    activity: "Aktivität",
-    patterns: "Muster",
     help: "Hilfe",
     settings: "Einstellungen",
     phrase: "Wiederherstellungsphrase notieren",
@@ -107,6 +105,7 @@ export const de: Texts = {
     erasures: "Endgültig Gelöschtes prüfen",
   },
   home: {
+    latest: "Neueste",
     recent: "Letzte Notizen",
     empty: "Noch keine Notizen",
     openFolder: "Ordner mit Notizen öffnen",
@@ -210,42 +209,17 @@ export const de: Texts = {
   },
   lists: {
     pinned: "Angeheftet",
-    whyAlive: "Notizen, die du bearbeitest oder wieder aufgreifst, gewinnen Energie und stehen weiter oben. Die anderen rücken nach unten, werden aber nie gelöscht.",
     aliveThen: (day) => `Aktiv am ${day}`,
-    fading: "Weniger aktiv",
-    none: "Noch keine Notizen. Erstelle deine erste.",
-    lastTouched: (when) => `Zuletzt aktiv ${when}`,
   },
   alive: {
     lists: "Listen",
     kinds: {
-      now: {
-        name: "Kürzlich aktiv",
-        title: "Kürzlich aktiv",
-        more: "Was du bearbeitest oder wieder aufgreifst, steht oben.",
-        none: "Noch keine Aktivität.",
-        noneMore: "Erstelle deine erste Notiz.",
-      },
-      today: {
-        name: "Heute",
-        title: "Heute geändert",
-        more: "Neueste zuerst.",
-        none: "Heute noch nichts.",
-        noneMore: "Hier erscheinen Notizen, die du erstellst oder bearbeitest.",
-      },
-      time: {
-        name: "Nach Datum",
-        title: "Alle Notizen nach Datum",
-        more: "Neueste zuerst.",
-        none: "Noch keine Notizen",
-        noneMore: "Erstelle deine erste Notiz.",
-      },
+      now: { name: "Nach Energie" },
+      time: { name: "Nach Datum" },
       trash: {
         name: "Papierkorb",
-        title: "Papierkorb",
         more: "Gelöschte Notizen werden 30 Tage aufbewahrt.",
         none: "Der Papierkorb ist leer.",
-        noneMore: "Gelöschte Notizen werden 30 Tage aufbewahrt.",
       },
     },
     noneOfThese: "Keine Notiz passt zu diesen Filtern.",
@@ -317,7 +291,7 @@ export const de: Texts = {
     energy: (atp) => `Energie ${atp}`,
     pulse: "Impuls",
     whatIsEnergy:
-      "Energie zeigt, wie aktiv eine Notiz ist, und halbiert sich jede Woche. Ein Impuls erhöht sie um 1: Bearbeite die Notiz oder drücke „Impuls“. Notizen mit mehr Energie stehen in Listen weiter oben und sind im Graphen heller. Wegen niedriger Energie wird nie etwas gelöscht.",
+      "Energie zeigt, wie aktiv eine Notiz ist, und halbiert sich jede Woche. Bearbeiten erhöht sie um 1, das Lesen einer privaten Notiz um ¼, je einmal pro Stunde. Notizen mit mehr Energie stehen in Listen weiter oben und sind im Graphen heller. Wegen niedriger Energie wird nie etwas gelöscht.",
     weeks: (count) => `${count} ${count === 1 ? "Impuls" : "Impulse"} in zwölf Wochen`,
     noText: "Schreib los …",
     text: "Text",
@@ -672,7 +646,7 @@ export const de: Texts = {
     },
   },
   time: {
-    name: "Muster",
+    name: "Zeitleiste",
     weeks: "12 Wochen",
     handle: "Aktivität anzeigen am",
     now: "Jetzt",
@@ -1302,8 +1276,6 @@ export const later: LaterTexts = {
       title: "Notizordner",
       about:
         "Ein Notizordner enthält deine Notizen als Dateien auf diesem Computer und wird in beide Richtungen synchronisiert. So kannst du mit Obsidian oder jedem Editor weiterarbeiten. Seine Dateien sind nicht verschlüsselt.",
-      field: "Pfad eines Notizordners",
-      like: "~/Dokumente/Notizen",
       add: "Synchronisieren",
       takesNew: "Neue Notizen in diesem Ordner speichern",
       stalled: (name) => `Aber die Synchronisierung mit ${name} stockt. Siehe Einstellungen → Geräte.`,
@@ -1351,8 +1323,6 @@ export const later: LaterTexts = {
       },
     },
     backups: {
-      field: "Ordner für tägliche Sicherungen",
-      like: "Am besten auf einem anderen Datenträger",
       add: "Täglich sichern",
       withFiles: "Mit Anhängen",
       withoutFiles: "Sicherung heruntergeladen. Sie enthält keine Anhänge.",
@@ -1377,6 +1347,7 @@ export const later: LaterTexts = {
   },
   note: {
     actions: "Aktionen",
+    menus: { view: "Ansicht", add: "Hinzufügen", export: "Exportieren", erase: "Endgültig löschen" },
     outline: "Gliederung",
     noHeadings: "Diese Notiz hat keine Überschriften.",
     print: "Drucken…",
@@ -1608,7 +1579,7 @@ export const later: LaterTexts = {
     unknownWhy: "Dieses Gerät hat ihn verlassen oder ist ihm nie beigetreten. Ein Admin des Bereichs kann dich einladen.",
     closed: "Dieser Bereich lässt sich nicht öffnen",
     toSpaces: "Meine Bereiche anzeigen",
-    nodes: (count) => `${many(count, "1 Eintrag", "Notizen, Dateien und Tags")}.`,
+    content: (notes, files) => `${many(notes, "1 Notiz", "Notizen")}, ${many(files, "1 Datei", "Dateien")}.`,
     devices: (count) => many(count, "1 Gerät", "Geräte"),
     changed: (when, member) => `Geändert ${member && `von ${member} `}${when}.`,
     backup: "Eine verschlüsselte Datei mit diesem Bereich. Zum Öffnen brauchst du deine Wiederherstellungsphrase. Auch deine persönlichen Sicherungen enthalten diesen Bereich.",

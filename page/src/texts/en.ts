@@ -31,6 +31,7 @@ const INCOMING = new Map([
 const TYPES = new Map([
   ["thought", "quick note"],
   ["consensus", "topic"],
+  ["placeholder", "not created yet"],
 ]);
 
 const named = (name: string, others: number) => `“${name}”${others > 0 ? ` and ${others} more` : ""}`;
@@ -96,8 +97,6 @@ export const en = {
     today: "Today",
     allNotes: "All notes",
     views: "Views",
-    activity: "Activity",
-    patterns: "Patterns",
     help: "Help",
     settings: "Settings",
     phrase: "Save your recovery phrase",
@@ -105,6 +104,7 @@ export const en = {
     erasures: "Review erased notes",
   },
   home: {
+    latest: "Latest",
     recent: "Recent notes",
     empty: "No notes yet",
     openFolder: "Open a folder of notes",
@@ -208,43 +208,17 @@ export const en = {
   },
   lists: {
     aliveThen: (day: string) => `Active on ${day}`,
-    fading: "Less active",
     pinned: "Pinned",
-    whyAlive: "Notes that you edit or return to gain energy and rank higher. The others move down, but are never deleted.",
-    none: "No notes yet. Create your first one.",
-    lastTouched: (when: string) => `Last active ${when}`,
   },
   alive: {
     lists: "Lists",
-    /** The lists: what they are called, the headline in two parts, and what stands in an empty one. */
     kinds: {
-      now: {
-        name: "Recently active",
-        title: "Recently active",
-        more: "Notes that you edit or return to come first.",
-        none: "No activity yet.",
-        noneMore: "Create your first note.",
-      },
-      today: {
-        name: "Today",
-        title: "Changed today",
-        more: "Newest first.",
-        none: "Nothing yet today.",
-        noneMore: "Notes that you create or edit appear here.",
-      },
-      time: {
-        name: "By date",
-        title: "All notes by date",
-        more: "Newest first.",
-        none: "No notes yet",
-        noneMore: "Create your first note.",
-      },
+      now: { name: "By energy" },
+      time: { name: "By date" },
       trash: {
         name: "Trash",
-        title: "Trash",
         more: "Deleted notes are kept for 30 days.",
         none: "The trash is empty.",
-        noneMore: "Deleted notes are kept for 30 days.",
       },
     },
     noneOfThese: "No notes match these filters.",
@@ -316,7 +290,7 @@ export const en = {
     energy: (atp: string) => `Energy ${atp}`,
     pulse: "Pulse",
     whatIsEnergy:
-      "Energy shows how active a note is, and halves every week. A pulse adds 1 to it: edit the note, or press “Pulse”. Notes with more energy rank higher in lists and are brighter in the graph. Low energy never deletes a note.",
+      "Energy shows how active a note is, and halves every week. Editing adds 1, and reading a private note ¼, each once an hour. Notes with more energy rank higher in lists and are brighter in the graph. Low energy never deletes a note.",
     weeks: (count: number) => `${count} ${count === 1 ? "pulse" : "pulses"} in twelve weeks`,
     noText: "Start writing…",
     text: "Text",
@@ -671,7 +645,7 @@ export const en = {
     },
   },
   time: {
-    name: "Patterns",
+    name: "Timeline",
     weeks: "12 weeks",
     handle: "Show activity on",
     now: "Now",
@@ -1289,8 +1263,6 @@ export const later = {
     folders: {
       title: "Notes folders",
       about: "A notes folder holds your notes as files on this computer and syncs both ways, so you can keep using Obsidian or any editor. Its files are not encrypted.",
-      field: "Path of a notes folder",
-      like: "~/Documents/Vault",
       add: "Keep in sync",
       takesNew: "Save new notes in this folder",
       stalled: (name: string) => `But sync with ${name} is stalled. See Settings → Devices.`,
@@ -1338,8 +1310,6 @@ export const later = {
       },
     },
     backups: {
-      field: "Folder for daily backups",
-      like: "Ideally on another disk",
       add: "Back up daily",
       withFiles: "With attachments",
       withoutFiles: "Backup downloaded. It does not include attachments.",
@@ -1364,6 +1334,7 @@ export const later = {
   },
   note: {
     actions: "Actions",
+    menus: { view: "View", add: "Add", export: "Export", erase: "Erase" },
     outline: "Outline",
     noHeadings: "This note has no headings.",
     print: "Print…",
@@ -1595,7 +1566,7 @@ export const later = {
     unknownWhy: "This device has left it, or has never joined it. An admin of the space can invite you.",
     closed: "This space cannot be opened",
     toSpaces: "Show my spaces",
-    nodes: (count: number) => `${many(count, "1 item", "notes, files and tags")}.`,
+    content: (notes: number, files: number) => `${many(notes, "1 note", "notes")}, ${many(files, "1 file", "files")}.`,
     devices: (count: number) => many(count, "1 device", "devices"),
     changed: (when: string, member: string) => `Changed ${member && `by ${member} `}${when}.`,
     backup: "One encrypted file with this space. You need your recovery phrase to restore it. Your personal backups include this space too.",

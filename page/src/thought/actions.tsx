@@ -1,30 +1,43 @@
 // The menu of a note, and the dialog that one of its entries has opened.
 
 import { useLayoutEffect, useState } from "preact/hooks";
-import { MenuButton } from "../shell/menu.tsx";
+import { ask } from "../api/client.ts";
+import { useReading } from "../api/use_answer.ts";
+import { isSubmenu, MenuButton } from "../shell/menu.tsx";
 import { activePane } from "../shell/panes.ts";
 import { usePins } from "../tree/pins.ts";
-import { useOpened, usePulseByEdits } from "./life.tsx";
+import { useOpened } from "./life.tsx";
 import { type NoteMenuContext, noteMenu } from "./note_menu.tsx";
 import { noteActions } from "./open_note.ts";
+import { useCountedReading } from "./pulses.ts";
 import { words } from "./texts.ts";
 
 type Dialog = Parameters<NoteMenuContext["show"]>[0];
 
-export function Actions(given: Omit<NoteMenuContext, "isPinned" | "show">) {
+export function Actions(given: Omit<NoteMenuContext, "isPinned" | "hasFolders" | "show">) {
   const [dialog, setDialog] = useState<Dialog | null>(null);
   const isPinned = usePins().some(({ key }) => key === given.node.key);
-  const context = { ...given, isPinned, show: (shown: Dialog) => setDialog(() => shown) };
+  const hasSource = given.node.source !== undefined;
+  const findFolders = async (signal: AbortSignal) =>
+    hasSource || (await ask("GET /v1/tree", { signal })).items.length > 0;
+  const hasFolders = useReading(`${hasSource}`, findFolders).value ?? hasSource;
+  const context = {
+    ...given,
+    isPinned,
+    hasFolders,
+    show: (shown: Dialog) => setDialog(() => shown),
+  };
   const entries = noteMenu(context);
+  const commands = entries.flatMap((entry) => (isSubmenu(entry) ? entry.items : [entry]));
   const isActive = activePane.value === given.pane;
   useOpened(isActive ? given.node : null);
-  usePulseByEdits(given.node);
+  useCountedReading(given.node.key);
   useLayoutEffect(() => {
     if (isActive) {
-      noteActions.value = entries;
+      noteActions.value = commands;
     }
     return () => {
-      if (noteActions.peek() === entries) {
+      if (noteActions.peek() === commands) {
         noteActions.value = [];
       }
     };

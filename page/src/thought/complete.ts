@@ -17,7 +17,7 @@ import { ask } from "../api/client.ts";
 import type { LinkCompletion, NodeDocument } from "../api/schema.ts";
 import { isSameTitle } from "../say/marks.ts";
 import { attempt } from "../shell/notice.tsx";
-import { readable, shortened } from "../shell/reading.ts";
+import { fileNameOf, readable, shortened } from "../shell/reading.ts";
 import { texts } from "../texts/texts.ts";
 import { headingCompletions } from "./complete_headings.ts";
 
@@ -108,6 +108,6 @@ function option(label: string, text: string, onPick?: () => Promise<unknown>): C
 }
 
 /** Returns a label without what would end the link early. */
-function nameOf({ label }: NodeDocument): string {
-  return shortened(readable(label).replace(/[[\]|]+/g, " "), MOST_LETTERS) || texts.common.unnamed;
+function nameOf(node: NodeDocument): string {
+  return shortened(readable(fileNameOf(node) ?? node.label).replace(/[[\]|]+/g, " "), MOST_LETTERS) || texts.common.unnamed;
 }

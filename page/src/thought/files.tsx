@@ -22,6 +22,7 @@ import {
   sizeText,
   waysToShow,
 } from "./file.ts";
+import { countEdit } from "./pulses.ts";
 
 const FIRST_SHOWN = 30;
 const MOST_SHOWN = 1000; // the daemon answers no more
@@ -40,6 +41,7 @@ export function Files({ node }: { node: NodeDocument }) {
   const chooser = useRef<HTMLInputElement>(null);
   const add = async (files: Iterable<File>) => {
     await Promise.all([...files].map((file) => attach(node, file)));
+    countEdit(key);
   };
   useGivenFiles(add);
   useEffect(
@@ -54,7 +56,7 @@ export function Files({ node }: { node: NodeDocument }) {
     <section aria-label={texts.files.title} hidden={!found.some(fileOf)}>
       <div class="thought-heading">
         <h2 class="kind">{texts.files.title}</h2>
-        {canEdit.value && <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>}
+        {canEdit.value && !fileOf(node) && <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>}
       </div>
       <input
         ref={chooser}

@@ -1,24 +1,19 @@
 // How alive a thought is now, and how often somebody came back to it.
 
-import { useContext, useEffect, useRef } from "preact/hooks";
-import { ask } from "../api/client.ts";
+import { useEffect, useRef } from "preact/hooks";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
-import { InPane, paneOf } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { canEdit } from "../spaces/current.ts";
 import { figure, laterTexts, texts } from "../texts/texts.ts";
+import { pulse } from "./pulses.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
 const STEP = 11; // from bar to bar, in pixels
 const HEIGHT = 24;
-const SITTING_MS = 3_600_000; // edits within this time give one pulse
-
-/** When each thought last got a pulse for being edited in this tab. */
-const pulsed = new Map<string, number>();
 
 export function Life({ node }: { node: NodeDocument }) {
   const { key, energy } = node;
@@ -35,10 +30,6 @@ export function Life({ node }: { node: NodeDocument }) {
   );
 }
 
-export function pulse(key: string): Promise<unknown> {
-  return ask("POST /v1/nodes/{key}/pulse", { path: { key }, body: {} });
-}
-
 /** Lets the tab, the tree and the palette know what is open. */
 export function useOpened(node: NodeDocument | null): void {
   const own = useRef(node);
@@ -48,23 +39,6 @@ export function useOpened(node: NodeDocument | null): void {
     own.current = node;
   }, [node]);
   useEffect(() => leave, []);
-}
-
-/** What somebody edits comes alive. Other devices and programs give their own pulses. */
-export function usePulseByEdits({ key }: NodeDocument): void {
-  const pane = useContext(InPane);
-  useEffect(() => {
-    const onEdit = (event: Event) => {
-      const isHere = event.target instanceof Element && event.target.closest(".thought-text, .sheet-title");
-      if (isHere && paneOf(isHere) === pane && canEdit.value && Date.now() - (pulsed.get(key) ?? 0) >= SITTING_MS) {
-        pulsed.set(key, Date.now());
-        pulse(key).catch(() => pulsed.delete(key)); // the next letter tries again
-      }
-    };
-    const ending = new AbortController();
-    ["beforeinput", "paste"].forEach((name) => addEventListener(name, onEdit, { capture: true, signal: ending.signal }));
-    return () => ending.abort();
-  }, [key]);
 }
 
 /** A bar for each week; a dot for a week without a pulse. */

@@ -2,8 +2,8 @@
 
 import type { VNode } from "preact";
 import { abilities } from "../api/abilities.ts";
+import { isReachable } from "../api/client.ts";
 import type { CircleDocument, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
 import { Tell } from "../circles/tell.tsx";
@@ -12,7 +12,7 @@ import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import { words as mindMapWords } from "../mind_map/texts.ts";
 import { askToPost } from "../posting/asking.ts";
-import type { MenuEntry } from "../shell/menu.tsx";
+import type { MenuEntry, MenuItem, Submenu } from "../shell/menu.tsx";
 import { canSplit, type Pane } from "../shell/panes.ts";
 import { go, openBeside } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
@@ -22,49 +22,75 @@ import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
 import { askToErase, deleteNote } from "./deleting.ts";
-import { pulse } from "./life.tsx";
-import { outputCommands } from "./open_note.ts";
+import { fileOf } from "./file.ts";
+import { inPane, outputCommands } from "./open_note.ts";
 import { showTab } from "./panel_state.ts";
+import { words } from "./texts.ts";
 
 export interface NoteMenuContext {
   node: NodeDocument;
   pane: Pane;
   isPinned: boolean;
+  /** Whether there is a folder into which the note could be moved. */
+  hasFolders: boolean;
   circles: readonly CircleDocument[];
   /** Renders a dialog until it calls `close`. */
   show: (dialog: (close: () => void, now: NoteMenuContext) => VNode) => void;
 }
 
-export function noteMenu({ node, pane, isPinned, circles, show }: NoteMenuContext): MenuEntry[] {
+/** It has at most twelve entries. Put a new action into one of its submenus. */
+export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
+  const { node, pane, isPinned, hasFolders } = context;
   const { key } = node;
-  const { canAdminister } = abilities;
-  const mayEdit = canEdit.value;
-  const mayErase = canAdminister && mayEdit;
-  const sheet = pane === "main" ? "main > :not(.second-pane)" : ".second-pane";
+  const { palette, panel, sheet, writing } = laterTexts();
+  const [mayEdit, isMain, hasText] = [canEdit.value, pane === "main", fileOf(node) === null];
+  const isOnlyName = ["placeholder", "tag"].includes(node.type) && !node.body;
+  const editing = hasText ? usable(editingCommands(context)) : [];
+  const template = editing.find(({ name }) => name === writing.insertTemplate);
+  const folding = editing.filter(({ name }) => [writing.foldAll, writing.unfoldAll].includes(name));
+  const adding = editing.filter((each) => each !== template && !folding.includes(each));
+  const isOnline = isReachable.value;
+  const mayArrange = mayEdit && isOnline;
+  const eraseVersions = () => {
+    erasing.value = { what: "versions", keys: [key] };
+  };
   return [
-    pane === "main" &&
-      canSplit.value && { name: laterTexts().sheet.openBeside, run: () => openBeside(key) },
-    { name: mindMapWords.openMap, run: () => go("mind-map", key) },
-    { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
-    { name: laterTexts().panel.showInGraph, run: () => go("graph", key) },
+    isMain && canSplit.value && { name: sheet.openBeside, run: () => openBeside(key) },
+    submenu(words.menus.view, [
+      hasText && { name: mindMapWords.openMap, run: () => go("mind-map", key) },
+      isOnline && { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
+      { name: panel.showInGraph, run: () => go("graph", key) },
+      isMain && isOnline && { name: texts.past.title, run: () => showTab("history") },
+      ...folding,
+    ]),
     "separator",
-    mayEdit && {
-      name: texts.common.rename,
-      run: () => document.querySelector<HTMLElement>(`${sheet} .sheet-rename`)?.click(),
-    },
-    mayEdit && {
-      name: isPinned ? laterTexts().palette.does.unpin : laterTexts().palette.does.pin,
+    mayEdit && { name: texts.common.rename, run: () => inPane(pane, ".sheet-rename")?.click() },
+    mayArrange && {
+      name: isPinned ? palette.does.unpin : palette.does.pin,
       run: () => setPinned(key, !isPinned),
     },
-    mayEdit && { name: arrange.move, run: () => askToMove([node]) },
-    ...moveCommands(node),
-    mayEdit && { name: texts.thought.pulse, run: () => pulse(key) },
-    { name: texts.past.title, run: () => showTab("history") },
+    mayArrange && hasFolders && !isOnlyName && { name: arrange.move, run: () => askToMove([node]) },
+    ...(isOnline && !isOnlyName ? moveCommands(node) : []),
     "separator",
-    ...editingCommands({ node, show }),
+    isOnline && (template ?? false),
+    submenu(words.menus.add, adding),
     "separator",
-    ...outputCommands(node),
+    hasText && submenu(words.menus.export, outputCommands(node)),
+    isOnline && submenu(texts.circles.name, circleCommands(context)),
     "separator",
+    mayArrange && { name: texts.several.delete, run: () => deleteNote(key) },
+    mayArrange &&
+      abilities.canAdminister &&
+      submenu(words.menus.erase, [
+        { name: erasingWords.buttons.thoughts, run: () => askToErase(key) },
+        { name: erasingWords.buttons.versions, run: eraseVersions },
+      ]),
+  ];
+}
+
+function circleCommands({ node, circles, show }: NoteMenuContext): MenuEntry[] {
+  const { key } = node;
+  return [
     ...circles.map((circle) => ({
       name: texts.thought.tell(circle.name),
       kind: "others" as const,
@@ -76,23 +102,20 @@ export function noteMenu({ node, pane, isPinned, circles, show }: NoteMenuContex
         kind: "others",
         run: () => askToPost({ notes: { keys: [key], headings: true } }),
       },
-    canAdminister &&
-      spaceId === null && {
+    abilities.canAdminister &&
+      circles.some(({ reader }) => reader?.on_map) && {
         name: mapWords.ask,
         run: () =>
           show((close, now) => <AskingMap of={key} circles={now.circles} onClose={close} />),
       },
-    "separator",
-    mayEdit && { name: texts.several.delete, run: () => deleteNote(key) },
-    mayErase && {
-      name: erasingWords.buttons.thoughts,
-      run: () => askToErase(key),
-    },
-    mayErase && {
-      name: erasingWords.buttons.versions,
-      run: () => {
-        erasing.value = { what: "versions", keys: [key] };
-      },
-    },
   ];
+}
+
+function submenu(name: string, entries: readonly MenuEntry[]): Submenu | false {
+  const items = usable(entries);
+  return items.length > 0 && { name, items };
+}
+
+function usable(entries: readonly MenuEntry[]): MenuItem[] {
+  return entries.filter((each) => typeof each === "object").filter((each) => !each.isDisabled);
 }

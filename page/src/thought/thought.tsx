@@ -15,21 +15,24 @@ import { networkOf } from "../lists/network.ts";
 import { ViewSwitch, useMapInstead } from "../mind_map/view_switch.tsx";
 import { PostedMark } from "../posting/posted_note.tsx";
 import type { ScreenProps } from "../screens.ts";
-import { InPane, activePane } from "../shell/panes.ts";
+import { InPane, activePane, visits } from "../shell/panes.ts";
+import { fileNameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
-import { takeWrittenAhead } from "../shell/written_ahead.ts";
+import { isWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { Actions } from "./actions.tsx";
+import { fileOf } from "./file.ts";
 import { Files, Large } from "./files.tsx";
 import { Meaning } from "./meaning.tsx";
-import { usePrinter } from "./open_note.ts";
+import { inPane, usePrinter } from "./open_note.ts";
 import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
 import { whereOf } from "./past.tsx";
-import { Text } from "../editor/text.tsx";
+import { FileContent, Text } from "../editor/text.tsx";
 import { canEdit, sharedFolders } from "../spaces/current.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
+import { countEdit } from "./pulses.ts";
 
 export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   const path = { key };
@@ -43,6 +46,13 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   const pane = useContext(InPane);
   const [isMain, isActive] = [pane === "main", pane === activePane.value];
   usePrinter(isActive ? editor : null, node);
+  const isFile = node !== null && fileOf(node) !== null;
+  useEffect(() => {
+    if (isFile && isActive && isWritingAhead()) {
+      takeWrittenAhead(); // no editor will take it
+      inPane(pane, ".sheet h1")?.focus({ preventScroll: true });
+    }
+  }, [isFile, visits[pane].value]);
   const standsForNote = useNoteInstead(node);
   if (useMapInstead(key, isMain ? at : "#", node) || standsForNote) {
     return null;
@@ -54,10 +64,10 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   return (
     <Sheet
       kind={node.source ? foldersOf(node.source).join(" / ") : texts.thought.kind(node.type, networkOf(node))}
-      title={node.label || texts.common.unnamed}
+      title={fileNameOf(node) ?? (node.label || texts.common.unnamed)}
       subject={key}
       version={node.version}
-      onRename={canEdit.value ? (label) => rename(node, label) : undefined}
+      onRename={canEdit.value ? (label) => rename(node, label).then(() => countEdit(key)) : undefined}
       panel={isMain && panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={circles} />}
       tools={
         <>
@@ -70,7 +80,7 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
     >
       {circles.map((circle) => <PostedMark key={`${circle.id} ${key}`} of={key} circle={circle} />)}
       <ConflictBanner of={key} />
-      <Text key={key} node={node} onEditor={setEditor} />
+      {isFile ? <FileContent key={key} node={node} /> : <Text key={key} node={node} onEditor={setEditor} />}
       <Files key={`files of ${key}`} node={node} />
       {panel.covers.value && <FromCircles node={node} circles={circles} />}
       {question}

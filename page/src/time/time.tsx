@@ -1,9 +1,11 @@
 // Twelve weeks: what somebody came back to, and what rises and falls.
 
 import { useAnswer } from "../api/use_answer.ts";
+import { RecentTabs } from "../home/tabs.tsx";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { ActiveThen } from "./active_then.tsx";
 import { countsByRegion, firstDay } from "./days.ts";
 import { moment } from "./moment.ts";
 import { Patterns } from "./patterns.tsx";
@@ -12,6 +14,16 @@ import { type Region, Ridges } from "./ridges.tsx";
 const WEEK = 7;
 
 export function Time() {
+  return (
+    <div class="home-screen">
+      <Headline>{texts.home.recent}</Headline>
+      <RecentTabs current="timeline" />
+      <Timeline />
+    </div>
+  );
+}
+
+function Timeline() {
   const first = firstDay(Date.now());
   const query = { by: "region", since: new Date(first).toISOString() } as const;
   const activity = useAnswer("GET /v1/activity", { query }, ({ type }) => type === "pulse" || type === "land.changed");
@@ -39,6 +51,7 @@ export function Time() {
           )}
         </section>
       )}
+      {moment.value !== null && <ActiveThen at={new Date(moment.value).toISOString()} />}
       <Patterns hasPulses={regions.length > 0} />
       <FromScript>{"fractality pulse KEY\nfractality log"}</FromScript>
     </div>
@@ -51,8 +64,8 @@ function News({ regions, hasPulses }: { regions: readonly Region[]; hasPulses: b
   const [most, next] = regions.filter(lately).sort((one, other) => lately(other) - lately(one));
   if (most === undefined) {
     const { title, more } = hasPulses ? texts.time.weeksOfAll : texts.time.noWeeks;
-    return <Headline more={more}>{title}</Headline>;
+    return <Headline as="h2" more={more}>{title}</Headline>;
   }
   const { cameBack, alsoTo } = texts.time;
-  return <Headline more={next ? alsoTo(next.name) : ""}>{cameBack(most.name, next !== undefined)}</Headline>;
+  return <Headline as="h2" more={next ? alsoTo(next.name) : ""}>{cameBack(most.name, next !== undefined)}</Headline>;
 }

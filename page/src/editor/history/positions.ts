@@ -1,4 +1,4 @@
-// Where a note was scrolled to and where its caret was, for Back and Forward. It stays in memory.
+// Where a note was scrolled to and where its caret was, for each return to it. It stays in memory.
 
 import type { Text } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
@@ -66,9 +66,10 @@ export function keepPosition(view: EditorView, visit: Visit, pane: Pane): () => 
   };
 }
 
-/** Returns to where a visit ended; false if this is its beginning. */
+/** Returns to where a visit ended. A new one without a target begins where the note was left last. */
 export function returnTo(view: EditorView, { id, place }: Visit, mayFocus: boolean): boolean {
-  const position = positions.get(id);
+  const last = [...positions.values()].findLast(({ key }) => key === place[1] && !place[2]);
+  const position = positions.get(id) ?? (last && { ...last, hadFocus: false });
   if (position === undefined || position.key !== place[1]) {
     return false;
   }

@@ -29,7 +29,7 @@ export function nestedText(text: string, { node, within, look, root, signal }: N
   const extensions = [
     note.of({
       key: referenceTo(node),
-      title: () => node.label,
+      title: () => nameOf(node),
       within,
       isDendron: isDendron(node),
     }),

@@ -36,7 +36,7 @@ export function articleOf(node: NodeDocument, text: string, embeds: Embeds): HTM
 }
 
 function textOf(node: NodeDocument, text: string, context: Context): Node {
-  return filled(new DocumentFragment(), partsOfText(text, node.label, isDendron(node)), context);
+  return filled(new DocumentFragment(), partsOfText(text, nameOf(node), isDendron(node)), context);
 }
 
 function filled<T extends ParentNode>(parent: T, parts: readonly Part[], context: Context): T {
