@@ -29,7 +29,10 @@ def home(lab: Lab) -> Iterator[PhoneHome]:
 def switch(phone, name: str) -> None:
     phone.page.get_by_role("button", name="Notes", exact=True).click()
     phone.page.get_by_role("banner").get_by_role("link", name=name, exact=True).click()
-    expect(phone.page.locator(".space-line strong")).to_have_text(name)
+    phone.page.wait_for_url(lambda url: ("space=" in url) == (name != "Personal"))
+    expect(phone.page.locator(".tabs")).to_be_visible()
+    names = [] if name == "Personal" else [name]
+    expect(phone.page.locator(".space-line strong")).to_have_text(names)
 
 
 def allow_in_page(home: PhoneHome) -> None:
@@ -106,7 +109,7 @@ def test_a_phone_captures_nothing_into_a_shared_folder(home: PhoneHome) -> None:
     phone.take_photo("My photo", picture)
     phone.capture("My doubts")
     phone.open_kept()
-    expect(phone.page.locator(".space-line strong")).to_have_text("Personal")
+    expect(phone.page.locator(".space-line")).to_have_count(0)
     expect(phone.page.get_by_role("heading", level=1)).to_have_text("My doubts")
     phone.go_to(home.lab.home)
 

@@ -84,8 +84,9 @@ def labels(api):
 
 
 def expect_personal(page):
-    expect(line(page).locator("strong")).to_have_text("Personal")
+    expect(page).not_to_have_url(re.compile("space="))
     wait_until_idle(page)
+    expect(line(page)).to_have_count(0)
 
 
 def write(page, daemon, file, words):
@@ -113,21 +114,19 @@ def test_today_is_the_daily_note_of_the_vault(page, ada, space):
 
 
 def test_a_new_note_goes_to_the_vault(page, ada, space):
-    """What is typed before the vault's page is there does not reach the shared note."""
+    """Text that is typed at once reaches the new note, and not the shared one."""
     text_of(page).click()
     page.keyboard.press("Alt+n")
     page.get_by_role("dialog").get_by_label("Name").fill("Doubts")
     expect(page.get_by_role("dialog")).to_contain_text("Only you can read it.")
     check(page, "new-note")
-    # With this answer the browser stays on the old page, as it does while one loads.
-    page.route(re.compile(r":\d+/$"), lambda route: route.fulfill(status=204), times=1)
-    with page.expect_response(lambda response: response.status == 204):
-        page.keyboard.press("Enter")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("dialog")).to_have_count(0)
     page.keyboard.type("Early")
 
-    assert "Early" not in text_of(page).inner_text()
+    wait_until(lambda: "Early" in files_of(ada).get("Doubts.md", ""))
+    assert "Early" not in str(files_of(ada, "Home"))
     assert "Doubts" in labels(ada.api) - labels(in_space(ada, space))
-    page.reload()
 
 
 def test_the_search_creates_a_note_in_the_vault(page, ada):

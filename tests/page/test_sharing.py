@@ -48,7 +48,7 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
             join_with_folder(ada, space, bob)
 
             page.locator('[data-path="notes/Idea.md"]').drag_to(
-                page.locator(".space-roots .is-shared a")
+                page.get_by_role("button", name="family Shared")
             )
             expect(page.locator(".space-paths")).to_have_text("Idea.md")
             press(page, "Move")

@@ -72,7 +72,7 @@ def found(page: Page) -> None:
     page.get_by_label("Your name in the space").fill("Ada")
     check(page, "new")
     press(page, "Create")
-    expect(line(page)).to_contain_text("Only you")
+    expect(page.get_by_role("region", name="family")).to_be_visible()
 
 
 def invite_and_join(one: Page, other: Page, address: str) -> None:
@@ -127,7 +127,8 @@ def find_personal_note(one: Page) -> None:
     expect(personal.get_by_role("link")).to_have_count(2)
     check(one, "search")
     personal.get_by_role("link", name="Packing").click()
-    expect(line(one)).to_contain_text("Only you")
+    expect(one.get_by_role("heading", level=1)).to_have_text("Packing")
+    expect(line(one)).to_have_count(0)
 
 
 def move_and_erase(one: Page) -> None:

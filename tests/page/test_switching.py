@@ -1,140 +1,232 @@
-"""Moving between notes: recent ones, previews, and a search in the sidebar."""
+"""A tab enters a shared folder without a reload, and takes nothing private along."""
 
-from typing import Final
+import re
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import expect
 
-from tests.support.daemons.browser import (
-    EVENTS_WERE_LOST,
-    barriers,
-    box_of,
-    keep_picture,
-    open_address,
-    signed_in,
-    wait_until_idle,
-)
-from tests.support.daemons.daemons import Api, node_path
+from tests.page.test_new_notes import DROP, labels, text_of
+from tests.page.test_spaces import check, line, press
+from tests.page.writing import body_of, expect_body
+from tests.support.daemons.browser import open_address, signed_in, wait_until_idle
+from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.households import files_of, household, save, share, wait_calm
+from tests.support.daemons.spaces import in_space
 
-NOTES: Final = {
-    "Mill": "See the [[Weir]], its [[Weir#Gate|gate]] and [[Nowhere]]. Low water.\n",
-    "Weir": (
-        "It holds the **water**.\n\n- [ ] Paint it\n\n## Gate\n\nIt sticks in winter.\n"
-    ),
-    "Pond": "Still water.\n",
-    "Barn": "Dry.\n",
+# Both plans have the key `Plan`, so a request to the wrong space would succeed.
+FILES = {
+    "Plan.md": "Mine. The [[Roof]] leaks. #house #hope\n",
+    "Diary.md": "Tired.\n",
+    "Home/Plan.md": "Ours.\n",
+    "Home/Roof.md": "It leaks. #house\n",
+    "Home/Gate.md": "Squeaks.\n",
 }
+PASTE = """(text, names) => {
+    const clipboardData = new DataTransfer();
+    names.forEach((name) => clipboardData.items.add(new File([name], name)));
+    text.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+}"""
 
 
 @pytest.fixture(scope="module")
-def notes(api: Api) -> Api:
-    """Write the notes, in their order."""
-    for key in NOTES:
-        api.put_node(key, key)
-    for key, text in NOTES.items():
-        api.request("PUT", node_path(key, "/body?links=all"), content=text.encode())
-    return api
+def ada():
+    with household() as house:
+        daemon = house.first("ada")
+        save(daemon, {at: text for at, text in FILES.items() if "/" not in at})
+        house.keep_vaults(daemon)
+        wait_calm(daemon)
+        save(daemon, FILES)
+        yield daemon
 
 
-def visit(page: Page, api: Api, key: str) -> None:
-    """Open a note, and wait for its text."""
-    open_address(page, f"http://127.0.0.1:{api.port}/#/thought/{key}")
-    expect(page).to_have_title(f"{key} · Fractality")
+@pytest.fixture(scope="module")
+def shared(ada):
+    space = share(ada, "Home")
+    wait_calm(ada)
+    return in_space(ada, space)
 
 
-def test_the_switcher_begins_with_recent_notes(browser: Browser, notes: Api) -> None:
-    """Enter returns to the note before. The browser stores no name for that."""
-    with signed_in(browser, notes) as page:
-        for key in ("Weir", "Mill", "Pond"):
-            visit(page, notes, key)
-        page.keyboard.press("Control+o")
-        rows = page.locator(".say").get_by_role("link")
-        expect(rows).to_have_text(["Mill", "Weir", "Barn"])
-        assert barriers(page) == []
-        keep_picture(page, "switcher-recent")
-
-        page.keyboard.press("ArrowDown")
-        expect(rows.nth(1)).to_have_attribute("aria-current", "true")
-        page.keyboard.press("Enter")
-        expect(page).to_have_title("Weir · Fractality")
-        wait_until_idle(page)
-        page.keyboard.press("Control+o")
-        page.keyboard.press("Enter")
-        expect(page).to_have_title("Pond · Fractality")
-        assert "Weir" not in page.evaluate("JSON.stringify(localStorage)")
-
-        page.keyboard.press("Control+o")
-        expect(rows.first).to_have_text("Weir")
-        page.keyboard.press("Control+Alt+Enter")
-        expect(page.locator(".second-pane")).to_contain_text("It sticks in winter.")
+@pytest.fixture
+def page(browser, ada, shared):
+    """Show the private plan. Afterwards, the shared space must have no secret."""
+    with signed_in(browser, ada.api) as tab:
+        open_address(tab, f"http://127.0.0.1:{ada.api.port}/#/thought/Plan")
+        expect(text_of(tab)).to_contain_text("Mine.")
+        press(tab, "Home Shared")
+        yield tab
+    assert body_of(shared, "Plan").strip() == "Ours."
+    assert "secret" not in str(labels(shared))
 
 
-def test_a_link_shows_a_preview(browser: Browser, notes: Api) -> None:
-    """Of its note or its section. Nothing in it writes."""
-    with signed_in(browser, notes, color_scheme="dark") as page:
-        visit(page, notes, "Mill")
-        text = page.locator(".thought-text")
-        preview = page.get_by_role("complementary", name="Preview of Weir")
-
-        text.get_by_role("link", name="Weir", exact=True).hover()
-        expect(preview).to_contain_text("It holds the water.")
-        keep_picture(page, "link-preview")
-        expect(preview.get_by_role("checkbox")).to_be_disabled()
-        page.keyboard.press("Escape")
-        expect(preview).to_be_hidden()
-
-        text.get_by_role("link", name="gate").hover()
-        expect(preview).to_contain_text("It sticks in winter.")
-        expect(preview).not_to_contain_text("It holds")
-        page.mouse.move(5, 790)
-        expect(preview).to_be_hidden()
+def enter(page, name="Plan"):
+    page.locator(".tree").get_by_role("link", name=name).first.click()
 
 
-def test_results_stay_in_the_sidebar(browser: Browser, notes: Api) -> None:
-    """One opens them in turn, by keys alone, and then gets the files back."""
-    with signed_in(browser, notes) as page:
-        page.keyboard.press("/")
-        expect(page.locator(".say textarea")).to_be_focused()
-        page.keyboard.type("water")
-        page.keyboard.press("Alt+Enter")
-        kept = page.get_by_role("search", name="Search in the sidebar")
-        field, hits = kept.get_by_role("textbox"), kept.get_by_role("link")
-        expect(field).to_be_focused()
-        expect(hits).to_have_count(3)
-
-        for key in ("Pond", "Weir"):
-            hit = hits.filter(has=page.get_by_text(key, exact=True))
-            hit.click()
-            expect(page).to_have_title(f"{key} · Fractality")
-            expect(hit).to_have_attribute("aria-current", "true")
-        page.evaluate(EVENTS_WERE_LOST)
-        wait_until_idle(page)
-        assert barriers(page) == []
-        keep_picture(page, "sidebar-search")
-
-        page.keyboard.press("Control+Shift+F")
-        expect(field).to_be_focused()
-        page.keyboard.type("dry")
-        expect(hits).to_have_count(1)
-        page.keyboard.press("ArrowDown")
-        expect(hits).to_be_focused()
-        page.keyboard.press("Escape")
-        expect(page.locator(".tree")).to_be_visible()
+def expect_shared_plan(page):
+    expect(text_of(page)).to_contain_text("Ours.")
+    expect(line(page)).to_contain_text("Home")
+    wait_until_idle(page)
 
 
-def test_the_sidebar_is_resized(browser: Browser, notes: Api) -> None:
-    """By the mouse and by keys, within limits. The browser remembers its width."""
-    with signed_in(browser, notes) as page:
-        edge, sidebar = page.get_by_role("separator"), page.get_by_role("banner")
-        page.mouse.move(box_of(edge)["x"] + 4, 400)
-        page.mouse.down()
-        page.mouse.move(400, 400)
-        page.mouse.up()
-        expect(sidebar).to_have_css("width", "400px")
-        edge.press("ArrowRight")
-        expect(sidebar).to_have_css("width", "416px")
+def hold(page, path):
+    """Hold back the next request for a path; the list gets its route."""
+    held = []
+    page.route(re.compile(path), lambda route: held.extend([route]), times=1)
+    return held
 
-        page.reload()
-        expect(page.get_by_role("main")).to_have_css("margin-left", "416px")
-        edge.dblclick()
-        expect(sidebar).to_have_css("width", "248px")
+
+def expect_waiting(page):
+    expect(page.get_by_text("This opens when your changes are saved.")).to_be_visible()
+    expect(text_of(page)).to_have_count(0)
+
+
+def test_the_tree_stays_and_events_follow(page, ada):
+    """Back and Forward cross too. Only the shared note has a banner."""
+    row = page.locator(".tree").get_by_role("link", name="Diary").element_handle()
+    enter(page)
+    expect_shared_plan(page)
+    page.go_back()
+    expect(text_of(page)).to_contain_text("Mine.")
+    expect(line(page)).to_have_count(0)
+    page.go_forward()
+    expect_shared_plan(page)
+
+    save(ada, {"Home/Shed.md": "New.\n"})
+    expect(page.locator('[data-path="Home/Shed.md"]')).to_be_visible()
+    expect(page.locator(".tree [aria-current=page]")).to_have_count(1)
+    assert row.evaluate("(row) => row.isConnected")
+
+
+def test_waiting_uploads_stay_in_their_space(page, ada):
+    """The second file is sent only after the click, and the first is sent again."""
+    held = hold(page, r"/files\?")
+    text_of(page).evaluate(PASTE, ["secret one.txt", "secret two.txt"])
+    enter(page)
+    expect_waiting(page)
+    held[0].abort()
+
+    expect_shared_plan(page)
+    files = ada.api.get("/v1/nodes", type="file")["items"]
+    assert sum("secret" in each["label"] for each in files) == 2
+
+
+def test_an_editor_reconnects_to_its_own_space(page, ada):
+    """Its socket breaks after the click, with text that the daemon lacks."""
+    sockets = []
+
+    def connect(socket):
+        socket.connect_to_server()
+        sockets.append(socket)
+
+    page.route_web_socket(re.compile("/v1/bodies/"), connect)
+    page.reload()
+    press(page, "Home Shared")
+    text_of(page).press("Control+End")
+    sockets[0].on_message(lambda _: None)
+    page.keyboard.type(" A secret wish.")
+    enter(page)
+    expect_waiting(page)
+    sockets[0].close(code=1001)
+
+    expect_shared_plan(page)
+    assert "A secret wish." in body_of(ada.api, "Plan")
+
+
+def test_an_import_stays_in_its_space(page, ada, shared):
+    """A private note opens meanwhile; a shared one waits."""
+    page.get_by_role("link", name="Trash").click()
+    held = hold(page, "/v1/import/paths")
+    page.evaluate(DROP)
+    enter(page)
+    expect_waiting(page)
+    enter(page, "Diary")
+    expect(text_of(page)).to_contain_text("Tired.")
+    enter(page)
+    held[0].continue_()
+
+    expect_shared_plan(page)
+    assert "Dropped" in labels(ada.api) - labels(shared)
+
+
+def test_undo_brings_no_private_text_into_a_namesake(page, ada):
+    """The history of the private note has its deleted text."""
+    text_of(page).press("Control+a")
+    page.keyboard.press("Backspace")
+    expect_body(ada.api, "Plan", "")
+    enter(page)
+    expect_shared_plan(page)
+    text_of(page).press("Control+z")
+
+    expect(text_of(page)).to_have_text("Ours.")
+    wait_calm(ada)
+    save(ada, FILES)
+    wait_until(lambda: "Mine." in body_of(ada.api, "Plan"))
+
+
+def test_a_dialog_and_the_second_pane_do_not_cross(page):
+    """Back works while a dialog is open."""
+    enter(page)
+    expect_shared_plan(page)
+    enter(page, "Diary")
+    row = page.locator('[data-path="notes/Plan.md"] a')
+    row.click(modifiers=["Control", "Alt"])
+    expect(page.locator(".second-pane")).to_contain_text("Mine.")
+    row.press("F2")
+    page.get_by_role("dialog").get_by_label("Name").fill("secret")
+    page.evaluate("history.go(-2)")
+
+    expect(page.locator("dialog, .second-pane")).to_have_count(0)
+    expect_shared_plan(page)
+    expect(page.locator("dialog, .second-pane")).to_have_count(0)
+
+
+def test_a_refused_text_becomes_a_note_of_its_own_space(page, ada):
+    """Its card outlives the switch."""
+    page.route(
+        re.compile("/relabel|/tree/move"), lambda route: route.fulfill(status=409)
+    )
+    press(page, "Rename")
+    page.keyboard.type("secret title")
+    enter(page)
+    expect_shared_plan(page)
+    page.locator(".unsaved").get_by_role("button", name="new note").click()
+
+    expect(page.get_by_role("heading", level=1)).to_have_text("secret title")
+    assert "secret title" in labels(ada.api)
+
+
+def test_search_recent_notes_and_tags_cover_the_vault(page):
+    """A shared note with the name comes before a private one that mentions it."""
+    page.keyboard.press("Control+o")
+    page.keyboard.type("Roof")
+    expect(page.locator(".say-hit .said")).to_have_text(["Roof", "Plan"])
+    check(page, "vault-search")
+    page.keyboard.press("Enter")
+    expect(text_of(page)).to_contain_text("It leaks.")
+    page.keyboard.press("Control+o")
+    page.keyboard.press("Enter")
+    expect(text_of(page)).to_contain_text("Mine.")
+
+    press(page, "Tags")
+    page.locator(".tree-tags").get_by_role("button", name="house 2").click()
+    expect(page.locator(".tree-tags a")).to_have_text(["Plan", "Roof"])
+    page.keyboard.press("Control+Shift+f")
+    page.locator(".kept-search input").fill("leaks")
+    for name, text in (("Home Shared", "It leaks."), ("Plan", "Mine.")):
+        page.locator(".kept-search").get_by_role("link", name=name).click()
+        expect(text_of(page)).to_contain_text(text)
+
+
+def test_private_suggestions_come_last_and_warn(page, ada):
+    """So Enter alone puts no private name into a shared note."""
+    enter(page, "Gate")
+    expect(text_of(page)).to_contain_text("Squeaks.")
+    text_of(page).press("Control+End")
+    options = page.get_by_role("option")
+    page.keyboard.type("#ho")
+    expect(options).to_have_text(["#house", "#ho", "#hope"])
+    page.keyboard.type(" [[Dia")
+    expect(options).to_contain_text(["Create note: Dia", "Members cannot follow"])
+    options.last.click()
+
+    wait_until(lambda: "[[Diary]]" in files_of(ada)["Home/Gate.md"])

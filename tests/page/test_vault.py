@@ -71,7 +71,6 @@ def read_trash(page):
 
 def follow_rows(page, ada, space):
     tree = page.locator(".tree")
-    tree.get_by_role("button", name="Home Shared").click()
     tree.get_by_role("link", name="Gate", exact=True).click()
     expect(title(page, "Gate")).to_be_visible()
     tree.get_by_role("link", name="Diary").click()

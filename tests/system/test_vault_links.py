@@ -138,7 +138,9 @@ def test_only_a_personal_text_is_offered_the_names_of_other_spaces(owner):
     """Each suggested name means its note."""
     offered = owner.get("Diary.md", "/completions", q="Plan")
     assert "Home/Plan" in [each["name"] for each in offered["elsewhere"]]
-    assert owner.get("Home/Roof.md", "/completions", q="Diary")["elsewhere"] == []
+    offered = owner.get("Home/Roof.md", "/completions", q="Diary")
+    assert (offered["elsewhere"], offered["unshared"][0]["name"]) == ([], "Diary")
+    assert owner.get("Home/Roof.md", "/completions")["unshared"] == []
 
 
 async def test_a_program_or_a_phone_gets_nothing_of_a_space_that_it_lacks(owner):

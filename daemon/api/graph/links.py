@@ -88,6 +88,9 @@ class CompletionList(msgspec.Struct, frozen=True):
     next: str | None
     elsewhere: list[LinkCompletion] = []
     """For a personal text: the files in the shared folders of its vault."""
+    unshared: list[LinkCompletion] = []
+    """For a shared text, if `q` has words: the files of its vault in other spaces.
+    The members would read such a link, but could not follow it."""
 
 
 class BacklinksQuery(shapes.Request, frozen=True):
@@ -218,29 +221,34 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
         return [names.link_to(node, scope_of(writer)) for node in others]
 
     names = await service.link_reader.read(find)
-    # A shared text gets no name from another space: its members would read it.
-    vault = None if service.is_shared else vault_links(call)
+    vault = vault_links(call)
     elsewhere: list[LinkCompletion] = []
-    if vault is not None:
+    unshared: list[LinkCompletion] = []
+    if vault is not None and service.is_shared:
+        if query.q.strip():
+            unshared = await _completions_elsewhere(call, vault, writer, query)
+    elif vault is not None:
         for at, node in enumerate(others):
             if file := await vault.file(service.space, node):
                 names[at] = (
                     await vault.link_to(file, service.space, writer) or names[at]
                 )
-        elsewhere = await _shared_completions(call, vault, writer, query)
+        elsewhere = await _completions_elsewhere(call, vault, writer, query)
     items = [
         LinkCompletion(node, name)
         for node, name in zip(documents(call, others), names, strict=True)
         if name is not None
     ]
-    return json_response(CompletionList(items[: query.limit], None, elsewhere))
+    return json_response(
+        CompletionList(items[: query.limit], None, elsewhere, unshared)
+    )
 
 
-async def _shared_completions(
+async def _completions_elsewhere(
     call: Call, vault: "VaultLinks", writer: Node, query: CompletionsQuery
 ) -> list[LinkCompletion]:
     found: list[LinkCompletion] = []
-    spaces = {each.space for each in vault.parts if each.path}
+    spaces = {each.space for each in vault.parts} - {call.service.space}
     for space in (e for e in reached_spaces(call).values() if e.space in spaces):
         for node in await _fitting(space, query):
             file = await vault.file(space.space, node)

@@ -8,9 +8,9 @@ import { Problem, noteAnswer, send } from "./client.ts";
 import { type DaemonEvent, eventsOf } from "./event_stream.ts";
 import { paced } from "./pace.ts";
 import { session } from "./session.ts";
-import { nameInSpace, spaceId } from "./space.ts";
+import { nameInSpace, spaceId, onSpaceChange } from "./space.ts";
 
-const NAME = nameInSpace("fractality-events");
+const NAME = "fractality-events";
 const RETRY_MS = 2000;
 /** While the page opens, it asks for all that it shows. It does so again only after this time. */
 const OPENING_MS = 1500;
@@ -46,25 +46,32 @@ export function atEvents(listener: (event: DaemonEvent) => void): () => void {
 
 /** Begins to listen, in this tab or by way of another one. */
 export function followEvents(): void {
-  const channel = new BroadcastChannel(NAME);
-  channel.onmessage = ({ data }: MessageEvent<DaemonEvent>) => deliver(data);
-  const tell = (event: DaemonEvent) => {
-    deliver(event);
-    channel.postMessage(event);
-  };
+  let channel: BroadcastChannel | undefined;
   let reading = new AbortController();
   const begin = () => {
     reading.abort();
     reading = new AbortController();
     const { signal } = reading;
+    channel?.close();
+    channel = new BroadcastChannel(nameInSpace(NAME));
+    channel.onmessage = ({ data }: MessageEvent<DaemonEvent>) => deliver(data);
+    const tell = (event: DaemonEvent) => {
+      if (!signal.aborted) {
+        deliver(event);
+        channel?.postMessage(event);
+      }
+    };
     if (spaceId === null || !document.hidden) {
-      void navigator.locks.request(NAME, () => keepReading(tell, signal));
+      void navigator.locks.request(channel.name, () => keepReading(tell, signal));
     }
   };
   begin();
-  if (spaceId !== null) {
-    document.addEventListener("visibilitychange", begin);
-  }
+  document.addEventListener("visibilitychange", () => spaceId !== null && begin());
+  onSpaceChange(() => {
+    isOpening = true;
+    begin();
+    listeners.forEach((listener) => listener({ type: "lost" })); // the sidebar had no events of this space
+  });
 }
 
 async function keepReading(tell: (event: DaemonEvent) => void, signal: AbortSignal): Promise<void> {

@@ -5,6 +5,7 @@ import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, type Given, Problem, type Route, ask, isReachable } from "./client.ts";
 import type { DaemonEvent } from "./event_stream.ts";
 import { afterEvents } from "./events.ts";
+import { shownSpace } from "./space.ts";
 
 export interface Live<T> {
   /** The newest answer, or null before the first one. */
@@ -28,7 +29,7 @@ export function useAnswer<R extends Route>(
   given: Given<R>,
   concerns?: (event: DaemonEvent) => boolean,
 ): Live<Answer<R>> {
-  const question = JSON.stringify([route, given]);
+  const question = JSON.stringify([route, { space: shownSpace.value, ...given }]);
   return useReading(question, (signal) => ask(route, { ...given, signal }), concerns);
 }
 

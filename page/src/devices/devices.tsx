@@ -14,8 +14,8 @@ import { DeviceCard } from "./device_card.tsx";
 import { Invitation } from "./invitation.tsx";
 import { isRelay, newsOf } from "./standing.ts";
 
-const ADDING = spaceId === null ? "pair" : "space invite …";
-const COMMANDS = `fractality status\nfractality why\nfractality ${ADDING}\nfractality revoke …`;
+const adding = () => spaceId === null ? "pair" : "space invite …";
+const commands = () => `fractality status\nfractality why\nfractality ${adding()}\nfractality revoke …`;
 
 export function Devices(_: ScreenProps) {
   const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesSafety);
@@ -56,7 +56,7 @@ export function Devices(_: ScreenProps) {
         )}
       </ul>
       <Browsers />
-      <FromScript>{COMMANDS}</FromScript>
+      <FromScript>{commands()}</FromScript>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { NodeDocument } from "../api/schema.ts";
 import { useReading } from "../api/use_answer.ts";
+import { goToAddress } from "../shell/route.ts";
 import { sharedFolders } from "../spaces/current.ts";
 import { addressElsewhere, isElsewhere } from "../spaces/references.ts";
 import { meantBy } from "../thought/linking.ts";
@@ -14,7 +15,7 @@ export function useNoteInstead(node: NodeDocument | null): boolean {
     const found = key && (await meantBy(key, key));
     const isLeaving = !!found && isElsewhere(found) && !signal.aborted;
     if (isLeaving) {
-      location.replace(addressElsewhere(found));
+      goToAddress(addressElsewhere(found), "replace");
     }
     return isLeaving;
   });

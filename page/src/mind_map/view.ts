@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
+import { onSpaceChange } from "../api/space.ts";
 import { remembered } from "../shell/remembered.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { topicSizes } from "./sizes.ts";
@@ -46,6 +47,7 @@ export class MapState {
 }
 
 const states = new Map<string, MapState>();
+onSpaceChange(() => states.clear());
 const sizes = { wide: topicSizes(MOST_LINES), narrow: topicSizes(MOST_LINES, true) };
 
 export interface View {

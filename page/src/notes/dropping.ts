@@ -1,7 +1,9 @@
 // Takes files and folders that somebody drops on the page. An open thought takes them itself.
 
+import { holdSpace } from "../api/space.ts";
 import { loadPart } from "../shell/loading.ts";
 import { tell, tellNotLoaded } from "../shell/notice.tsx";
+import { isSwitching } from "../shell/panes.ts";
 import { go, place } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { isInSharedFolder } from "../spaces/new_notes.ts";
@@ -17,7 +19,7 @@ export function followDrops(): () => void {
     (event) => {
       if (isImport(event)) {
         event.preventDefault();
-        if (!canEdit.value) {
+        if (!canEdit.value || isSwitching.value) {
           return;
         }
         if (isInSharedFolder.value && place.value.join("/") !== "settings/import") {
@@ -29,7 +31,7 @@ export function followDrops(): () => void {
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
         go("settings", "import");
-        loadPart(() => import("./importing.ts")).then(({ importDropped }) => importDropped(dropped), tellNotLoaded);
+        loadPart(() => import("./importing.ts")).then(({ importDropped }) => holdSpace(importDropped(dropped)), tellNotLoaded);
       }
     },
     ending,

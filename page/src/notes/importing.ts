@@ -1,8 +1,8 @@
 // Imports files, one parcel after another. It goes on while the person is on another screen.
 
-import { signal } from "@preact/signals";
 import { Problem, type SourceChoice, addressOf, ask } from "../api/client.ts";
 import { session } from "../api/session.ts";
+import { signalInSpace, spaceHolds } from "../api/space.ts";
 import { loadMessages, messageOf, problemText } from "../texts/messages.ts";
 import { type Parcel, folderParcel, parcelsOf } from "./parcels.ts";
 import { type Packed, tarOf } from "./tar.ts";
@@ -34,8 +34,9 @@ export interface Report {
 }
 
 /** The reports of this tab, the newest first. */
-export const reports = signal<readonly Report[]>([]);
+export const reports = signalInSpace<readonly Report[]>([]);
 let last = Promise.resolve();
+spaceHolds.add(() => reports.value.some(({ isOver }) => !isOver));
 
 /** Imports what a file chooser gave; the files of a folder know their paths. */
 export function importChosen(files: readonly File[]): void {

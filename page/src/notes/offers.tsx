@@ -1,20 +1,23 @@
 // Offers to put the notes folders of the person's other devices on this computer.
 
+import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { nameInSpace, spaceId } from "../api/space.ts";
+import { nameInSpace, shownSpace, spaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
 import { texts } from "../texts/texts.ts";
 import { arranging } from "../tree/arranging.ts";
 
-const isDeclined = remembered(nameInSpace("no-folder-offer"));
+const declined = computed(() => remembered(nameInSpace("no-folder-offer", shownSpace.value)));
 
 /** In the settings of folders the offer stays; elsewhere one `canDecline` it. */
 export function FolderOffers({ canDecline = false }: { canDecline?: boolean }) {
   const devices = useAnswer("GET /v1/devices", {}, ({ type }) => type.startsWith("peer.")).value;
   const isPaired = spaceId !== null || (devices?.items.length ?? 0) > 1;
-  return isPaired && !(canDecline && isDeclined.value) ? <Offers canDecline={canDecline} /> : null;
+  return isPaired && !(canDecline && declined.value.value) ? (
+    <Offers canDecline={canDecline} />
+  ) : null;
 }
 
 function Offers({ canDecline }: { canDecline: boolean }) {
@@ -39,7 +42,7 @@ function Offers({ canDecline }: { canDecline: boolean }) {
         {canDecline && (
           <Button
             onClick={() => {
-              isDeclined.value = true;
+              declined.value.value = true;
             }}
           >
             {texts.home.noThanks}

@@ -6,20 +6,22 @@
 import { abilities } from "../api/abilities.ts";
 import { nameInSpace } from "../api/space.ts";
 
-const NAME = nameInSpace("fractality-draft");
+const NAME = "fractality-draft";
 
-let draft = "";
+/** By the name in their space. */
+const drafts = new Map<string, string>();
 
 export function keptDraft(): string {
-  return abilities.canStoreDrafts ? (localStorage.getItem(NAME) ?? "") : draft;
+  return (abilities.canStoreDrafts ? localStorage.getItem(nameInSpace(NAME)) : drafts.get(nameInSpace(NAME))) ?? "";
 }
 
 /** Keeps a text; an empty one ends this. */
 export function keepDraft(text: string): void {
-  draft = text.trim() === "" ? "" : text;
+  const draft = text.trim() === "" ? "" : text;
+  drafts.set(nameInSpace(NAME), draft);
   if (abilities.canStoreDrafts) {
-    localStorage.setItem(NAME, draft);
-  } else if (draft === "") {
+    localStorage.setItem(nameInSpace(NAME), draft);
+  } else if (![...drafts.values()].some(Boolean)) {
     removeEventListener("beforeunload", askFirst);
   } else {
     addEventListener("beforeunload", askFirst);

@@ -1,14 +1,14 @@
-// The result that Enter opens if no note of this space has all words.
+// The result that Enter opens if no note of the vault has all words.
 
 import { Problem } from "../api/client.ts";
 import type { SearchHit } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
-import { idOf, otherSpaces, type Space } from "../spaces/current.ts";
+import { idOf, type Space } from "../spaces/current.ts";
+import { spacesOutside } from "../spaces/whole_vault.ts";
 import { hasAllWords, isUnwritten } from "./hit_list.tsx";
 import { findWorded } from "./hits.ts";
 
 interface Group {
-  /** Null for the space of this tab. */
+  /** Null for the vault. */
   space: Space | null;
   items: readonly SearchHit[];
 }
@@ -49,8 +49,8 @@ export async function findFallbackHit(words: string): Promise<FallbackHit | unde
     }
   };
   const [here, ...elsewhere] = await Promise.all([
-    findWorded(words, null, { space: spaceId }),
-    ...otherSpaces.value.map(findIn),
+    findWorded(words, null, {}),
+    ...spacesOutside.value.map(findIn),
   ]);
   return fallbackHit(here.items, elsewhere.flat());
 }

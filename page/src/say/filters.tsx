@@ -2,7 +2,7 @@
 
 import { useRef } from "preact/hooks";
 import type { SearchHit } from "../api/schema.ts";
-import { useAnswer } from "../api/use_answer.ts";
+import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
 import { folderOf } from "./hit_list.tsx";
 import type { Filters } from "./hits.ts";
 import { finding } from "./texts.ts";
@@ -17,7 +17,7 @@ interface FilterFieldsProps {
 }
 
 export function FilterFields({ filters, hits, onChange }: FilterFieldsProps) {
-  const tags = useAnswer("GET /v1/nodes", { query: { type: "tag", limit: MOST_TAGS } }).value?.items ?? [];
+  const tags = useVault("tags", (signal) => readVaultNodes({ type: "tag", limit: MOST_TAGS }, signal)).value ?? [];
   const folders = useRef(new Set<string>()).current; // they stay while half a name finds nothing
   for (const parts of hits.map((hit) => folderOf(hit).split("/"))) {
     parts.forEach((_, at) => folders.add(parts.slice(0, at + 1).join("/")));
@@ -34,7 +34,7 @@ export function FilterFields({ filters, hits, onChange }: FilterFieldsProps) {
         onInput={({ currentTarget }) => onChange({ ...filters, [name]: currentTarget.value })}
       />
       <datalist id={`say-${name}s`}>
-        {offered.filter(Boolean).map((each) => (
+        {[...new Set(offered)].filter(Boolean).map((each) => (
           <option key={each} value={each} />
         ))}
       </datalist>

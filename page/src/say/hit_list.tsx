@@ -2,12 +2,21 @@
 
 import type { SearchHit } from "../api/schema.ts";
 import { Ember } from "../shell/ember.tsx";
+import { SharedSign } from "../shell/pieces.tsx";
 import { nameOf, readable } from "../shell/reading.ts";
-import { type Place, addressTo } from "../shell/route.ts";
+import { type Place, addressIn } from "../shell/route.ts";
+import { sharedFolders } from "../spaces/current.ts";
+import { type VaultNode, referenceTo } from "../spaces/references.ts";
 import { partsOf } from "./marks.ts";
 import { finding } from "./texts.ts";
 
 const OF_PASSAGE = 60; // characters by which its place is found
+
+export type VaultHit = SearchHit & { node: VaultNode };
+
+export function addressOfHit(hit: VaultHit, words: string): string {
+  return addressIn(hit.node.space, ...placeOfHit(hit, words));
+}
 
 /** Returns where a hit opens: at the words or at its passage, unless its title has them. */
 export function placeOfHit({ node, found_in, location, passage }: SearchHit, words: string): Place {
@@ -30,16 +39,17 @@ export function isUnwritten({ node }: SearchHit): boolean {
 
 /** Returns the id of the element of a hit. */
 export function idOfHit({ node }: Pick<SearchHit, "node">): string {
-  return `hit-${encodeURIComponent(node.key)}`;
+  return `hit-${encodeURIComponent(referenceTo(node))}`;
 }
 
 /** Returns the folder of a hit's file; empty if it has none. */
-export function folderOf({ node }: Pick<SearchHit, "node">): string {
-  return node.source?.item.split("/").slice(0, -1).join("/") ?? "";
+export function folderOf({ node: { source, space } }: { node: VaultNode }): string {
+  const shared = sharedFolders.value.find((each) => each.space === space && each.source === source?.name);
+  return `${shared?.path ?? ""}/${source?.item}`.split("/").slice(1, -1).join("/");
 }
 
 interface HitListProps {
-  hits: readonly SearchHit[];
+  hits: readonly VaultHit[];
   words: string;
   /** The id of what Enter would do. */
   chosen: string | undefined;
@@ -53,9 +63,9 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
       {hits.map((hit) => {
         const { node, highlight, found_in, location, passage } = hit;
         const isInTitle = found_in === "label" && !highlight?.startsWith("…") && node.label === nameOf(node);
-        const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressTo(...placeOfHit(hit, words)) };
+        const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressOfHit(hit, words) };
         return (
-          <li key={node.key}>
+          <li key={`${node.space} ${node.key}`}>
             <a
               id={id}
               class="thought-line say-hit"
@@ -68,6 +78,7 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
               </span>
               <small class="say-folder" dir="auto">
                 {isUnwritten(hit) ? finding.unwritten : folderOf(hit)}
+                <SharedSign node={node} />
               </small>
               {highlight && (found_in !== "label" || readable(node.label) !== nameOf(node)) && (
                 <small class="say-excerpt" dir="auto">

@@ -5,7 +5,12 @@ import { Problem, ask, isReachable } from "../api/client.ts";
 import type { NamedList, NearDocument, SearchList } from "../api/schema.ts";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
+import { sharedFolders } from "../spaces/current.ts";
+import { referenceTo } from "../spaces/references.ts";
+import { inVault, vaultSpaces } from "../spaces/whole_vault.ts";
+import type { VaultHit } from "./hit_list.tsx";
 import type { Remarked } from "./search_remark.tsx";
+import { folderInSpace, mergedHits } from "./vault_hits.ts";
 
 const FIRST = 8;
 const MOST_NEAR = 6;
@@ -26,7 +31,8 @@ export interface Filters {
 }
 
 /** The hits for one question. */
-export interface Worded extends Pick<SearchList, "items" | "next">, Remarked {
+export interface Worded extends Pick<SearchList, "next">, Remarked {
+  items: VaultHit[];
   /** Why words alone were used. */
   cause?: string | null;
   words: string;
@@ -72,7 +78,7 @@ export function useWorded(words: string, filters: Filters | null, round = 0): Hi
       },
     );
     return () => aborting.abort();
-  }, [words, JSON.stringify(filters), isReachable.value, round]);
+  }, [words, JSON.stringify(filters), isReachable.value, round, vaultSpaces.value.join()]);
   const anew = () => findWorded(words, filters, {});
   const latest = () => asked.current?.catch(anew) ?? anew();
   // What is shown may still be the answer to the question before.
@@ -83,8 +89,8 @@ export function useWorded(words: string, filters: Filters | null, round = 0): Hi
       return;
     }
     const { items, ...rest } = await findWorded(words, filters, { cursor: before.next });
-    const known = new Set(before.items.map(({ node }) => node.key));
-    const longer = { ...rest, items: [...before.items, ...items.filter(({ node }) => !known.has(node.key))] };
+    const known = new Set(before.items.map(({ node }) => referenceTo(node)));
+    const longer = { ...rest, items: [...before.items, ...items.filter(({ node }) => !known.has(referenceTo(node)))] };
     if (asked.current === question) {
       asked.current = Promise.resolve(longer);
       setShown(longer);
@@ -107,11 +113,35 @@ export async function withModel(found: Worded, filters: Filters | null, sending:
   return sending.signal?.aborted ? found : findWorded(found.words, filters, { ...sending, wait: MODEL_SECONDS }).catch(() => found);
 }
 
-export async function findWorded(
-  words: string,
-  filters: Filters | null,
-  { cursor, wait, ...sending }: Sending & { cursor?: string | null; wait?: number },
-): Promise<Worded> {
+type Asking = Sending & { cursor?: string | null; wait?: number };
+
+/** Searches the whole vault, unless a space is given. Its cursor lists those of the spaces. */
+export async function findWorded(words: string, filters: Filters | null, asking: Asking): Promise<Worded> {
+  if (asking.space !== undefined) {
+    return findInSpace(words, filters, asking);
+  }
+  const cursors = new Map<string | null, string>(JSON.parse(asking.cursor ?? "[]"));
+  const answers = await inVault(async (space) => {
+    const folder = folderInSpace(filters?.folder ?? "", sharedFolders.value.filter((each) => each.space === space));
+    if (folder === null || (asking.cursor && !cursors.has(space))) {
+      return [];
+    }
+    const found = await findInSpace(words, filters && { ...filters, folder }, { ...asking, space, cursor: cursors.get(space) ?? null });
+    return [{ ...found, space, items: found.items.map((hit) => ({ ...hit, node: { ...hit.node, space } })) }];
+  });
+  const items = mergedHits(answers.map((each) => each.items), words);
+  const next = answers.flatMap((each) => (each.next ? [[each.space, each.next]] : []));
+  const isCut = !filters && answers.length > 1 && items.length > FIRST;
+  const remarked = answers.find(isCutShort) ?? answers.find(({ cause }) => cause) ?? answers[0];
+  return { ...remarked, words, items: isCut ? items.slice(0, FIRST) : items, next: isCut || next.length > 0 ? JSON.stringify(next) : null };
+}
+
+/** Other remarks are about the query, so all spaces give the same. */
+export function isCutShort({ messages }: Worded): boolean {
+  return JSON.stringify(messages ?? {}).includes("search.cut_short");
+}
+
+async function findInSpace(words: string, filters: Filters | null, { cursor, wait, ...sending }: Asking): Promise<Worded> {
   if (words === "") {
     return { words, items: [], next: null };
   }

@@ -2,12 +2,14 @@
 
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
-import { useReading } from "../api/use_answer.ts";
-import { addressTo } from "../shell/address.ts";
+import { nameInSpace } from "../api/space.ts";
+import { hashOf } from "../shell/address.ts";
 import { Ember } from "../shell/ember.tsx";
+import { SharedSign } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { behind } from "../shell/route.ts";
+import { addressIn, behind } from "../shell/route.ts";
+import { located, referenceTo, type VaultNode } from "../spaces/references.ts";
+import { inVault, readVaultNodes, useVault } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { folderOf, idOfHit } from "./hit_list.tsx";
 import { recentHashes } from "./recent.ts";
@@ -16,30 +18,40 @@ const SHOWN = 8;
 const CHANGED = { order: "updated", written: true, subtopics: false, limit: SHOWN + 1 } as const;
 
 /** Returns the notes that were opened last, then those that changed last, without the open one. */
-export async function findRecent(signal?: AbortSignal): Promise<NodeDocument[]> {
-  const hashes = recentHashes();
+export async function findRecent(signal?: AbortSignal): Promise<VaultNode[]> {
+  const visited = recentHashes();
   const sending = signal ? { signal } : {};
-  const [opened, changed] = await Promise.all([
-    ask("POST /v1/nodes/read", { body: { hashes }, ...sending }),
-    ask("GET /v1/nodes", { query: CHANGED, ...sending }),
+  const hashes = [...new Set(visited.map((each) => each.replace(/-.*/, "")))];
+  const readOpened = async (space: string | null) => {
+    const { items } = await ask("POST /v1/nodes/read", { body: { hashes }, space, ...sending });
+    return items.map(({ key }) => ({ key, space, name: nameInSpace(hashOf(key), space) }));
+  };
+  const [found, changed] = await Promise.all([
+    inVault(readOpened),
+    readVaultNodes(CHANGED, signal),
   ]);
-  const known = new Map(changed.items.map((node) => [node.key, node]));
-  const keys = new Set([...opened.items, ...changed.items].map(({ key }) => key));
-  keys.delete(behind.value?.[1] ?? "");
+  const opened = visited.flatMap((each) => found.filter(({ name }) => name === each));
+  const known = new Map(changed.map((node) => [referenceTo(node), node]));
+  const references = new Set([...opened, ...changed].map(referenceTo));
+  references.delete(behind.value?.[1] ?? "");
   // Only the whole node has its folder, which tells notes of one name apart.
-  const whole = (key: string) =>
-    known.get(key) ?? ask("GET /v1/nodes/{key}", { path: { key }, ...sending });
-  return Promise.all([...keys].slice(0, SHOWN).map(whole));
+  const whole = async (reference: string) => {
+    const { path, space } = located(reference);
+    const node =
+      known.get(reference) ?? (await ask("GET /v1/nodes/{key}", { path, space, ...sending }));
+    return { ...node, space };
+  };
+  return Promise.all([...references].slice(0, SHOWN).map(whole));
 }
 
 /** A phone has none: there the field is for writing, and its buttons must stay above the keyboard. */
-export function useRecent(): NodeDocument[] {
+export function useRecent(): VaultNode[] {
   const find = async (signal: AbortSignal) => (abilities.hasQuickCapture ? [] : findRecent(signal));
-  return useReading("recent", find).value ?? [];
+  return useVault("recent", find).value ?? [];
 }
 
 interface RecentProps {
-  nodes: readonly NodeDocument[];
+  nodes: readonly VaultNode[];
   /** The id of what Enter would open. */
   chosen: string | undefined;
 }
@@ -50,18 +62,21 @@ export function RecentNotes({ nodes, chosen }: RecentProps) {
       <h2 class="kind">{texts.home.recent}</h2>
       <ul>
         {nodes.map((node) => (
-          <li key={node.key}>
+          <li key={referenceTo(node)}>
             <a
               id={idOfHit({ node })}
               class="thought-line say-recent"
-              href={addressTo("thought", node.key)}
+              href={addressIn(node.space, "thought", node.key)}
               aria-current={idOfHit({ node }) === chosen}
             >
               <Ember atp={node.energy.atp} />
               <span class="said" dir="auto">
                 {nameOf(node)}
               </span>
-              <small dir="auto">{folderOf({ node })}</small>
+              <small dir="auto">
+                {folderOf({ node })}
+                <SharedSign node={node} />
+              </small>
             </a>
           </li>
         ))}

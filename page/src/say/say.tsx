@@ -19,11 +19,13 @@ import { onDemand } from "../shell/on_demand.tsx";
 import { wantsBeside } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { type Place, go, goBack, openBeside } from "../shell/route.ts";
+import { type Place, go, goBack, openBeside, addressIn, goToAddress } from "../shell/route.ts";
 import { hasShared, space } from "../spaces/current.ts";
 import { canCreate, openNew, spaceOfNew } from "../spaces/new_notes.ts";
+import { type VaultNode, isElsewhere, referenceTo } from "../spaces/references.ts";
 import { Elsewhere, linkTo, useElsewhere } from "../spaces/search.tsx";
 import { nameOfSpace } from "../spaces/texts.ts";
+import { vaultSpaces } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { createNote } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
@@ -61,7 +63,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const elsewhere = useElsewhere(words, isAll ? filters : null);
   const mayKeep = !isAll && canCreate.value;
   const name = texts.say.name;
-  const here = hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
+  const isOneSpace = vaultSpaces.value.length === 1;
+  const here = isOneSpace && hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
   const isEmpty = words === "";
   const isAway = !isReachable.value && !abilities.canWorkOffline;
 
@@ -88,6 +91,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const leave = (...to: Place) => {
     keepDraft("");
     to[0] === "thought" && to[1] && isBeside.current ? openBeside(to[1], to[2]) : go(...to);
+  };
+  const open = (node: VaultNode, ...to: Place) => {
+    keepDraft("");
+    isElsewhere(referenceTo(node)) ? goToAddress(addressIn(node.space, ...to)) : leave(...to);
   };
   /** Returns the new thought, or null if the person must first see that this name is taken. */
   const keep = async (hasSeenTwin: boolean) => {
@@ -124,9 +131,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     const hit = other?.hit ?? found.items.find((each) => idOfHit(each) === id);
     const address = other?.space ? linkTo(other.space, other.hit).href : elsewhere.addresses.get(id ?? "");
     if (address) {
-      location.assign(address);
+      goToAddress(address);
     } else if (hit) {
-      leave(...placeOfHit(hit, found.words));
+      open(hit.node, ...placeOfHit(hit, found.words));
     } else if (id === MORE) {
       await (isAll ? more() : showAll());
     } else if (id === NEW) {
@@ -136,7 +143,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   // Enter may come before the list, to return to the note before.
   const [, openRecent] = useAttempt(async () => {
     const node = recent[recentIds.indexOf(chosen ?? "")] ?? (await findRecent())[0];
-    return node && leave("thought", node.key);
+    return node && open(node, "thought", node.key);
   });
   const onEnter = () => (isEmpty ? !isAll && !abilities.hasQuickCapture && openRecent() : enter());
   const canStay = !isEmpty && !isNarrow.value;
@@ -214,7 +221,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
         {recentIds.length > 0 && <RecentNotes nodes={recent} chosen={chosen} />}
         {shown.items.length > 0 && (
           <section aria-label={here} data-words={shown.words}>
-            <h2 class={space.value?.personal === false ? "kind kind-others" : "kind"}>{here}</h2>
+            <h2 class={isOneSpace && space.value?.personal === false ? "kind kind-others" : "kind"}>{here}</h2>
             <HitList hits={shown.items} words={shown.words} chosen={chosen} />
             {shown.next && (
               <Choice id={MORE} chosen={chosen} onClick={isAll ? more : showAll}>

@@ -3,13 +3,14 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { atEvents } from "../api/events.ts";
 import type { SearchHit } from "../api/schema.ts";
+import { shownSpace } from "../api/space.ts";
 import { erases } from "../api/use_answer.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { addressTo, go, place } from "../shell/route.ts";
+import { goToAddress, place } from "../shell/route.ts";
 import { addStyles } from "../shell/styles.ts";
 import { texts } from "../texts/texts.ts";
-import { HitList, idOfHit, placeOfHit } from "./hit_list.tsx";
+import { addressOfHit, HitList, idOfHit } from "./hit_list.tsx";
 import { useWorded } from "./hits.ts";
 import { type KeptSearch, keptSearch, wantsField } from "./kept_search.ts";
 import { SearchRemark } from "./search_remark.tsx";
@@ -43,10 +44,12 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
     }
   }, [wantsField.value]);
 
-  const open = shown.items.find(({ node }) => node.key === place.value[1]);
+  const open = shown.items.find(
+    ({ node }) => node.space === shownSpace.value && node.key === place.value[1],
+  );
   const openFirst = async () => {
     const found = await latest();
-    return found.items[0] && go(...placeOfHit(found.items[0], found.words));
+    return found.items[0] && goToAddress(addressOfHit(found.items[0], found.words));
   };
   const onKey = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -101,7 +104,7 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
           hits={shown.items}
           words={shown.words}
           chosen={open && idOf(open)}
-          linkOf={(hit) => ({ id: idOf(hit), href: addressTo(...placeOfHit(hit, shown.words)) })}
+          linkOf={(hit) => ({ id: idOf(hit), href: addressOfHit(hit, shown.words) })}
         />
         {shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
         {shown.next && <Button onClick={more}>{finding.more}</Button>}

@@ -7,7 +7,7 @@ import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
-import { spaceId } from "../api/space.ts";
+import { shownSpace } from "../api/space.ts";
 import { Resting } from "../api/use_answer.ts";
 import { AskingApps } from "../devices/asking_apps.tsx";
 import { erasing } from "../erasing/erasing.ts";
@@ -16,6 +16,7 @@ import { isReady, setup } from "../first_run/setup.ts";
 import { followDrops } from "../notes/dropping.ts";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { followSpaces, hasShared, listProblem, space, spaces } from "../spaces/current.ts";
+import { useSwitching } from "../spaces/switching.ts";
 import { loadMessages } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { arranging } from "../tree/arranging.ts";
@@ -26,8 +27,8 @@ import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
 import { focused } from "./menu.tsx";
 import { NoticeLine } from "./notice.tsx";
-import { isSplit } from "./panes.ts";
-import { ErrorLine } from "./pieces.tsx";
+import { isSplit, isSwitching } from "./panes.ts";
+import { Button, ErrorLine } from "./pieces.tsx";
 import { behind, goBack, place } from "./route.ts";
 import { Sidebar, Tabs } from "./sidebar.tsx";
 import { SignIn } from "./sign_in.tsx";
@@ -52,7 +53,7 @@ export function Frame() {
 
 /** A shared space is shown only once its readers are known, and never another one in its place. */
 const spaceState = computed(() => {
-  if (spaceId === null || (space.value && !space.value.closed)) {
+  if (shownSpace.value === null || (space.value && !space.value.closed)) {
     return "open";
   }
   return spaces.value === null && listProblem.value === null ? "asked" : "unavailable";
@@ -60,6 +61,7 @@ const spaceState = computed(() => {
 
 function InSpace() {
   useLayoutEffect(followSpaces, []);
+  useSwitching();
   if (spaceState.value === "unavailable") {
     return (
       <Later
@@ -76,7 +78,8 @@ function SignedIn() {
   const [name = "", ...names] = (isSearching ? behind.value : place.value) ?? [];
   const screen = name === "graph" || name === "" ? undefined : (screenOf(name) ?? screenOf("home"));
   const hasGraph = useRef(false);
-  hasGraph.current ||= name === "graph";
+  const isShown = !isSwitching.value;
+  hasGraph.current = isShown && (hasGraph.current || name === "graph");
   useLayoutEffect(followKeys, []); // somebody may press `/` at once
   useEffect(followDrops, []);
   useEffect(followTitle, []);
@@ -98,23 +101,31 @@ function SignedIn() {
           )}
           {screen && <Opened key={name} screen={screen} names={names} />}
         </div>
-        {isSplit.value && (
+        {isShown && isSplit.value && (
           <div class="second-pane" inert={isSearching} aria-hidden={isSearching || undefined}>
             <Later load={async () => (await import("./second_pane.tsx")).SecondPane} />
           </div>
         )}
         {isSearching && <Search />}
+        {!isShown && (
+          <p class="space-switching soft">
+            {texts.tree.switching}{" "}
+            <Button onClick={() => location.reload()}>{texts.shell.reload}</Button>
+          </p>
+        )}
       </main>
-      {dialog.value === "palette" && <Later load={async () => (await loadPalette()).Palette} />}
+      {isShown && dialog.value === "palette" && (
+        <Later load={async () => (await loadPalette()).Palette} />
+      )}
       {dialog.value === "keys" && <Later load={async () => (await loadPalette()).Keys} />}
-      {erasing.value && (
+      {isShown && erasing.value && (
         <Later
           needs={loadMessages}
           load={async () => (await import("../erasing/erase.tsx")).Erase}
         />
       )}
-      {arranging.value?.what === "new" && <NewNote />}
-      {arranging.value && arranging.value.what !== "new" && (
+      {isShown && arranging.value?.what === "new" && <NewNote />}
+      {isShown && arranging.value && arranging.value.what !== "new" && (
         <Later load={async () => (await import("../tree/dialogs.tsx")).ArrangingDialog} />
       )}
       {phraseRequest.value && (
@@ -170,5 +181,8 @@ function Opened({ screen, names }: { screen: Screen; names: readonly string[] })
       setProblem,
     );
   }, [screen]);
+  if (isSwitching.value) {
+    return null;
+  }
   return Content === null ? <ErrorLine problem={problem} /> : <Content names={names} />;
 }

@@ -2,6 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import { createContext } from "preact";
+import { shownSpace } from "../api/space.ts";
 import type { Place } from "./address.ts";
 
 export type Pane = "main" | "second";
@@ -10,6 +11,8 @@ export type Pane = "main" | "second";
 export interface Visit {
   id: string;
   place: Place;
+  /** Null for the personal space. */
+  space: string | null;
   /** The note was found by a search, so its text takes the focus. */
   isFound?: boolean;
 }
@@ -30,6 +33,13 @@ export const visits = {
   main: signal<Visit | null>(null),
   second: signal<Visit | null>(null),
 };
+
+/** The space in the address. */
+export const wantedSpace = computed(() =>
+  visits.main.value ? visits.main.value.space : shownSpace.value,
+);
+/** While this holds, requests still go to the space before, so no screen may be mounted. */
+export const isSwitching = computed(() => wantedSpace.value !== shownSpace.value);
 
 /** The pane that a component is in. */
 export const InPane = createContext<Pane>("main");

@@ -6,12 +6,13 @@ import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
+import { sharedFolders } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
 import { PartNotLoaded } from "./loading.ts";
 import { useAttempt } from "./notice.tsx";
 import { nameOf } from "./reading.ts";
-import { addressTo } from "./route.ts";
+import { addressIn } from "./route.ts";
 
 interface ButtonProps {
   /**
@@ -65,7 +66,7 @@ export function Headline({ children, more, as: Heading = "h1" }: { children: str
 export type ShortNode = Pick<NodeDocument, "key" | "label" | "energy" | "source">;
 
 interface ThoughtLineProps {
-  node: ShortNode;
+  node: ShortNode & { space?: string | null };
   /** Where in its text it opens: `#Heading`, `#^block`, `?words`, or `!` for the end. */
   at?: string | undefined;
   screen?: string;
@@ -75,14 +76,20 @@ interface ThoughtLineProps {
 /** A thought in a list: its light, its label as text, and what `children` add. */
 export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtLineProps) {
   return (
-    <a class="thought-line" href={addressTo(screen, node.key, ...(at ? [at] : []))}>
+    <a class="thought-line" href={addressIn(node.space, screen, node.key, ...(at ? [at] : []))}>
       <Ember atp={node.energy.atp} />
       <span class="said" dir="auto">
         {nameOf(node)}
       </span>
+      <SharedSign node={node} />
       {children}
     </a>
   );
+}
+
+/** Marks a shared note in a list of the whole vault. */
+export function SharedSign({ node }: { node: { space?: string | null } }) {
+  return sharedFolders.value.some(({ space }) => space === node.space) ? <small class="shared-sign"> {texts.tree.shared}</small> : null;
 }
 
 /** Says what went wrong, and offers to try again. `NoticeLine` tells if the daemon is away. */

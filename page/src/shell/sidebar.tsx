@@ -3,13 +3,12 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { phone } from "../api/companion.ts";
-import { spaceId } from "../api/space.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
 import { NewCount } from "../circles/new_count.tsx";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
 import { noteVisit } from "../say/recent.ts";
 import { canEdit } from "../spaces/current.ts";
-import { canCreate } from "../spaces/new_notes.ts";
+import { canCreate, spaceOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { askForFolder, askForNote } from "../tree/arranging.ts";
 import { Tree } from "../tree/tree.tsx";
@@ -20,7 +19,8 @@ import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
 import { MenuButton } from "./menu.tsx";
 import { attempt } from "./notice.tsx";
-import { addressTo, place } from "./route.ts";
+import { visits } from "./panes.ts";
+import { addressIn, place } from "./route.ts";
 import { SidebarEdge } from "./sidebar_edge.tsx";
 import { StatusLine } from "./status_line.tsx";
 
@@ -43,11 +43,15 @@ export function Sidebar() {
     addEventListener("keydown", onSearchKey);
     return () => removeEventListener("keydown", onSearchKey);
   }, []);
-  useLayoutEffect(() => place.subscribe(noteVisit), []);
+  useLayoutEffect(() => visits.main.subscribe(noteVisit), []);
   return (
     <header class={hasTree.value ? "sidebar is-open" : "sidebar"}>
       <div class="sidebar-top">
-        <a class="home" href={addressTo("home")} title={words.home}>
+        <a
+          class="home"
+          href={addressIn(phone ? undefined : spaceOfNew.value, "home")}
+          title={words.home}
+        >
           <svg viewBox="0 0 20 20" aria-hidden="true">
             <circle class="ring-far" cx="10" cy="10" r="9" />
             <circle class="ring" cx="10" cy="10" r="6" />
@@ -96,7 +100,7 @@ export function Sidebar() {
       )}
       <nav class="sidebar-foot" aria-label={words.views}>
         <ScreenLink screen="graph" icon="graph" name={texts.shell.land} />
-        {spaceId === null && (
+        {spaceOfNew.value === null && (
           <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
             {!isStarting && <NewInCircles />}
           </ScreenLink>
@@ -138,7 +142,9 @@ export function Tabs() {
 }
 
 function NewInCircles() {
-  const { value } = useAnswer("GET /v1/circles", {}, ({ type }) => type.startsWith("circle."));
+  const { value } = useAnswer("GET /v1/circles", { space: null }, ({ type }) =>
+    type.startsWith("circle."),
+  );
   return <NewCount circles={value?.items ?? []} />;
 }
 
@@ -154,7 +160,7 @@ function ScreenLink({ screen, icon, name, children }: ScreenLinkProps) {
   return (
     <a
       class="sidebar-item"
-      href={addressTo(screen)}
+      href={addressIn(screen === "circles" ? null : undefined, screen)}
       title={name}
       aria-current={open === screen ? "page" : undefined}
     >

@@ -4,6 +4,7 @@ import { ask } from "../api/client.ts";
 import type { UndoDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 import { pressUndo, tell } from "./notice.tsx";
+import { isSwitching } from "./panes.ts";
 import { nameOf, shortened } from "./reading.ts";
 
 const MOST_LETTERS = 40; // of a name in a question
@@ -19,7 +20,7 @@ export async function tellUndoable(text: string, afterwards: () => void = () => 
 
 /** Undoes what a notice offers to undo. If none does, the last edit of the note; or else one asks about the last step. */
 export async function undoByKey(): Promise<void> {
-  if (!pressUndo() && ![...undoInNote].some((undo) => undo())) {
+  if (!isSwitching.value && !pressUndo() && ![...undoInNote].some((undo) => undo())) {
     const plan = await ask("GET /v1/undo", {});
     offer(question(plan), plan.step);
   }

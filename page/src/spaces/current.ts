@@ -4,7 +4,7 @@ import { computed, signal } from "@preact/signals";
 import { type Answer, ask, Problem } from "../api/client.ts";
 import { afterEvents } from "../api/events.ts";
 import type { SharedVaultFolder } from "../api/schema.ts";
-import { pageOf, spaceId } from "../api/space.ts";
+import { pageOf, shownSpace, spaceId } from "../api/space.ts";
 
 export type Space = Answer<"GET /v1/spaces">["items"][number];
 
@@ -20,15 +20,15 @@ export const sharedFolders = signal<readonly SharedVaultFolder[]>([]);
 export const listProblem = signal<Problem | null>(null);
 
 /** The space of this tab, if the device has it. */
-export const space = computed(() => spaceWith(spaceId));
+export const space = computed(() => spaceWith(shownSpace.value));
 export const hasShared = computed(() => spaces.value?.some(({ personal }) => !personal) ?? false);
 /** The spaces that are open, without that of this tab. */
 export const otherSpaces = computed(
-  () => spaces.value?.filter((each) => idOf(each) !== spaceId && !each.closed) ?? [],
+  () => spaces.value?.filter((each) => idOf(each) !== shownSpace.value && !each.closed) ?? [],
 );
-export const canEdit = computed(() => spaceId === null || isWritable(space.value));
+export const canEdit = computed(() => shownSpace.value === null || isWritable(space.value));
 /** Whether the person may add and remove devices and relays. */
-export const isAdmin = computed(() => spaceId === null || space.value?.role === "admin");
+export const isAdmin = computed(() => shownSpace.value === null || space.value?.role === "admin");
 
 /** Returns what names a space in addresses: null for the personal one. */
 export function idOf({ id, personal }: Space): string | null {

@@ -1,5 +1,6 @@
-// The line above everything: the space of this tab, and who can read what is typed in it.
+// The line above everything: who can read the open screen of a shared space.
 
+import { isSwitching } from "../shell/panes.ts";
 import { addressTo } from "../shell/route.ts";
 import { space } from "./current.ts";
 import { MoveDialog } from "./move.tsx";
@@ -10,11 +11,14 @@ const NAMED_IF_NARROW = 1;
 /** It also holds the dialog of a move, which outlives the sheet of the note. */
 export function SpaceLine() {
   const shown = space.value;
-  if (shown === undefined) {
+  if (shown === undefined || isSwitching.value) {
     return null;
   }
+  if (shown.personal) {
+    return <MoveDialog />;
+  }
   const isRemoved = shown.role === "removed";
-  const kind = shown.personal ? "is-personal" : isRemoved ? "is-removed" : "";
+  const kind = isRemoved ? "is-removed" : "";
   const [all, few] = isRemoved
     ? [words.wasRemoved, words.wasRemoved]
     : [readersOf(shown), readersOf(shown, NAMED_IF_NARROW)];

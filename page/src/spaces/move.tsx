@@ -1,18 +1,17 @@
 // Moves a note into another space, and then offers to erase the original.
 
-import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask, Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { pageOf } from "../api/space.ts";
+import { signalInSpace } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressTo, leaveNote } from "../shell/route.ts";
+import { addressIn, goToAddress, leaveNote } from "../shell/route.ts";
 import { allStored } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
 import { Choice } from "./choice.tsx";
@@ -30,8 +29,8 @@ interface MovedNote {
   key: string;
 }
 
-const moving = signal<NodeDocument | null>(null);
-const moved = signal<MovedNote | null>(null);
+const moving = signalInSpace<NodeDocument | null>(null);
+const moved = signalInSpace<MovedNote | null>(null);
 
 /** Returns the command that moves a note, if there is a space that can take it. */
 export function moveCommands(node: NodeDocument) {
@@ -97,7 +96,7 @@ function Target({ node }: { node: NodeDocument }) {
 
 function Original({ originals, to, key }: MovedNote) {
   const done = words.move.done(nameOfSpace(to));
-  const open = () => location.assign(pageOf(idOf(to)) + addressTo("thought", key));
+  const open = () => goToAddress(addressIn(idOf(to), "thought", key));
   const close = () => (moved.value = null);
   const erase = () => {
     close();

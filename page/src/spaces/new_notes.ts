@@ -4,21 +4,22 @@
 // tab does not say that somebody wants to share what they write next.
 
 import { computed } from "@preact/signals";
-import { pageOf, spaceId } from "../api/space.ts";
+import { abilities } from "../api/abilities.ts";
+import { pageOf, shownSpace, spaceId } from "../api/space.ts";
 import { addressTo, BY_HASH, hashOf } from "../shell/address.ts";
 import { loadPart } from "../shell/loading.ts";
-import { go } from "../shell/route.ts";
+import { addressIn, goToAddress, type Place } from "../shell/route.ts";
 import { beginWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
 import { texts } from "../texts/texts.ts";
 import { canEdit, sharedFolders, space } from "./current.ts";
 
 /** Whether the tab shows a shared space that is a folder of the person's vault. */
 export const isInSharedFolder = computed(() =>
-  sharedFolders.value.some((each) => each.space === spaceId),
+  sharedFolders.value.some((each) => each.space === shownSpace.value),
 );
 
 /** The space of new notes and of templates; null for the personal one. */
-export const spaceOfNew = computed(() => (isInSharedFolder.value ? null : spaceId));
+export const spaceOfNew = computed(() => (isInSharedFolder.value ? null : shownSpace.value));
 
 /** Whether the person may make a note without choosing a folder. */
 export const canCreate = computed(() => isInSharedFolder.value || canEdit.value);
@@ -33,7 +34,7 @@ export function readersOfNew(target: string | null): string {
 
 /**
  * Opens a note of a space: at its end for writing, as a mind map, or else for reading.
- * Another space needs a new page, so the promise then settles only when this page is left.
+ * On a phone another space needs a new page, so the promise then settles only when this page is left.
  */
 export async function openNew(
   target: string | null,
@@ -41,8 +42,9 @@ export async function openNew(
   view?: "!" | "mind-map",
 ): Promise<void> {
   const names = view === undefined ? [] : [view];
-  if (target === spaceId) {
-    return view === "mind-map" ? go(view, key) : go("thought", key, ...names);
+  if (target === spaceId || !abilities.canWorkOffline) {
+    const to: Place = view === "mind-map" ? [view, key] : ["thought", key, ...names];
+    return goToAddress(addressIn(target, ...to));
   }
   beginWritingAhead(); // the shared note must not get what is typed for the private one
   await (await loadPart(() => import("../shell/saving.tsx"))).allStored();

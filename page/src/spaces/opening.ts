@@ -1,7 +1,8 @@
-// Opens a note of another space. That loads the page anew.
+// Opens a note of another space.
 
 import { ask } from "../api/client.ts";
 import { loadPart } from "../shell/loading.ts";
+import { goToAddress } from "../shell/route.ts";
 import { allStored } from "../shell/saving.tsx";
 import { addressElsewhere, located } from "./references.ts";
 
@@ -9,7 +10,7 @@ import { addressElsewhere, located } from "./references.ts";
 export async function openElsewhere(reference: string, at: string): Promise<void> {
   const line = at === "" ? undefined : await lineOf(reference, at);
   await allStored();
-  location.assign(addressElsewhere(reference, line));
+  goToAddress(addressElsewhere(reference, line));
 }
 
 async function lineOf(reference: string, at: string): Promise<number | undefined> {

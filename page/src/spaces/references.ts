@@ -2,7 +2,7 @@
 
 import type { NodeDocument } from "../api/schema.ts";
 import { pageOf, spaceId } from "../api/space.ts";
-import { addressTo, BY_HASH, hashOf } from "../shell/address.ts";
+import { addressTo } from "../shell/address.ts";
 
 /** No key has a line break. */
 const SEPARATOR = "\n";
@@ -29,6 +29,6 @@ export function isElsewhere(reference: string): boolean {
 /** Returns the address of a note in another space. It has a line's number, but no words. */
 export function addressElsewhere(reference: string, line?: number): string {
   const { path, space } = located(reference);
-  const names = line === undefined ? [] : [`:${line}:`];
-  return pageOf(space) + addressTo(BY_HASH, hashOf(path.key), ...names);
+  const at = line === undefined ? "" : `/${encodeURIComponent(`:${line}:`)}`;
+  return pageOf(space) + addressTo("thought", path.key) + at;
 }

@@ -1,13 +1,17 @@
-// The roots of the spaces in the tree. Choosing one loads the page for it.
+// Lists the spaces outside the vault. An offline phone has no tree of other spaces, so it lists all.
 
+import { abilities } from "../api/abilities.ts";
 import { pageOf } from "../api/space.ts";
 import { addressTo } from "../shell/route.ts";
 import { dropsFor } from "../tree/dragging.ts";
-import { idOf, isWritable, space, spaces } from "./current.ts";
+import { idOf, isWritable, sharedFolders, space, spaces } from "./current.ts";
 import { nameOfSpace, words } from "./texts.ts";
 
 export function Roots() {
-  return (
+  const listed = (spaces.value ?? []).filter(
+    ({ id }) => abilities.canWorkOffline || !sharedFolders.value.some((each) => each.space === id),
+  );
+  return listed.length < 2 ? null : (
     <section class="space-roots" aria-label={words.title}>
       <h2 class="kind">
         <a class="space-roots-title" href={addressTo("settings", "sharing")}>
@@ -15,7 +19,7 @@ export function Roots() {
         </a>
       </h2>
       <ul>
-        {spaces.value?.map((each) => (
+        {listed.map((each) => (
           <li key={each.id} class={each.personal ? "tree-row" : "tree-row is-shared"}>
             <a
               href={each === space.value ? addressTo("home") : pageOf(idOf(each))}

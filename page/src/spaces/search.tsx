@@ -1,17 +1,18 @@
-// The hits of a search in the other spaces, in a group for each.
+// The hits of a search in the spaces outside the vault, in a group for each.
 
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
 import type { SearchHit } from "../api/schema.ts";
 import { pageOf } from "../api/space.ts";
 import { HitList, idOfHit, placeOfHit } from "../say/hit_list.tsx";
-import { type Filters, findWorded, type Worded, withModel } from "../say/hits.ts";
+import { type Filters, findWorded, isCutShort, type Worded, withModel } from "../say/hits.ts";
 import { SearchRemark } from "../say/search_remark.tsx";
 import { finding } from "../say/texts.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
-import { idOf, otherSpaces, type Space } from "./current.ts";
+import { idOf, type Space } from "./current.ts";
 import { nameOfSpace } from "./texts.ts";
+import { spacesOutside } from "./whole_vault.ts";
 
 interface HitGroup extends Worded {
   space: Space;
@@ -28,7 +29,7 @@ interface HitsElsewhere {
 /** Searches each of them. The last answer stays until the next one is there. */
 export function useElsewhere(words: string, filters: Filters | null): HitsElsewhere {
   const [groups, setGroups] = useState<readonly HitGroup[]>([]);
-  const others = otherSpaces.value;
+  const others = spacesOutside.value;
   useLayoutEffect(() => {
     if (others.length + groups.length === 0) {
       return undefined;
@@ -70,11 +71,6 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
   };
   const links = groups.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
   return { groups, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
-}
-
-/** Other remarks are about the query, and stand above the hits of this space. */
-function isCutShort({ messages }: Worded): boolean {
-  return JSON.stringify(messages ?? {}).includes("search.cut_short");
 }
 
 /** Two spaces can have the same key. The words stay out of the address, as always. */

@@ -134,6 +134,9 @@ export const de: Texts = {
     below: (name) => `Inhalt von ${name}`,
     more: "Mehr anzeigen",
     shared: "Geteilt",
+    enter: "Geteilten Ordner öffnen",
+    cannotFollow: "Mitglieder können diesem Link nicht folgen",
+    switching: "Wird geöffnet, sobald deine Änderungen gespeichert sind.",
   },
   arrange: {
     share: "Teilen…",

@@ -133,6 +133,9 @@ export const en = {
     below: (name: string) => `Contents of ${name}`,
     more: "Show more",
     shared: "Shared",
+    enter: "Open the shared folder",
+    cannotFollow: "Members cannot follow this link",
+    switching: "This opens when your changes are saved.",
   },
   arrange: {
     share: "Share…",

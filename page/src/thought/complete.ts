@@ -15,9 +15,11 @@ import { Prec } from "@codemirror/state";
 import { type KeyBinding, keymap } from "@codemirror/view";
 import { ask } from "../api/client.ts";
 import type { LinkCompletion, NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { isSameTitle } from "../say/marks.ts";
 import { attempt } from "../shell/notice.tsx";
 import { fileNameOf, readable, shortened } from "../shell/reading.ts";
+import { readVaultNodes } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { headingCompletions } from "./complete_headings.ts";
 
@@ -55,9 +57,10 @@ async function thoughts(context: CompletionContext, key: string, isDendron: bool
     return null; // the daemon is away, and the page says so
   }
   const shared = found.elsewhere ?? [];
+  const unshared = found.unshared ?? [];
   const isNamed = ({ node, name }: LinkCompletion) => isSameTitle(node.label, wanted) || isSameTitle(name, wanted);
   // A link to a shared note has a placeholder here.
-  const own = found.items.filter(({ node }) => node.type !== "placeholder" || !shared.some(({ name }) => isSameTitle(node.label, name)));
+  const own = found.items.filter(({ node }) => node.type !== "placeholder" || ![...shared, ...unshared].some(({ name }) => isSameTitle(node.label, name)));
   const items = [...shared.filter(isNamed), ...own, ...shared.filter((each) => !isNamed(each))];
   const line = context.state.doc.lineAt(written.from).text;
   const isEmbed = context.state.sliceDoc(written.from - 1, written.from) === "!";
@@ -75,6 +78,11 @@ async function thoughts(context: CompletionContext, key: string, isDendron: bool
     const make = () => ask("POST /v1/thoughts", { body: { text: wanted } });
     options.push(option(texts.thought.newNamed(wanted), linkTo(name, wanted), make));
   }
+  // Enter takes the first option, which must not give the members a private name that nobody typed.
+  for (const item of unshared) {
+    const offer = { ...option(nameOf(item.node), `[[${item.name}]]`), detail: texts.tree.cannotFollow };
+    isSameTitle(item.name, wanted) && !isTaken ? options.unshift(offer) : options.push(offer);
+  }
   return { from: written.from, filter: false, options };
 }
 
@@ -84,8 +92,10 @@ async function tagNames(context: CompletionContext): Promise<CompletionResult | 
     return null; // in a link it begins a heading
   }
   const wanted = written.text.slice(1).toLowerCase();
-  const { items } = await ask("GET /v1/nodes", { query: { prefix: TAG + wanted, limit: MOST } });
-  const names = new Set([...items.map((node) => node.key.slice(TAG.length)), wanted]);
+  const tags = await readVaultNodes({ prefix: TAG + wanted, limit: MOST });
+  const namesOf = (nodes: NodeDocument[]) => nodes.map((node) => node.key.slice(TAG.length));
+  // In a shared text, the tags that its members do not know come last.
+  const names = new Set([...namesOf(tags.filter(({ space }) => spaceId === null || space === spaceId)), wanted, ...namesOf(tags)]);
   return {
     from: written.from,
     filter: false,

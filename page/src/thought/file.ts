@@ -5,7 +5,7 @@ import { abilities } from "../api/abilities.ts";
 import { Problem, addressOf, ask, send } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import { spaceId, signalInSpace } from "../api/space.ts";
 import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
@@ -34,7 +34,7 @@ export interface FileOfNode {
 export const shownInText = signal<ReadonlySet<string>>(new Set());
 
 /** The picture that somebody sees in large, or null. */
-export const large = signal<NodeDocument | null>(null);
+export const large = signalInSpace<NodeDocument | null>(null);
 
 /** Returns the file that a text calls by its key, its label, or the end of its path. */
 export function fileCalled<T extends Pick<NodeDocument, "key" | "label">>(name: string, files: readonly T[]): T | undefined {

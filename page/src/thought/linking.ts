@@ -1,8 +1,8 @@
 // Links thoughts, and finds those that a text calls by a name.
 
-import { signal } from "@preact/signals";
 import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import { signalInSpace } from "../api/space.ts";
 import { located, referenceTo } from "../spaces/references.ts";
 
 /** The type of a link that somebody makes by a click. */
@@ -22,7 +22,7 @@ interface Unclear {
 }
 
 /** The name about which the page asks, or null. */
-export const unclear = signal<Unclear | null>(null);
+export const unclear = signalInSpace<Unclear | null>(null);
 
 export async function link(from: string, to: string, type = RELATED): Promise<void> {
   await ask("PUT /v1/edges", { body: { from, to, type } });

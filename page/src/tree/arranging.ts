@@ -1,8 +1,9 @@
 // What the person is asked when notes are arranged. The dialogs are loaded when they are needed.
 
-import { effect, signal } from "@preact/signals";
+import { effect } from "@preact/signals";
 import { ask } from "../api/client.ts";
 import type { NodeDocument, ThoughtContent } from "../api/schema.ts";
+import { signalInSpace } from "../api/space.ts";
 import type { PostRequest, PostsByCircle } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import type { Space } from "../spaces/current.ts";
@@ -34,11 +35,11 @@ export type Arranging =
   /** Without a folder, the person chooses one first. */
   | { what: "folder" | "note"; folder: string | null };
 
-export const arranging = signal<Arranging | null>(null);
+export const arranging = signalInSpace<Arranging | null>(null);
 
-let lastOpened: string | null = null;
+const lastOpened = signalInSpace<string | null>(null);
 effect(() => {
-  lastOpened = opened.value?.key ?? lastOpened;
+  lastOpened.value = opened.value?.key ?? lastOpened.peek();
 });
 
 /**
@@ -46,7 +47,7 @@ effect(() => {
  * A vault may want it beside the last open note, but it never goes beside a shared one.
  */
 export async function createNote(content: ThoughtContent): Promise<NodeDocument> {
-  const place = { beside: isInSharedFolder.value ? null : lastOpened };
+  const place = { beside: isInSharedFolder.value ? null : lastOpened.value };
   const body = { ...content, place };
   return (await ask("POST /v1/thoughts", { body, space: spaceOfNew.value })).node;
 }

@@ -1,22 +1,23 @@
 // One of the trees: each level is asked for when it is opened.
 
-import { useComputed } from "@preact/signals";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { computed, useComputed } from "@preact/signals";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { TreeEntry, TreeEntries } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import { spaceId, shownSpace } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
+import { wantedSpace } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressTo, behind } from "../shell/route.ts";
+import { behind, addressIn } from "../shell/route.ts";
 import { canEdit, isWritable, sharedFolders, spaceWith } from "../spaces/current.ts";
-import { addressElsewhere, referenceTo } from "../spaces/references.ts";
 import { useOtherSpaces } from "../spaces/refreshing.ts";
+import { inVault, vaultSpaces } from "../spaces/whole_vault.ts";
 import { figure } from "../texts/texts.ts";
 import { dropsFor } from "./dragging.ts";
 import { dropFolder, focusedNext, open, selected, wayTo } from "./state.ts";
 import { arrange, words } from "./texts.ts";
-import { type VaultEntry, atTopOfSpace, inPersonalFolder } from "./vault.ts";
+import { type VaultEntry, atTopOfSpace, inPersonalFolder, withMergedTags } from "./vault.ts";
 
 export type Kind = "folder" | "unfiled" | "tag";
 
@@ -24,24 +25,27 @@ const FIRST = 200;
 const MOST_AT_ONCE = 1000;
 
 /** Returns what is right below a place, and a function that reads more of it, or null. */
-export function useBranches(tree: Kind, below: string, space = spaceId): [readonly VaultEntry[], (() => void) | null] {
+export function useBranches(tree: Kind, below: string, space = shownSpace.value): [readonly VaultEntry[], (() => void) | null] {
   const [count, setCount] = useState(FIRST);
-  const read = async (signal: AbortSignal) => {
+  const readIn = async (space: string | null, signal: AbortSignal) => {
     let all: TreeEntries = { items: [], next: null };
     do {
       const query = { tree, below, limit: Math.min(count, MOST_AT_ONCE), cursor: all.next };
       const page: TreeEntries = await ask("GET /v1/tree", { query, signal, space });
       all = { items: [...all.items, ...page.items], next: page.next };
     } while (all.next !== null && all.items.length < count);
-    return all;
+    return [{ ...all, space }];
   };
-  const { value, refresh } = useReading(`${space} ${tree} ${below}`, read, ({ type }) => space === spaceId && (/^(?:node|edge)\./.test(type) || (tree === "folder" && type === "land.changed")));
-  useOtherSpaces(refresh, space !== spaceId);
+  const from = tree === "tag" ? vaultSpaces.value : [space];
+  const read = (signal: AbortSignal) => (tree === "tag" ? inVault((each) => readIn(each, signal)) : readIn(space, signal));
+  const { value, refresh } = useReading(`${from} ${tree} ${below}`, read, ({ type }) => from.includes(spaceId) && (/^(?:node|edge)\./.test(type) || (tree === "folder" && type === "land.changed")));
+  useOtherSpaces(refresh, from.some((each) => each !== shownSpace.value));
   const more = () => {
     setCount(2 * count);
     refresh();
   };
-  return [placed(value?.items ?? [], tree, below, space), value?.next ? more : null];
+  const entries = (value ?? [{ items: [], space }]).flatMap((each) => placed(each.items, tree, below, each.space));
+  return [from.length > 1 ? withMergedTags(entries) : entries, value?.some(({ next }) => next) ? more : null];
 }
 
 function placed(entries: readonly TreeEntry[], tree: Kind, below: string, space: string | null): VaultEntry[] {
@@ -79,7 +83,7 @@ export function Level({ tree, way, branches: [branches, more] }: LevelProps) {
 function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultEntry }) {
   const { key, count, space, isShared } = branch;
   // Only what the space of the tab has can be arranged in it.
-  const isOwn = space === spaceId && !branch.isImplied;
+  const isOwn = space === shownSpace.value && !branch.isImplied;
   const target = isShared && !isOwn ? spaceWith(space) : undefined;
   const name = nameOf({ label: branch.name });
   const isOpen = open.value.has(way);
@@ -106,12 +110,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
             {isShared && <small class="tree-shared">{words.shared}</small>}
           </button>
         )}
-        {!isHolder && isOwn && <Leaf of={key} name={name} state={state} />}
-        {!isHolder && !isOwn && (
-          <a href={addressElsewhere(referenceTo({ key, space }))} title={name} dir="auto">
-            {name}
-          </a>
-        )}
+        {!isHolder && <Leaf of={key} space={space} name={name} state={state} />}
       </div>
       {tree !== "tag" && isOwn && canEdit.value && (
         // The keyboard has the menu key and Shift+F10.
@@ -121,6 +120,13 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
           </svg>
         </button>
       )}
+      {target && (
+        <a class="menu-button tree-more" href={addressIn(space, "home")} title={words.enter} aria-label={words.enter} aria-description={name}>
+          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+            <path d="M3 8h10M9 4l4 4-4 4" fill="none" stroke="currentColor" />
+          </svg>
+        </a>
+      )}
       {isOpen && <Below tree={tree} way={way} below={branch.below} space={space} />}
     </li>
   );
@@ -129,9 +135,14 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
 /** Returns the state of a row of the folders. It is drawn anew only if its own changes. */
 function useArranged(path: string | undefined) {
   const row = useRef<HTMLDivElement>(null);
-  const isSelected = useComputed(() => path !== undefined && selected.value.has(path)).value;
-  const takesDrop = useComputed(() => dropFolder.value === path).value;
-  const isNext = useComputed(() => focusedNext.value === path).value;
+  const [isSelected, takesDrop, isNext] = useMemo(
+    () => [
+      computed(() => path !== undefined && selected.value.has(path)),
+      computed(() => dropFolder.value === path),
+      computed(() => focusedNext.value === path),
+    ],
+    [path],
+  ).map(({ value }) => value);
   useEffect(() => {
     if (isNext) {
       focusedNext.value = null;
@@ -148,12 +159,12 @@ function Below({ tree, way, below, space }: { tree: Kind; way: string; below: st
   return <Level tree={tree} way={way} branches={useBranches(tree, below, space)} />;
 }
 
-export function Leaf({ of: key, name, state }: { of: string; name: string; state?: string | undefined }) {
-  const isOpen = useComputed(() => behind.value?.[1] === key && ["thought", "mind-map"].includes(behind.value[0])).value;
+export function Leaf({ of: key, space, name, state }: { of: string; space: string | null; name: string; state?: string | undefined }) {
+  const isOpen = useComputed(() => wantedSpace.value === space && behind.value?.[1] === key && ["thought", "mind-map"].includes(behind.value[0])).value;
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => void (isOpen && link.current?.scrollIntoView({ block: "nearest" })), [isOpen]);
   return (
-    <a ref={link} href={addressTo("thought", key)} aria-current={isOpen ? "page" : undefined} aria-description={state} title={name} dir="auto">
+    <a ref={link} href={addressIn(space, "thought", key)} aria-current={isOpen ? "page" : undefined} aria-description={state} title={name} dir="auto">
       {name}
     </a>
   );

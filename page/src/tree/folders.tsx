@@ -1,9 +1,9 @@
 // Lets somebody arrange the tree of folders: its menus, keys, selection and drags.
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { spaceId } from "../api/space.ts";
+import { shownSpace, spaceId } from "../api/space.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { canSplit, wantsBeside } from "../shell/panes.ts";
@@ -50,6 +50,7 @@ export function Arrangeable({ children }: { children: ComponentChildren }) {
     setMenu({ row, at });
   };
   useEffect(() => unselect, []);
+  useLayoutEffect(() => setMenu(null), [shownSpace.value]);
 
   // Safari on iOS has no event for a long press.
   const onPointerDown = ({ target, pointerType, clientX: x, clientY: y }: PointerEvent) => {

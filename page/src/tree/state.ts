@@ -1,20 +1,20 @@
 // What is open, selected and focused in the tree.
 
 import { signal } from "@preact/signals";
-import { spaceId } from "../api/space.ts";
+import { signalInSpace, spaceId } from "../api/space.ts";
 import type { Arranged } from "./arranging.ts";
 
 /** The open branches. Each is named by the way to it: parents can form a ring. */
 export const open = signal<ReadonlySet<string>>(new Set());
 
 /** The selected rows of the folders, by their paths. */
-export const selected = signal<ReadonlyMap<string, Arranged>>(new Map());
+export const selected = signalInSpace<ReadonlyMap<string, Arranged>>(new Map());
 
 /** The folder over which something is dragged that it can take. */
 export const dropFolder = signal<string | null>(null);
 
 /** The path of a row that gets the focus as soon as it is shown. */
-export const focusedNext = signal<string | null>(null);
+export const focusedNext = signalInSpace<string | null>(null);
 
 /** Returns the name of a folder among the open branches. */
 export function wayTo(folder: string, space: string | null): string {

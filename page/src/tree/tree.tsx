@@ -2,7 +2,7 @@
 
 import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { spaceId } from "../api/space.ts";
+import { shownSpace } from "../api/space.ts";
 import { opened, wantsFocus } from "../shell/beside.ts";
 import { FoldButton } from "../shell/fold.tsx";
 import { Later } from "../shell/later.tsx";
@@ -10,10 +10,11 @@ import { nameOf } from "../shell/reading.ts";
 import { remembered } from "../shell/remembered.ts";
 import { addressTo } from "../shell/route.ts";
 import { canEdit, hasShared, sharedFolders } from "../spaces/current.ts";
+import { spaceOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { Leaf, Level, useBranches } from "./branches.tsx";
 import { Arrangeable, Selection } from "./folders.tsx";
-import { usePins } from "./pins.ts";
+import { useVaultPins } from "./pins.ts";
 import { reveal } from "./state.ts";
 import { words } from "./texts.ts";
 
@@ -72,14 +73,14 @@ export function Tree() {
 }
 
 function Pinned() {
-  const nodes = usePins();
+  const nodes = useVaultPins();
   return nodes.length === 0 ? null : (
     <section aria-label={texts.lists.pinned}>
       <h2 class="kind">{texts.lists.pinned}</h2>
       <ul>
         {nodes.map((node) => (
-          <li key={node.key} class="tree-row">
-            <Leaf of={node.key} name={nameOf(node)} />
+          <li key={`${node.space} ${node.key}`} class="tree-row">
+            <Leaf of={node.key} space={node.space} name={nameOf(node)} />
           </li>
         ))}
       </ul>
@@ -89,10 +90,10 @@ function Pinned() {
 
 /** The notes folders, and below them the notes and mind maps that have no file. */
 function Files() {
-  const folders = useBranches("folder", "");
+  const folders = useBranches("folder", "", spaceOfNew.value);
   const only = folders[0].length === 1 ? folders[0][0] : undefined;
   useEffect(() => void (only && reveal(`${only.below}/`, only.space)), [only?.below, only?.space]);
-  const own = sharedFolders.value.filter(({ space }) => space === spaceId);
+  const own = sharedFolders.value.filter(({ space }) => space === shownSpace.value);
   useEffect(() => {
     for (const { path, source } of own) {
       reveal(path, null);
@@ -103,7 +104,20 @@ function Files() {
   return (
     <>
       <Level tree="folder" way="folder" branches={folders} />
-      <Level tree="unfiled" way="unfiled" branches={useBranches("unfiled", "")} />
+      <Level tree="unfiled" way="unfiled" branches={useBranches("unfiled", "", spaceOfNew.value)} />
+      {own.length > 0 && <OutsideVault />}
+    </>
+  );
+}
+
+/** The notes of the open shared space that are in none of its folders in the vault. */
+function OutsideVault() {
+  const [folders, unfiled] = [useBranches("folder", ""), useBranches("unfiled", "")];
+  return folders[0].length + unfiled[0].length === 0 ? null : (
+    <>
+      <h3 class="kind kind-others">{words.shared}</h3>
+      <Level tree="folder" way="folder" branches={folders} />
+      <Level tree="unfiled" way="unfiled" branches={unfiled} />
     </>
   );
 }

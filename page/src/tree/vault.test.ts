@@ -29,7 +29,7 @@ test("a shared folder is among the folders, also below one without personal file
   assert.deepEqual(shown(inPersonalFolder([], "", SHARED)), [":notes"]);
 });
 
-test("a shared space shows the vault in place of the folder that is in it", () => {
+test("a shared space lists no folder that the vault shows", () => {
   const top = atTopOfSpace([entry("Home"), entry("Other")], "a", SHARED);
-  assert.deepEqual(shown(top), [":notes", "a:Other"]);
+  assert.deepEqual(shown(top), ["a:Other"]);
 });

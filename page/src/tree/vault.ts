@@ -36,20 +36,28 @@ export function inPersonalFolder(
   return found;
 }
 
-/** Returns the top of a shared space's tree: the vaults that it is in, and its other folders. */
+/** Returns the top of a shared space's tree: its folders that have no place in a vault. */
 export function atTopOfSpace(
   entries: readonly TreeEntry[],
   space: string,
   shared: readonly SharedVaultFolder[],
 ): VaultEntry[] {
   const own = shared.filter((each) => each.space === space);
-  const found: VaultEntry[] = entries
+  return entries
     .filter(({ below }) => !own.some(({ source }) => isWithin(below, source)))
     .map((each) => ({ ...each, space }));
-  for (const vault of new Set(own.map(({ path }) => sourceOf(path)))) {
-    insert(found, { ...folder(vault, vault), space: null });
+}
+
+/** Returns a level of the tags of several spaces: each tag once, then the notes, both by name. */
+export function withMergedTags(entries: readonly VaultEntry[]): VaultEntry[] {
+  const isTag = ({ below }: VaultEntry) => below.startsWith("tag:");
+  const tags = new Map<string, VaultEntry>();
+  for (const tag of entries.filter(isTag)) {
+    tags.set(tag.below, { ...tag, count: tag.count + (tags.get(tag.below)?.count ?? 0) });
   }
-  return found;
+  return [[...tags.values()], entries.filter((each) => !isTag(each))].flatMap((part) =>
+    part.sort((one, other) => one.name.localeCompare(other.name, [], { numeric: true })),
+  );
 }
 
 function folder(name: string, below: string): TreeEntry {

@@ -3,6 +3,7 @@
 import type { Text } from "@codemirror/state";
 import { ask, Problem } from "../../api/client.ts";
 import { atEvents } from "../../api/events.ts";
+import { onSpaceChange } from "../../api/space.ts";
 import { UndoHistory } from "./undo_history.ts";
 
 const MOST_NOTES = 20;
@@ -14,6 +15,12 @@ const lent = new Map<UndoHistory, string>();
 
 /** The daemon's number that changes with each erasure, as far as this tab has followed them. */
 let erasureTag: Promise<number | null> | undefined;
+
+// Another space can have a note with the same key, and an undo would put this text into it.
+onSpaceChange(() => {
+  forget(() => true);
+  erasureTag = undefined;
+});
 
 atEvents(({ key, type }) => {
   if (type.endsWith(".erased")) {
