@@ -217,6 +217,27 @@ def test_search_recent_notes_and_tags_cover_the_vault(page):
         expect(text_of(page)).to_contain_text(text)
 
 
+def test_lists_have_shared_notes_but_select_only_one_space(page):
+    """Selecting the private plan does not select its shared namesake."""
+    page.get_by_role("link", name="Fractality").click()
+    expect(page.locator(".home-recent a", has_text="Roof")).to_contain_text("Shared")
+    page.locator(".tree-all").click()
+    plans = page.locator(".alive-row", has_text="Plan")
+    expect(plans).to_have_count(2)
+    plans.locator("input:enabled").check()
+    expect(plans.locator("input:checked")).to_have_count(1)
+    plans.get_by_role("link", name="Shared").click()
+    expect_shared_plan(page)
+
+
+def test_the_folder_filter_takes_paths_of_the_vault(page):
+    """The shared space itself knows no folder `Home`."""
+    page.evaluate("location.hash = '#/say/all/leaks'")
+    expect(page.locator(".say-hit")).to_have_count(2)
+    page.locator("[list=say-folders]").fill("Home")
+    expect(page.locator(".say-hit .said")).to_have_text(["Roof"])
+
+
 def test_private_suggestions_come_last_and_warn(page, ada):
     """So Enter alone puts no private name into a shared note."""
     enter(page, "Gate")

@@ -64,6 +64,8 @@ def follow_links(page, space):
 
 def read_trash(page):
     page.get_by_role("link", name="Trash").click()
+    expect(title(page, "empty")).to_be_visible()
+    page.get_by_label("Show my copies from before sharing").check()
     page.get_by_role("link", name=re.compile("Roof Moved to “Home”")).click()
     expect(page.locator(".card")).to_contain_text("moved to the shared space")
     check(page, "vault-trash")

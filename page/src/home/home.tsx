@@ -1,23 +1,30 @@
 // What is shown while no note is open: the recent ones, or how to get some.
 
 import { abilities } from "../api/abilities.ts";
-import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { changesNodes } from "../api/use_answer.ts";
 import { dialog } from "../shell/beside.ts";
-import { Button, ErrorLine, Headline, ThoughtLine } from "../shell/pieces.tsx";
+import { Button, ErrorLine, Headline, SharedSign, ThoughtLine } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { canCreate } from "../spaces/new_notes.ts";
+import { referenceTo } from "../spaces/references.ts";
+import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { Cards } from "./cards.tsx";
 import { RecentTabs } from "./tabs.tsx";
 
-const RECENT = { order: "updated", written: true, subtopics: false, limit: 12 } as const;
+const SHOWN = 12;
+const RECENT = { order: "updated", written: true, subtopics: false, limit: SHOWN + 1 } as const;
 const words = texts.home;
 
 export function Home() {
-  const { value, problem, refresh } = useAnswer("GET /v1/nodes", { query: RECENT }, changesNodes());
-  const isEmpty = value?.items.length === 0;
+  const { value, problem, refresh } = useVault(
+    "recent",
+    (signal) => readVaultNodes(RECENT, signal),
+    changesNodes(),
+  );
+  const isEmpty = value?.length === 0;
   return (
     <div class="home-screen">
       <Headline>{isEmpty ? words.empty : words.recent}</Headline>
@@ -45,15 +52,18 @@ export function Home() {
       {(value || problem) && <Cards />}
       <ErrorLine problem={problem} onRetry={refresh} />
       <ul class="home-recent" aria-label={words.recent}>
-        {value?.items.map((node) => (
-          <li key={node.key}>
+        {value?.slice(0, SHOWN).map((node) => (
+          <li key={referenceTo(node)}>
             <ThoughtLine node={node}>
-              <small>{ago(node.updated_at)}</small>
+              <small>
+                {ago(node.updated_at)}
+                <SharedSign node={node} />
+              </small>
             </ThoughtLine>
           </li>
         ))}
       </ul>
-      {value?.next && (
+      {value && value.length > SHOWN && (
         <a class="soft" href={addressTo("alive", "time")}>
           {texts.sidebar.allNotes}
         </a>

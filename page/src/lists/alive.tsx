@@ -3,12 +3,15 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import { RecentTabs } from "../home/tabs.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { canEdit, spaceWith } from "../spaces/current.ts";
+import { Checkbox } from "../spaces/choice.tsx";
+import { canEdit, spaceWith, hasShared } from "../spaces/current.ts";
+import { referenceTo } from "../spaces/references.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 import { Choice, type Filter } from "./choice.tsx";
 import { type Day, byDay } from "./days.ts";
@@ -34,12 +37,13 @@ export function Alive({ names: [name] }: ScreenProps) {
   const kind = KINDS.find((each) => each === name) ?? "now";
   const [chosen, setChosen] = useState<{ kind: Kind; filter: Filter }>({ kind, filter: {} });
   const filter = chosen.kind === kind ? chosen.filter : {};
-  const pages = usePages(queryOf(kind, filter));
+  const [showsMoved, setShowsMoved] = useState(false);
+  const pages = usePages(queryOf(kind, filter), showsMoved);
   const isFiltered = Object.keys(filter).length > 0;
   const all = useRef(pages.nodes); // what there is to choose from
   all.current = isFiltered ? all.current : pages.nodes;
   const { trash } = texts.alive.kinds;
-  const isEmpty = pages.nodes?.length === 0 && !isFiltered;
+  const isEmpty = pages.nodes?.length === 0 && !isFiltered && !showsMoved;
   return (
     <div class="home-screen">
       {kind === "trash" ? (
@@ -57,6 +61,7 @@ export function Alive({ names: [name] }: ScreenProps) {
           <Button onClick={() => (erasing.value = { what: "trash", keys: [] })}>{erasingWords.buttons.trash}</Button>
         </p>
       )}
+      {kind === "trash" && spaceId === null && hasShared.value && <Checkbox name={texts.trash.showMoved} isOn={showsMoved} onChange={setShowsMoved} />}
       <ErrorLine problem={pages.problem} />
       {isEmpty || <Thoughts key={kind} kind={kind} pages={pages} />}
       <FromScript>{SCRIPTS[kind]}</FromScript>
@@ -80,11 +85,12 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
   if (nodes === null) {
     return null;
   }
+  const own = nodes.filter(({ space }) => space === spaceId);
   const mark = (key: string, isRange: boolean) => {
-    setMarked(changedMarks(marked, nodes.map((node) => node.key), key, isRange ? last.current : null));
+    setMarked(changedMarks(marked, own.map((node) => node.key), key, isRange ? last.current : null));
     last.current = key;
   };
-  const chosen = nodes.filter(({ key }) => marked.has(key));
+  const chosen = own.filter(({ key }) => marked.has(key));
   const days: Day[] = kind === "time" ? byDay(nodes, ({ updated_at }) => updated_at) : [{ time: "", nodes: [...nodes] }];
   const unmark = () => {
     const next = rowAfterMarks(list.current);
@@ -110,11 +116,11 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
           <ul>
             {each.map((node) => (
               <Row
-                key={node.key}
+                key={referenceTo(node)}
                 node={node}
                 screen={kind === "trash" ? "trash" : "thought"}
                 note={noteOf(kind, node)}
-                isMarked={marked.has(node.key)}
+                isMarked={marked.has(referenceTo(node))}
                 onMark={(isRange) => mark(node.key, isRange)}
               />
             ))}

@@ -3,7 +3,10 @@
 import { useState } from "preact/hooks";
 import { type Given, type Problem, ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { changesNodes, useReading } from "../api/use_answer.ts";
+import { spaceId } from "../api/space.ts";
+import { changesNodes } from "../api/use_answer.ts";
+import { type VaultNode } from "../spaces/references.ts";
+import { inVault, merged, useVault } from "../spaces/whole_vault.ts";
 
 /** So many thoughts are read at first. If there are fewer, these are all. */
 export const FIRST = 100;
@@ -11,23 +14,27 @@ const MOST_AT_ONCE = 1000; // the daemon answers no more
 
 /** Which thoughts a list has, and in which order. */
 export type Query = NonNullable<Given<"GET /v1/nodes">["query"]>;
+type Asked = { query: Query; signal: AbortSignal; space: string | null };
 
 export interface Pages {
   /** The thoughts so far, or null before the first answer. */
-  nodes: readonly NodeDocument[] | null;
+  nodes: readonly VaultNode[] | null;
   problem: Problem | null;
   /** Reads more of them, if there are more. */
   more: () => void;
 }
 
-/** Shows the beginning of a list, and keeps it up to date. */
-export function usePages(query: Query): Pages {
-  const question = JSON.stringify(query);
+/** Shows the beginning of a list, and keeps it up to date. A trash lists either deleted notes or the copies that sharing left. */
+export function usePages(query: Query, showsMoved = false): Pages {
+  const question = JSON.stringify([query, showsMoved]);
   const [wanted, setWanted] = useState({ question, count: FIRST });
   const count = wanted.question === question ? wanted.count : FIRST;
-  const { value: nodes, problem, refresh } = useReading(
+  const { value: nodes, problem, refresh } = useVault(
     question,
-    (signal) => readNodes(query, count, signal),
+    async (signal) => {
+      const read = (space: string | null) => readNodes({ query, signal, space }, count, showsMoved);
+      return query.trash ? read(spaceId) : merged(await inVault(read), query.order).slice(0, count);
+    },
     changesNodes(),
   );
   const more = () => {
@@ -39,19 +46,20 @@ export function usePages(query: Query): Pages {
   return { nodes, problem, more };
 }
 
-async function readNodes(query: Query, count: number, signal: AbortSignal): Promise<NodeDocument[]> {
-  const nodes = new Map<string, NodeDocument>(); // one can move to the next page meanwhile
+async function readNodes(given: Asked, count: number, showsMoved: boolean): Promise<VaultNode[]> {
+  const nodes = new Map<string, VaultNode>(); // one can move to the next page meanwhile
   let cursor: string | null = null;
   do {
-    const limit = Math.min(count - nodes.size, MOST_AT_ONCE);
-    const page = await readPage({ ...query, limit, cursor }, signal);
-    page.items.forEach((node) => nodes.set(node.key, node));
+    const limit = Math.min(Math.max(count - nodes.size, FIRST), MOST_AT_ONCE);
+    const page = await readPage({ ...given, query: { ...given.query, limit, cursor } });
+    const listed = page.items.filter(({ moved_to }) => Boolean(moved_to) === showsMoved);
+    listed.forEach((node) => nodes.set(node.key, { ...node, space: given.space }));
     cursor = page.next;
   } while (cursor !== null && nodes.size < count);
   return [...nodes.values()];
 }
 
 /** Has a type of its own, because the cursor of a page comes from the page before. */
-function readPage(query: Query, signal: AbortSignal): Promise<{ items: NodeDocument[]; next: string | null }> {
-  return ask("GET /v1/nodes", { query, signal });
+function readPage(given: Asked): Promise<{ items: NodeDocument[]; next: string | null }> {
+  return ask("GET /v1/nodes", given);
 }

@@ -81,7 +81,6 @@ export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtL
       <span class="said" dir="auto">
         {nameOf(node)}
       </span>
-      <SharedSign node={node} />
       {children}
     </a>
   );
@@ -89,7 +88,7 @@ export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtL
 
 /** Marks a shared note in a list of the whole vault. */
 export function SharedSign({ node }: { node: { space?: string | null } }) {
-  return sharedFolders.value.some(({ space }) => space === node.space) ? <small class="shared-sign"> {texts.tree.shared}</small> : null;
+  return sharedFolders.value.some(({ space }) => space === node.space) ? <span class="shared-sign"> {texts.tree.shared}</span> : null;
 }
 
 /** Says what went wrong, and offers to try again. `NoticeLine` tells if the daemon is away. */

@@ -44,7 +44,7 @@ export function useVault<T>(
   return live;
 }
 
-/** Returns up to `limit` nodes of each space. Only the order `updated` mixes the spaces. */
+/** Returns up to `limit` nodes of each space, merged. */
 export async function readVaultNodes(
   query: NonNullable<Given<"GET /v1/nodes">["query"]>,
   signal?: AbortSignal,
@@ -53,9 +53,14 @@ export async function readVaultNodes(
     const { items } = await ask("GET /v1/nodes", { query, space, ...(signal && { signal }) });
     return items.map((node) => ({ ...node, space }));
   });
-  return query.order === "updated" ? nodes.sort(byChange) : nodes;
+  return merged(nodes, query.order);
 }
 
-export function byChange(one: VaultNode, other: VaultNode): number {
-  return Date.parse(other.updated_at) - Date.parse(one.updated_at);
+/** Sorts the nodes of several spaces by time or energy. One space keeps the daemon's order. */
+export function merged(nodes: VaultNode[], order: string | null | undefined): VaultNode[] {
+  const rank = (node: VaultNode) =>
+    order === "energy" ? node.energy.atp : Date.parse(node.updated_at);
+  return order && vaultSpaces.value.length > 1
+    ? nodes.sort((one, other) => rank(other) - rank(one))
+    : nodes;
 }

@@ -121,6 +121,7 @@ export const de: Texts = {
     isDeleted: "Diese Notiz ist im Papierkorb.",
     movedTo: (space) => `Nach „${space}“ verschoben`,
     wasMoved: (space) => `Diese Notiz wurde in den geteilten Bereich „${space}“ verschoben. Dies ist deine frühere Kopie.`,
+    showMoved: "Meine Kopien von vor dem Teilen anzeigen",
     openSpace: "Bereich öffnen",
     deleteOne: (name) => `„${name}“ löschen?`,
     deleteSome: (count) => `${count} Einträge löschen?`,

@@ -120,6 +120,7 @@ export const en = {
     isDeleted: "This note is in the trash.",
     movedTo: (space: string) => `Moved to “${space}”`,
     wasMoved: (space: string) => `This note was moved to the shared space “${space}”. This is your earlier copy.`,
+    showMoved: "Show my copies from before sharing",
     openSpace: "Open the space",
     deleteOne: (name: string) => `Delete “${name}”?`,
     deleteSome: (count: number) => `Delete ${count} items?`,

@@ -97,7 +97,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
     <li class={takesDrop ? "tree-drop" : undefined}>
       <div
         ref={row}
-        class={isSelected ? "tree-row tree-selected" : "tree-row"}
+        class={isSelected ? "tree-row tree-selected" : isOwn || tree === "tag" ? "tree-row" : "tree-row tree-foreign"}
         data-path={path}
         data-key={tree === "tag" || !isOwn ? undefined : (key ?? undefined)}
         draggable={path?.includes("/")}

@@ -15,6 +15,7 @@ const INPUTS = ["wheel", "keydown", "pointerdown"];
 
 interface Position {
   key: string;
+  space: string | null;
   text: Text;
   caret: number;
   /** Whether the caret was in use. */
@@ -50,6 +51,7 @@ export function keepPosition(view: EditorView, visit: Visit, pane: Pane): () => 
       positions.delete(visit.id);
       positions.set(visit.id, {
         key,
+        space: visit.space,
         text,
         caret: selection.main.head,
         hadFocus,
@@ -67,8 +69,14 @@ export function keepPosition(view: EditorView, visit: Visit, pane: Pane): () => 
 }
 
 /** Returns to where a visit ended. A new one without a target begins where the note was left last. */
-export function returnTo(view: EditorView, { id, place }: Visit, mayFocus: boolean): boolean {
-  const last = [...positions.values()].findLast(({ key }) => key === place[1] && !place[2]);
+export function returnTo(
+  view: EditorView,
+  { id, place, space }: Visit,
+  mayFocus: boolean,
+): boolean {
+  const last = [...positions.values()].findLast(
+    (each) => each.space === space && each.key === place[1] && !place[2],
+  );
   const position = positions.get(id) ?? (last && { ...last, hadFocus: false });
   if (position === undefined || position.key !== place[1]) {
     return false;
