@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.page.mind_maps import paste
-from tests.page.writing import body_of, open_note, put_note
+from tests.page.writing import body_of, expect_body, open_note, put_note
 from tests.support.daemons.browser import keep_picture, signed_in, wait_until_idle
 from tests.support.daemons.daemons import Api, node_path
 
@@ -80,7 +80,8 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
         page.route("**/files/say-*.js", lambda route: held.append(route))  # noqa: PLW0108  # Playwright sets an attribute on it
         with page.expect_request("**/files/say-*.js"):
             page.keyboard.press("/")
-        page.keyboard.type("Bank meeting")
+        page.keyboard.type("Bank ")
+        page.keyboard.insert_text("meeting")
         page.keyboard.press("Shift+Enter")
         held[0].continue_()
 
@@ -89,7 +90,7 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
 
 
 def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
-    """The editor keeps the focus until the palette is loaded."""
+    """A hidden field takes them until the palette is loaded."""
     put_note(api, "pond", "Still water.")
     with signed_in(browser, api) as page:
         open_note(page, api, "pond").click()
@@ -107,7 +108,7 @@ def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
 
 
 def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
-    """The browser makes them itself, also if no handler gets the key."""
+    """Text without keys reaches the palette, and the selection comes back after it."""
     put_note(api, "well", "Deep water.")
     clipboard = ["clipboard-read", "clipboard-write"]
     with signed_in(browser, api, permissions=clipboard) as page:
@@ -122,9 +123,13 @@ def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
         paste(page, "open\r\ntrash")
         held[0].continue_()
 
-        expect(page.get_by_role("dialog").locator("input")).to_have_value("open trash")
+        expect(page.get_by_role("dialog").locator("input")).to_have_value("éopen trash")
         wait_until_idle(page)
         assert body_of(api, "well") == "Deep water."
+        page.keyboard.press("Escape")
+        expect(page.locator(".cm-content")).to_be_focused()
+        page.keyboard.type("Dry.")
+        expect_body(api, "well", "Dry.")
 
 
 def test_a_click_ends_typing_ahead(browser, api):

@@ -7,7 +7,7 @@ import { dialog } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
-import { takeTypedAhead } from "../shell/keys.ts";
+import { takeQueryAhead } from "../shell/written_ahead.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
@@ -18,8 +18,8 @@ const close = () => (dialog.value = null);
 
 export function Palette() {
   const id = useId();
-  const [[typed = "", afterEnter]] = useState(() => takeTypedAhead().split("\r"));
-  const [text, setText] = useState(typed);
+  const [[typed, afterEnter]] = useState(takeQueryAhead);
+  const [text, setText] = useState(typed.replaceAll("\n", " "));
   const [chosen, setChosen] = useState(0);
   const field = useRef<HTMLInputElement>(null);
   const wanted = text.toLowerCase().split(/\s+/);

@@ -12,7 +12,7 @@ import type { ScreenProps } from "../screens.ts";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
-import { takeTypedAhead } from "../shell/keys.ts";
+import { takeQueryAhead } from "../shell/written_ahead.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
@@ -50,8 +50,8 @@ const NEW = "say-new";
 /** Its names are none, or `all` with the words, a tag, a folder and a number of days. */
 export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: ScreenProps) {
   const field = useRef<HTMLTextAreaElement>(null);
-  const [ahead] = useState(takeTypedAhead);
-  const [text, setText] = useState(ahead.replace(/\r$/, "").replaceAll("\r", "\n") || asked || keptDraft());
+  const [[typed, afterEnter]] = useState(takeQueryAhead);
+  const [text, setText] = useState((afterEnter ? `${typed}\n${afterEnter}` : typed) || asked || keptDraft());
   const [filters, setFilters] = useState<Filters>({ tag, folder, days });
   const [picked, setPicked] = useState<string | null>(null);
   const [told, setTold] = useState<NodeDocument | null>(null);
@@ -177,7 +177,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
-    void (ahead.endsWith("\r") && onEnter());
+    void (afterEnter === "" && onEnter());
   }, []);
   useLayoutEffect(() => {
     if (isAway || abilities.canStoreDrafts || keptDraft() !== "") {

@@ -10,46 +10,12 @@ import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
 import { go, goBack, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
-import { writingAhead } from "./written_ahead.ts";
-
-/** What was typed after `/` or Ctrl+P while its field was not there yet; null at other times. */
-let ahead: string | null = null;
-
-/** Returns what was typed ahead, with `\r` for Enter and `\n` for Shift+Enter. From now on the field gets all keys. */
-export function takeTypedAhead(): string {
-  const typed = ahead ?? "";
-  ahead = null;
-  return typed;
-}
+import { beginQueryAhead, writingAhead } from "./written_ahead.ts";
 
 /** Begins to listen for the keys; returns how to end this. */
 export function followKeys(): () => void {
-  const listening = new AbortController();
-  const { signal } = listening;
-  addEventListener("keydown", onKey, { signal });
-  addEventListener("keydown", onKeyAhead, { signal, capture: true });
-  for (const type of ["paste", "cut", "beforeinput"]) {
-    addEventListener(type, onEditAhead, { signal, capture: true });
-  }
-  addEventListener("pointerdown", takeTypedAhead, { signal }); // the field may never load
-  return () => listening.abort();
-}
-
-/** Until the field is there, an editor can still have the focus. It must get no key. */
-function onKeyAhead(event: KeyboardEvent): void {
-  if (ahead !== null) {
-    event.stopPropagation();
-    onKey(event);
-  }
-}
-
-/** Nor may the browser edit there, as it does for Ctrl+Backspace. Pasted text is kept for the field. */
-function onEditAhead(event: Event): void {
-  if (ahead !== null) {
-    event.stopPropagation();
-    event.preventDefault();
-    ahead += (event as ClipboardEvent).clipboardData?.getData("text").replace(/\s+/g, " ") ?? "";
-  }
+  addEventListener("keydown", onKey);
+  return () => removeEventListener("keydown", onKey);
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -75,14 +41,7 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
   if (isControl) {
     return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
   }
-  if (ahead !== null && (key.length === 1 || key === "Enter")) {
-    return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");
-  }
-  if (ahead !== null && (key === "Backspace" || key === "Delete")) {
-    return () => key === "Backspace" && (ahead = (ahead ?? "").slice(0, -1));
-  }
   if (key === "Escape") {
-    ahead = null;
     return isNarrow.value && hasTree.value ? toggleTree : ["say", "settings"].includes(place.value[0]) ? goBack : undefined;
   }
   return isFree ? { "/": say, "?": () => (dialog.value = "keys") }[key] : undefined;
@@ -90,13 +49,13 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
 
 function say(): void {
   if (place.value[0] !== "say") {
-    ahead = "";
     go("say");
+    beginQueryAhead();
   }
 }
 
 function openPalette(): void {
-  ahead = "";
+  beginQueryAhead();
   dialog.value = "palette";
 }
 

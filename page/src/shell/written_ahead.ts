@@ -1,14 +1,23 @@
-// Keeps what is written for a new thought while its editor is not there yet.
+// Keeps what is written for a note, the search or the palette while its field is not there yet.
 //
 // A hidden field has the focus meanwhile. So it also gets what is dictated, composed or pasted.
 
 import { abilities } from "../api/abilities.ts";
 import { texts } from "../texts/texts.ts";
+import { dialog } from "./beside.ts";
+import { isComposing } from "./composing.ts";
+import { latinKey } from "./keyboard_layout.ts";
 import { type Visit, visits } from "./panes.ts";
 import { place } from "./route.ts";
 
 /** Null unless the editor is awaited. */
 let field: HTMLTextAreaElement | null = null;
+/** Null unless the search or the palette is awaited. A note can be loading behind them, so they have their own field. */
+let query: { field: HTMLTextAreaElement; enteredAt: number | null; focused: Element | null } | null = null;
+
+function hiddenField(ariaLabel: string): HTMLTextAreaElement {
+  return document.body.appendChild(Object.assign(document.createElement("textarea"), { className: "written-ahead", ariaLabel }));
+}
 
 export function isWritingAhead(): boolean {
   return field !== null;
@@ -37,9 +46,51 @@ export async function writingAhead(open: () => Promise<void>): Promise<void> {
 
 /** Keeps what is written from now on, until `takeWrittenAhead`. */
 export function beginWritingAhead(): void {
-  field ??= document.body.appendChild(document.createElement("textarea"));
-  Object.assign(field, { className: "written-ahead", ariaLabel: texts.thought.writtenAhead });
+  field ??= hiddenField(texts.thought.writtenAhead);
   field.focus({ preventScroll: true });
+}
+
+/** Keeps what is written from now on, until `takeQueryAhead`. */
+export function beginQueryAhead(): void {
+  query ??= { field: hiddenField(texts.common.loading), enteredAt: null, focused: null };
+  query.field.onkeydown = onQueryKey;
+  query.field.onblur = () => queueMicrotask(focusQuery); // an editor that opens meanwhile must get no key
+  focusQuery();
+}
+
+function focusQuery(): void {
+  const active = document.activeElement;
+  if (query !== null && active !== query.field) {
+    query.focused = active?.shadowRoot?.activeElement ?? active;
+    query.field.focus({ preventScroll: true });
+  }
+}
+
+function onQueryKey(event: KeyboardEvent): void {
+  if (query === null || isComposing(event)) {
+    return;
+  }
+  if (event.key === "Escape") {
+    takeQueryAhead();
+  } else if (event.key === "Enter" && !event.shiftKey) {
+    query.enteredAt ??= query.field.value.length;
+    query.field.setSelectionRange(query.field.value.length, query.field.value.length);
+  } else if (event.key === "Tab" || ((event.ctrlKey || event.metaKey) && latinKey(event) === "z")) {
+    event.preventDefault(); // the browser's undo would go on into the note
+  }
+}
+
+/** Returns the text before the first Enter and, if Enter was pressed, the text after it. Gives the focus back. */
+export function takeQueryAhead(): [typed: string, afterEnter?: string] {
+  if (query === null) {
+    return [""];
+  }
+  const { field: hidden, enteredAt, focused } = query;
+  query = null;
+  (focused as HTMLElement | null)?.focus({ preventScroll: true });
+  hidden.remove();
+  const { value } = hidden;
+  return enteredAt !== null && value[enteredAt] === "\n" ? [value.slice(0, enteredAt), value.slice(enteredAt + 1)] : [value];
 }
 
 /** If not, a text with the focus raises a keyboard that covers it. */
@@ -56,3 +107,5 @@ for (const visit of Object.values(visits)) {
   visit.subscribe((now) => (now !== null && takesTyping(now) ? beginWritingAhead() : takeWrittenAhead()));
 }
 place.subscribe(([screen]) => screen === "say" && takeWrittenAhead());
+place.subscribe(([screen]) => screen !== "say" && dialog.peek() !== "palette" && takeQueryAhead());
+addEventListener("pointerdown", takeQueryAhead); // the awaited field may never load
