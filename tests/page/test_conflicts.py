@@ -17,6 +17,7 @@ def test_a_banner_offers_either_side(browser, tmp_path):
         banner = page.locator(".conflict")
         expect(banner).to_contain_text("2 conflicts")
         expect(banner).to_contain_text("It costs 600 <b>euros</b>.")
+        expect(banner.locator("mark")).to_have_text(["450", "600"])
         assert barriers(page) == []
         keep_picture(page, "conflict")
 
@@ -29,6 +30,22 @@ def test_a_banner_offers_either_side(browser, tmp_path):
         page.keyboard.press("Control+End")
         page.keyboard.type("?")
         expect(banner).to_have_count(0)
+
+
+def test_a_long_conflict_shows_the_words_that_differ(browser, tmp_path):
+    """Each version is scrolled to its first mark."""
+    note = ("We talked, " + "and talked, " * 60 + "and chose {} for the roof.").format
+    with (
+        serving(tmp_path / "home") as daemon,
+        signed_in(browser, daemon.api, NARROW, color_scheme="dark") as page,
+    ):
+        contradict(daemon.api, "roof", *map(note, ("straw", "slate", "tiles")))
+        page.get_by_role("region", name="Conflicts").get_by_role("link").click()
+        marks = page.locator(".conflict mark")
+        expect(marks).to_have_text(["slate", "tiles"])
+        expect(marks.first).to_be_in_viewport()
+        assert barriers(page) == []
+        keep_picture(page, "conflict-long")
 
 
 def test_a_banner_names_the_authors_and_settles_all(browser, tmp_path):

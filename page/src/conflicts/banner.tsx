@@ -8,6 +8,7 @@ import { addressTo } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
 import { clock, dayName, laterTexts } from "../texts/texts.ts";
+import { Version } from "./version.tsx";
 
 const words = laterTexts().conflict;
 const SIDES = ["first", "second"] as const;
@@ -103,12 +104,7 @@ function Side({ conflict, side }: { conflict: ConflictDocument; side: "first" | 
   const text = conflict[side];
   const node = side === "first" ? conflict.original : conflict.key;
   if (text?.trim()) {
-    return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard
-      <blockquote dir="auto" tabIndex={0}>
-        {text.replace(/^\n+/, "").trimEnd()}
-      </blockquote>
-    );
+    return <Version text={text} other={conflict[side === "first" ? "second" : "first"] ?? text} />;
   }
   if (conflict.cause && side === "first") {
     // The editor's files are no nodes, so there is nothing to link to.
