@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { TreeFragment } from "@lezer/common";
 import { allowed, tagOf } from "./html/allowlist.ts";
 import { parser } from "./markdown_language.ts";
 
@@ -67,4 +68,19 @@ test("an environment after words may begin with an empty line", () => {
     const text = before + (before[0] === "-" ? formula.replaceAll("\n", "\n  ") : formula);
     assert.deepEqual(found(/^Formula/, text), [text.slice(before.length)]);
   }
+});
+
+test("a formula between lines of dollars may have empty lines", () => {
+  for (const tex of ["a\n\nb", "\nx + y\n", "a = 1\n\n\nb = 2", "a\n\nfor all x\n\n- c"]) {
+    const formula = `$$\n${tex}\n$$`;
+    assert.deepEqual(found(/^Formula/, `${formula}\nSo.\n\n${formula}`), [formula, formula]);
+  }
+  assert.deepEqual(found(/^Formula/, "$$\na\n\nThen:\n$$\nb^2\n$$"), ["$$\na", "$$\nb^2\n$$"]);
+});
+
+test("typing the last dollars closes a formula that began paragraphs above", () => {
+  const open = `${"Words.\n\n".repeat(40)}$$\n${"a + b\n\n".repeat(40)}c\n$`;
+  const change = { fromA: open.length, toA: open.length, fromB: open.length, toB: open.length + 1 };
+  const fragments = TreeFragment.applyChanges(TreeFragment.addTree(parser.parse(open)), [change]);
+  assert.equal(parser.parse(`${open}$`, fragments).topNode.lastChild?.from, open.indexOf("$"));
 });

@@ -1,5 +1,6 @@
 // Finds TeX between dollars: within a paragraph, and as a block of its own.
 
+import { type Input, TreeFragment } from "@lezer/common";
 import type { BlockContext, LeafBlockParser, Line, MarkdownConfig } from "@lezer/markdown";
 
 const DISPLAY = /^\$\$(?!\$)(?:\\.|[^$\\`]|\$(?!\$))+\$\$/s;
@@ -40,16 +41,44 @@ function opensEnvironment(context: BlockContext, { text, pos }: Line): boolean {
   );
 }
 
+/** Whether the next `$$` ends its line and begins no formula, with no heading or code before it. */
+function isClosedBelow(context: BlockContext, from: number): boolean {
+  const { input } = context as BlockContext & { input: Input }; // `peekLine` sees only one line
+  const below = input.read(context.lineStart, Math.min(from + LONGEST, input.length));
+  const end = below.indexOf("$$");
+  const [, next] = /^\$\$[ \t\r]*(?:\n|$)(.*)/.exec(below.slice(end)) ?? [];
+  return next !== undefined && !isTex(next) && !/^[ >]*(?:#+ |```)/m.test(below.slice(0, end));
+}
+
+/** Ends a reusable part of a tree before a formula that the change after this part may have closed. */
+export function beforeOpenFormula(fragment: TreeFragment, input: Input): TreeFragment {
+  const { from, to, tree, offset, openStart, openEnd } = fragment;
+  const start = Math.max(from, to - LONGEST);
+  for (const { index } of openEnd ? input.read(start, to).matchAll(/\$\$/g) : []) {
+    const node = tree.resolve(start + index + offset, 1);
+    const end = Math.min(node.to - offset, to);
+    if (
+      node.name === "FormulaBlock" &&
+      node.from - offset === start + index &&
+      count(input.read(start + index, end), "$$") < 2
+    ) {
+      return new TreeFragment(from, start + index, tree, offset, openStart, true);
+    }
+  }
+  return fragment;
+}
+
 /** Reads up to the closing `$$`. `before` is the part of the formula in the line above. */
 function readBlock(context: BlockContext, line: Line, from: number, before = ""): true {
   let to = from;
   let isCut = false;
   let environments = count(before, "\\begin{") - count(before, "\\end{");
-  // An empty line before prose ends it too, so that one that is not closed yet does not take all the text.
+  // A formula that is not closed yet ends at an empty line before prose, so that it does not take all the text.
   const goesOn = () =>
     line.pos < line.text.length ||
     (environments > 0 && to - from < LONGEST) ||
-    LIKE_TEX.test(context.peekLine());
+    LIKE_TEX.test(context.peekLine()) ||
+    (to - from < LONGEST && isClosedBelow(context, from));
   do {
     const end = context.lineStart <= from ? -1 : line.text.indexOf("$$");
     if (end >= 0 && beginsNext(context, line, isCut)) {

@@ -8,7 +8,7 @@ import { Language } from "@codemirror/language";
 import { type Input, type PartialParse, Parser, type TreeFragment } from "@lezer/common";
 import { GFM, type LeafBlockParser, type Line, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
 import { THOUGHT } from "../shell/reading.ts";
-import { formulaSyntax } from "./formula_syntax.ts";
+import { beforeOpenFormula, formulaSyntax } from "./formula_syntax.ts";
 import { htmlElements } from "./html/syntax.ts";
 import { closedAtItem } from "./list_reuse.ts";
 import { code } from "./preview/code_languages.ts";
@@ -140,7 +140,7 @@ class Lenient extends Parser {
       return isRule ? `${line.slice(0, end - 1).padEnd(line.length - 1)}|` : line.replace(/\r$/, " ");
     };
     const read = (from: number, to: number) => input.read(from, to);
-    return this.strict.createParse({ length: input.length, lineChunks: true, chunk, read }, fragments.map(closedAtItem), ranges);
+    return this.strict.createParse({ length: input.length, lineChunks: true, chunk, read }, fragments.map((each) => closedAtItem(beforeOpenFormula(each, input))), ranges);
   }
 }
 
