@@ -100,7 +100,7 @@ def test_a_table_is_written_in(browser: Browser, api: Api) -> None:
         press(page, "Control+End")
         expect(text.get_by_role("table")).to_be_visible()
         press(page, "ArrowUp ArrowUp")
-        expect(text).to_contain_text("| fir | 3 |")
+        expect(text.locator(".has-caret")).to_have_text("fir")
 
 
 def test_find_and_replace(browser: Browser, api: Api) -> None:

@@ -28,6 +28,7 @@ export function editingCommands({
       isDisabled,
       run: () => show((close, now) => <TemplatePicker node={now.node} onClose={close} />),
     },
+    mayEdit && { name: words.insertTable, isDisabled, run: () => editor?.insertTable() },
     mayEdit && { name: laterTexts().editor.addProperty, run: () => askForProperty(node.key) },
     mayEdit && { name: texts.files.add, run: () => chooseFiles(node.key) },
     { name: words.foldAll, isDisabled, run: () => editor?.foldAll() },

@@ -8,6 +8,7 @@ export interface EditorCommands {
   element: HTMLElement;
   foldAll(): void;
   unfoldAll(): void;
+  insertTable(): void;
   /** Writes at the caret, as one step of undo. */
   insert(text: string): void;
 }

@@ -976,6 +976,7 @@ export const later: LaterTexts = {
     unfold: "Ausklappen",
     foldAll: "Alle Überschriften und Listen einklappen",
     unfoldAll: "Alle Überschriften und Listen ausklappen",
+    insertTable: "Tabelle einfügen",
     tableMenu: "Zeilen und Spalten",
     table: {
       rowAbove: "Zeile davor einfügen",
@@ -987,6 +988,9 @@ export const later: LaterTexts = {
       columnAfter: "Spalte danach einfügen",
       columnBack: "Spalte nach links verschieben",
       columnForward: "Spalte nach rechts verschieben",
+      alignStart: "Linksbündig",
+      alignCenter: "Zentriert",
+      alignEnd: "Rechtsbündig",
       deleteColumn: "Spalte löschen",
     },
     insertTemplate: "Vorlage einfügen",

@@ -968,6 +968,7 @@ export const later = {
     unfold: "Unfold",
     foldAll: "Fold all headings and lists",
     unfoldAll: "Unfold all headings and lists",
+    insertTable: "Insert table",
     tableMenu: "Rows and columns",
     table: {
       rowAbove: "Add row before",
@@ -979,6 +980,9 @@ export const later = {
       columnAfter: "Add column after",
       columnBack: "Move column left",
       columnForward: "Move column right",
+      alignStart: "Align left",
+      alignCenter: "Align center",
+      alignEnd: "Align right",
       deleteColumn: "Delete column",
     },
     insertTemplate: "Insert template",

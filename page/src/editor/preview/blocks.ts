@@ -9,18 +9,18 @@ import type { SyntaxNode } from "@lezer/common";
 import type { Span } from "../places.ts";
 import { diagramOf, sourceOf } from "../sources.ts";
 import { Diagram, HtmlBlock } from "./block_widgets.ts";
-import { calloutOf, frameClasses } from "./callouts.ts";
+import { calloutOf } from "./callouts.ts";
+import { editedPositions } from "./edited_table.ts";
 import { isFolded } from "./folding.ts";
 import { widgetOf } from "./inline.ts";
 import { found, isActive, isWritten, note } from "./state.ts";
-import { Table, hasTableMenu } from "./table.ts";
+import { MOST_ROWS, Table, cellsOf, frameAround, hasTableMenu, tableNodeAt } from "./table.ts";
 import { Formula } from "./widgets.ts";
 
 const HOLDS_BLOCKS = /^(?:Document|Blockquote|BulletList|OrderedList|ListItem)$/;
 const HOLDS_WORDS = /^(?:Paragraph|Task|Emphasis|StrongEmphasis|Marked|HTMLElement)$/;
 const DRAWN = new Set(["FormulaBlock", "FencedCode", "HTMLBlock", "Formula", "HTMLElement", "HTMLTag"]);
 const NEAR = 10_000; // letters
-const MOST_ROWS = 1000; // a longer table stays Markdown, of which only what is in view is drawn
 
 export const blocks = StateField.define<DecorationSet>({
   create: (state) => Decoration.set(blocksIn(state)),
@@ -55,9 +55,8 @@ function blocksIn(state: EditorState, span: Partial<Span> = {}): Range<Decoratio
       }
       if (name === "Table" || (name === "ATXHeading1" && from < 3)) {
         const lines = { from: doc.lineAt(from).from, to: doc.lineAt(to).to };
-        const { head } = state.selection.main;
-        const hasMenu = state.field(hasTableMenu, false) && lines.from <= head && head <= lines.to;
-        const shown = hasMenu || isWritten(state, lines) ? null : shownFor(each.node, lines, state);
+        const isEdited = name === "Table" ? editedPositions(state).some((at) => lines.from <= at && at <= lines.to) : isWritten(state, lines);
+        const shown = isEdited ? null : shownFor(each.node, lines, state);
         if (shown !== null) {
           ranges.push(shown.range(lines.from, lines.to));
         }
@@ -110,16 +109,6 @@ function widgetFor(node: SyntaxNode, { doc }: EditorState): WidgetType | null {
   }
 }
 
-/** Returns the classes with which a table continues the frame of the outermost quote around it. */
-function frameAround(table: SyntaxNode, { doc }: EditorState): string {
-  let quote: SyntaxNode | null = null;
-  for (let outer = table.parent; outer !== null; outer = outer.parent) {
-    quote = outer.name === "Blockquote" ? outer : quote;
-  }
-  const callout = quote && calloutOf(doc.sliceString(quote.from, doc.lineAt(quote.from).to));
-  return quote ? frameClasses([{ callout, opens: false, closes: quote.to <= table.to }]) : "";
-}
-
 function shownFor(node: SyntaxNode, { from, to }: Span, state: EditorState): Decoration | null {
   const written = state.doc.sliceString(from, to);
   const marked = state.field(found);
@@ -149,7 +138,9 @@ function enter(isDown: boolean): Command {
     if (doc.lineAt(head).number === line.number && edge !== (isDown ? line.to : line.from)) {
       return false; // the line is wrapped, and goes on
     }
-    view.dispatch({ selection: { anchor: next }, scrollIntoView: true, userEvent: "select" });
+    const entered = doc.lineAt(next);
+    const [cell] = tableNodeAt(syntaxTree(view.state), entered) ? cellsOf(entered.text) : [];
+    view.dispatch({ selection: { anchor: cell ? entered.from + cell.to : next }, scrollIntoView: true, userEvent: "select" });
     return true;
   };
 }

@@ -9,6 +9,7 @@ import type { Span } from "../places.ts";
 import { listsSavedPosts } from "../saved_posts.ts";
 import { isReplaced } from "./blocks.ts";
 import { type Frame, calloutOf, frameClasses } from "./callouts.ts";
+import { editedTableAt } from "./edited_table.ts";
 import { FoldButton, isFolded } from "./folding.ts";
 import { styleOf, widgetOf } from "./inline.ts";
 import { isActive, isWritten, note } from "./state.ts";
@@ -76,6 +77,9 @@ class Painter {
       enter: ({ node, type }) => (type.is("Block") || type.name === "Task" ? this.#block(node) : this.#inline(node)),
     });
     for (const line of this.#linesOf(this.seen)) {
+      if (editedTableAt(this.state, line.from)) {
+        continue;
+      }
       if (/^(?:> ?)*\r?$/.test(line.text) && !isWritten(this.state, line)) {
         this.#line(line, "gap");
       }
@@ -97,6 +101,9 @@ class Painter {
     const { name } = node;
     if (name in LINE_CLASSES && isReplaced(this.state, node)) {
       return false;
+    }
+    if (name === "Table" && editedTableAt(this.state, node.from)) {
+      return true;
     }
     if (name === "CommentBlock" && !isWritten(this.state, node) && listsSavedPosts(this.state.sliceDoc(node.from, node.to))) {
       return !this.#replace(node);
@@ -176,6 +183,9 @@ class Painter {
   /** Marks that concern their whole line are shown while somebody writes in this line. */
   #lineMark(node: SyntaxNode): void {
     const { name, from, to } = node;
+    if (editedTableAt(this.state, from)) {
+      return;
+    }
     const line = this.state.doc.lineAt(from);
     const isFence = (name === "CodeMark" || name === "CodeInfo") && node.parent?.name === "FencedCode";
     if (name === "ListMark") {

@@ -8,6 +8,7 @@ import { look } from "../look.ts";
 import { language } from "../markdown_language.ts";
 import { blocks } from "./blocks.ts";
 import { busyWhileDrawing } from "./drawing.ts";
+import { editedTable } from "./edited_table.ts";
 import { embeddedLook } from "./embedded.ts";
 import { folds } from "./folding.ts";
 import { following } from "./following.ts";
@@ -25,6 +26,7 @@ export function preview(): Extension {
     previewState,
     folds,
     blocks,
+    editedTable,
     lines,
     following,
     missingLinks,

@@ -1,18 +1,20 @@
-// A table as it is read. A click on a cell shows its Markdown, with the caret in this cell.
+// A table as it is read. A click on a cell puts the caret there; `edited_table.ts` then draws the table.
 
-import { StateEffect, StateField, Text } from "@codemirror/state";
-import type { EditorView } from "@codemirror/view";
-import type { SyntaxNode } from "@lezer/common";
+import { type EditorState, type Line, StateEffect, StateField, Text } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+import type { SyntaxNode, Tree } from "@lezer/common";
 import { element, withAttributes } from "../../viewers/elements.ts";
 import { directionOf } from "../direction.ts";
 import { parser } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
 import { words } from "../texts.ts";
 import { parseRow, wordsSpan } from "../writing/table_rows.ts";
+import { calloutOf, frameClasses } from "./callouts.ts";
 import { styleOf, widgetOf } from "./inline.ts";
-import { note } from "./state.ts";
+import { note, takeFocus } from "./state.ts";
 import { AbortableWidget, writeAt } from "./widgets.ts";
 
+export const MOST_ROWS = 1000; // a longer table stays Markdown, of which only what is in view is drawn
 const ROW_HEIGHT = 38;
 /** A table may begin in the first line of a list item. */
 const MARGIN = /^(?:[\s>]|(?:[-*+]|\d+[.)]) (?= *\|))*/;
@@ -25,7 +27,7 @@ export function cellsOf(row: string): Span[] {
 
 export const setTableMenu = StateEffect.define<boolean>();
 
-/** While its menu has the focus, a table stays Markdown. */
+/** While its menu has the focus, a table stays editable. */
 export const hasTableMenu = StateField.define({
   create: () => false,
   update: (has, { effects }) => effects.findLast((each) => each.is(setTableMenu))?.value ?? has,
@@ -34,6 +36,37 @@ export const hasTableMenu = StateField.define({
 /** Returns the class that aligns each column, from the rule below the head. */
 export function sidesOf(rule: string): string[] {
   return cellsOf(rule).map(({ from, to }) => (rule[to - 1] !== ":" ? "" : rule[from] === ":" ? "center" : "end"));
+}
+
+/** Returns the classes with which a table continues the frame of the outermost quote around it. */
+export function frameAround(table: SyntaxNode, { doc }: EditorState): string {
+  let quote: SyntaxNode | null = null;
+  for (let outer = table.parent; outer !== null; outer = outer.parent) {
+    quote = outer.name === "Blockquote" ? outer : quote;
+  }
+  const callout = quote && calloutOf(doc.sliceString(quote.from, doc.lineAt(quote.from).to));
+  return quote ? frameClasses([{ callout, opens: false, closes: quote.to <= table.to }]) : "";
+}
+
+export function tableNodeAt(tree: Tree, line: Line): SyntaxNode | null {
+  let node: SyntaxNode | null = tree.resolve(line.from + line.text.trimEnd().length, -1);
+  while (node !== null && node.name !== "Table") {
+    node = node.parent;
+  }
+  return node;
+}
+
+/** Puts the caret into a clicked cell, and keeps the cell in place: the editor only estimates the height of rows out of view. */
+function editCell(view: EditorView, event: MouseEvent, cell: HTMLElement, anchor: number): void {
+  const top = [...(cell.firstElementChild?.getClientRects() ?? [])].at(-1)?.top ?? event.clientY;
+  const scroller = event.composedPath().find((each): each is Element => each instanceof Element && each.matches(".sheet-content"));
+  const yMargin = top - (scroller?.getBoundingClientRect().top ?? 0);
+  const isScrolled = scroller !== undefined && (cell.closest("table")?.getBoundingClientRect().top ?? 0) < 0;
+  writeAt(view, event, anchor);
+  if (event.defaultPrevented && view.hasFocus) {
+    takeFocus(view, false);
+    view.dispatch({ effects: EditorView.scrollIntoView(anchor, isScrolled ? { y: "start", yMargin } : {}) });
+  }
 }
 
 /** A long name or path may wrap at its signs, so that it does not push other columns out of sight. */
@@ -77,7 +110,7 @@ export class Table extends AbortableWidget {
         const { from, to } = cells[column] ?? { from: line.length, to: line.length };
         const cell = element(number === 0 && from < to ? "th" : "td", side);
         cell.append(element("bdi", "", ...this.#content(line.slice(from, to), start + from, view, signal)));
-        cell.onmousedown = (event) => writeAt(view, event, view.posAtDOM(frame) + start + to);
+        cell.onmousedown = (event) => editCell(view, event, cell, view.posAtDOM(frame) + start + to);
         return cell;
       });
       return element("tr", "", ...made);

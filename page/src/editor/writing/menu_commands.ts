@@ -4,8 +4,9 @@ import { isolateHistory } from "@codemirror/commands";
 import { unfoldAll } from "@codemirror/language";
 import { ViewPlugin } from "@codemirror/view";
 import { type EditorCommands, openEditors } from "../open_editors.ts";
-import { note } from "../preview/state.ts";
+import { note, takeFocus } from "../preview/state.ts";
 import { foldAll } from "./fold_controls.ts";
+import { insertTable } from "./table_commands.ts";
 
 export const menuCommands = ViewPlugin.define((view) => {
   const commands: EditorCommands = {
@@ -13,6 +14,10 @@ export const menuCommands = ViewPlugin.define((view) => {
     element: view.dom,
     foldAll: () => foldAll(view),
     unfoldAll: () => unfoldAll(view),
+    insertTable() {
+      insertTable(view);
+      takeFocus(view, false);
+    },
     insert(text) {
       const { to } = view.state.selection.main; // what is selected stays
       const insert = text.replace(/\r\n/g, "\n");

@@ -4,7 +4,7 @@ import { EditorState, type StateCommand } from "@codemirror/state";
 import { language, parser } from "../markdown_language.ts";
 import { cellsOf } from "../preview/table.ts";
 import { lineEnds } from "./line_ends.ts";
-import { breakInCell, moveDown, moveToCell, tableCommands } from "./table_commands.ts";
+import { breakInCell, insertTable, moveDown, moveToCell, tableCommands } from "./table_commands.ts";
 
 /** Returns a text after a command. `‹` and `›` hold the selection; `‹` alone is the caret. */
 function after(command: StateCommand, written: string): string {
@@ -102,6 +102,9 @@ test("random edits do to the text what they do to a grid", () => {
       columnAfter: full.map((cells) => cells.toSpliced(column + 1, 0, "")),
       columnBack: full.map((cells) => swap(cells, column - 1, 0)),
       columnForward: full.map((cells) => swap(cells, column, 0)),
+      alignStart: full,
+      alignCenter: full,
+      alignEnd: full,
       deleteColumn: width === 1 ? full : full.map((cells) => cells.toSpliced(column, 1)),
     }[name];
 
@@ -127,4 +130,19 @@ test("random edits do to the text what they do to a grid", () => {
       assert.ok(gone.length <= Number(name === "deleteRow"), story);
     }
   }
+});
+
+test("a new table has empty lines around it, and cuts no block", () => {
+  const table = "| ‹ |  |\n| --- | --- |\n|  |  |";
+  assert.equal(after(insertTable, "‹"), `${table}\n`);
+  assert.equal(after(insertTable, "a‹b\nc"), `ab\n\n${table}\n\nc`);
+  assert.equal(after(insertTable, "a\r\n‹\r\nc"), `a\n\n${table}\n\nc`.replaceAll("\n", "\r\n"));
+  assert.equal(after(insertTable, "|a‹|\n|-|\n\nc"), `|a|\n|-|\n\n${table}\n\nc`);
+  assert.equal(after(insertTable, "```\n‹a\n```"), `\`\`\`\na\n\`\`\`\n\n${table}\n`);
+  assert.equal(after(insertTable, "> a‹\n"), `> a\n> \n${table.replace(/^/gm, "> ")}\n`);
+});
+
+test("aligning a column changes only its dashes", () => {
+  assert.equal(after(tableCommands.alignEnd, "|a|b‹|\n|-| :-- |"), "|a|b‹|\n|-| --: |");
+  assert.equal(after(tableCommands.alignCenter, "a‹|b\n-|-"), "a‹|b\n:-:|-");
 });

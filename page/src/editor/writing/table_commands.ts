@@ -3,6 +3,8 @@
 import { isolateHistory } from "@codemirror/commands";
 import type { ChangeSpec, EditorState, StateCommand, TransactionSpec } from "@codemirror/state";
 import { treeAtSelection } from "../parsed.ts";
+import { tableNodeAt } from "../preview/table.ts";
+import { around } from "./commands.ts";
 import {
   cellSpan,
   columnAt,
@@ -40,11 +42,8 @@ function tableAt(state: EditorState): Table | null {
   const { doc } = state;
   const { from, to, head } = state.selection.main;
   const line = doc.lineAt(head);
-  let node = treeAtSelection(state).resolve(line.from + line.text.trimEnd().length, -1);
-  while (node.name !== "Table" && node.parent !== null) {
-    node = node.parent;
-  }
-  if (node.name !== "Table" || from < line.from || to > line.to) {
+  const node = tableNodeAt(treeAtSelection(state), line);
+  if (node === null || from < line.from || to > line.to) {
     return null;
   }
   const top = doc.lineAt(node.from);
@@ -91,7 +90,7 @@ function endOf({ state, first }: Table, row: number): number {
 }
 
 /** Returns the smallest change of a line, so that what others type in it at the same time stays. */
-function difference(from: number, before: string, after: string): ChangeSpec {
+export function difference(from: number, before: string, after: string): ChangeSpec {
   const [old, now] = [[...before], [...after]];
   let [same, sameAtEnd] = [0, 0];
   const shorter = Math.min(old.length, now.length);
@@ -188,6 +187,41 @@ function deleteColumn(table: Table): TransactionSpec | null {
   return rewrite(table, rows, [rowOf(table), Math.min(column, width - 2)]);
 }
 
+/** Sets the colons around a column's dashes in the rule. */
+function align(table: Table, before: string, after: string): TransactionSpec {
+  const { rows, column } = table;
+  const rule = rows[RULE] as Row;
+  const dashes = (rule.cells[column] ?? "").replace(/:?(-+):?/, `${before}$1${after}`);
+  const aligned = { ...rule, cells: rule.cells.with(column, dashes) };
+  return rewrite(table, rows.with(RULE, aligned), [rowOf(table), column]);
+}
+
+/** Inserts an empty table below the caret's line, or below its table, code or formula. */
+export const insertTable: StateCommand = ({ state, dispatch }) => {
+  const { doc } = state;
+  const block =
+    around(state, /^(?:FencedCode|FormulaBlock)$/) ??
+    tableNodeAt(treeAtSelection(state), doc.lineAt(state.selection.main.to));
+  const line = doc.lineAt(block?.to ?? state.selection.main.to);
+  const hasWords = (number: number) =>
+    number >= 1 && number <= doc.lines && /[^\s>]/.test(doc.line(number).text);
+  const newLine = `\n${/^(?: *> ?)*/.exec(line.text)?.[0]}`;
+  const before = newLine.repeat(hasWords(line.number) ? 2 : Number(hasWords(line.number - 1)));
+  const after = line.number === doc.lines || hasWords(line.number + 1) ? newLine : "";
+  const insert = before + ["|  |  |", "| --- | --- |", "|  |  |"].join(newLine) + after;
+  const from = line.to - Number(line.text.endsWith("\r"));
+  dispatch(
+    state.update({
+      changes: { from, insert },
+      selection: { anchor: from + before.length + "| ".length },
+      scrollIntoView: true,
+      userEvent: "input",
+      annotations: isolateHistory.of("full"),
+    }),
+  );
+  return true;
+};
+
 /** Each returns false where it does not apply, such as above the head. */
 export const tableCommands = {
   rowAbove: command((at) => (at.row < FIRST ? null : addRow(at, at.row - 1, at.column))),
@@ -199,6 +233,9 @@ export const tableCommands = {
   columnAfter: command((table) => addColumn(table, table.column + 1)),
   columnBack: command((table) => moveColumn(table, -1)),
   columnForward: command((table) => moveColumn(table, 1)),
+  alignStart: command((table) => align(table, ":", "")),
+  alignCenter: command((table) => align(table, ":", ":")),
+  alignEnd: command((table) => align(table, "", ":")),
   deleteColumn: command(deleteColumn),
 } satisfies Record<string, StateCommand>;
 

@@ -7,8 +7,9 @@ import { h, render } from "preact";
 import { Menu, type MenuAnchor, type MenuEntry } from "../../shell/menu.tsx";
 import { laterTexts } from "../../texts/texts.ts";
 import { isActive } from "../preview/state.ts";
-import { hasTableMenu, setTableMenu } from "../preview/table.ts";
+import { hasTableMenu, setTableMenu, tableNodeAt } from "../preview/table.ts";
 import { quietButton } from "./fold_controls.ts";
+import { tableCaret } from "./table_caret.ts";
 import { breakInCell, isInTable, moveDown, tableCommands } from "./table_commands.ts";
 
 const words = laterTexts().writing;
@@ -17,6 +18,8 @@ const KEYS: Record<string, string> = { rowUp: "Alt+↑", rowDown: "Alt+↓" };
 const MIRRORED: Record<string, keyof typeof tableCommands> = {
   columnBack: "columnForward",
   columnForward: "columnBack",
+  alignStart: "alignEnd",
+  alignEnd: "alignStart",
 };
 
 function entriesOf(view: EditorView): MenuEntry[] {
@@ -66,15 +69,12 @@ class Handle extends WidgetType {
   }
 }
 
-const HANDLE = Decoration.widget({ widget: new Handle(), side: -1 });
+const HANDLE = Decoration.widget({ widget: new Handle(), side: 1 }); // inside the first cell
 
 function handleOf(state: EditorState) {
   const line = state.doc.lineAt(state.selection.main.head);
   const isWanted = line.text.includes("|") && (isActive(state) || state.field(hasTableMenu));
-  let node = isWanted ? syntaxTree(state).resolve(line.from + line.text.indexOf("|"), 1) : null;
-  while (node !== null && node.name !== "Table") {
-    node = node.parent;
-  }
+  const node = isWanted ? tableNodeAt(syntaxTree(state), line) : null;
   return Decoration.set(node === null ? [] : HANDLE.range(line.from));
 }
 
@@ -85,6 +85,7 @@ function orNothing(command: StateCommand): StateCommand {
 
 export const tableControls = [
   hasTableMenu,
+  tableCaret,
   EditorView.decorations.of(({ state }) => handleOf(state)),
   keymap.of([
     { key: "Enter", run: moveDown, shift: breakInCell },

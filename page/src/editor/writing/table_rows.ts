@@ -92,3 +92,37 @@ export function columnAt(row: Row, at: number): number {
   });
   return column < 0 ? row.cells.length : column;
 }
+
+/** Returns the span of a cell's words, and of its blanks up to the caret. */
+export function shownSpan(row: Row, column: number, caret: number): { from: number; to: number } {
+  const [cell, words] = [cellSpan(row, column), wordsSpan(row, column)];
+  const hasCaret = cell.from <= caret && caret <= cell.to;
+  return hasCaret ? { from: Math.min(words.from, caret), to: Math.max(words.to, caret) } : words;
+}
+
+/** Returns the line and the caret after an edit that would split or remove its cell, or null if it does neither. */
+export function repairedEdit(
+  row: Row,
+  column: number,
+  { from, to, insert }: { from: number; to: number; insert: string },
+): { text: string; caret: number } | null {
+  const line = writeRow(row);
+  // Somebody may be typing a new row with its bars.
+  const isUnfinished =
+    !row.hasLastBar && column >= row.cells.length - 1 && (column === 0 || insert !== "");
+  const edited = line.slice(row.margin.length, from) + insert + line.slice(to);
+  const { cells, hasLastBar } = parseRow(edited.trimStart(), 0);
+  const isIntact = cells.length === row.cells.length && hasLastBar === row.hasLastBar;
+  if (isUnfinished || (isIntact && !insert.includes("|"))) {
+    return null;
+  }
+  const cell = cellSpan(row, column);
+  const escaped = (text: string) =>
+    text.replace(/\\.|\|/g, (sign) => (sign === "|" ? "\\|" : sign));
+  const before = escaped(line.slice(cell.from, from) + insert);
+  const repaired = withCells(
+    row,
+    row.cells.with(column, escaped(before + line.slice(to, cell.to))),
+  );
+  return { text: writeRow(repaired), caret: cellSpan(repaired, column).from + before.length };
+}
