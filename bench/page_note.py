@@ -3,21 +3,25 @@
 It tells how soon a note of 200 KB can be read and written, and how soon a typed letter
 is seen. The note has headings, lists, links, tables and code all through it. Keys are
 also measured in a note that is one long list, and in the notes that `--note` names.
+A table of 200 rows is opened and typed in, too. With `--release PROGRAM`, another
+installation takes turns with this one, and each figure is followed by its figure.
 """
 
 import argparse
+import subprocess
 import sys
 import time
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
 from playwright.sync_api import Browser, Page, expect
 
-from bench.process import DaemonProcess
+from bench.process import PROGRAM, DaemonProcess
 from bench.report import Figure, machine, spread
-from daemon.core.home.setup import initialise
 from tests.support.daemons.browser import chromium, signed_in
 from tests.support.daemons.daemons import Api, node_path
 
@@ -54,6 +58,19 @@ power = 9.81 * {number}
 ```
 
 """
+_TABLE: Final = (
+    "Costs\n\n| Week | Work | Cost | Remark |\n|---|---|--:|---|\n"
+    + "".join(
+        f"| [[Week {number}]] | **Roof** and wheel | {number} | paid |\n"
+        for number in range(200)
+    )
+)
+_LOADED: Final = """new MutationObserver((_, observer) => {
+  if (document.querySelector(".home-recent a")) {
+    window.loaded = performance.now();
+    observer.disconnect();
+  }
+}).observe(document, { subtree: true, childList: true });"""
 _OPEN: Final = """async (key) => {
   const painted = () => new Promise((resolve) =>
     requestAnimationFrame(() => setTimeout(resolve)));
@@ -64,10 +81,10 @@ _OPEN: Final = """async (key) => {
   do await painted(); while (!isThere());
   return performance.now() - begun;
 }"""
-_GO_TO: Final = """(text, share) => {
+_GO_TO: Final = """(text, [share, fromEnd]) => {
   const { view } = text.cmTile.root;
   const { doc } = view.state;
-  const anchor = doc.lineAt(Math.floor(share * doc.length)).to;
+  const anchor = doc.lineAt(Math.floor(share * doc.length)).to - fromEnd;
   view.focus();
   view.dispatch({ selection: { anchor }, scrollIntoView: true });
 }"""
@@ -93,71 +110,112 @@ def main() -> None:
     parser.add_argument(
         "--note", type=Path, action="append", default=[], help="cut to 200 KB"
     )
-    notes = parser.parse_args().note
+    parser.add_argument(
+        "--release", metavar="PROGRAM", help="another Fractality to compare with"
+    )
+    arguments = parser.parse_args()
     sys.stdout.write(machine() + "\n")
-    with (
-        TemporaryDirectory(prefix="fractality-bench-") as folder,
-        chromium() as browser,
-    ):
+    with ExitStack() as stack:
+        browser = stack.enter_context(chromium())
+        api = stack.enter_context(_serving(PROGRAM))
+        other = arguments.release and stack.enter_context(_serving([arguments.release]))
+        for figure in measure_note(browser, api, arguments.note, other):
+            sys.stdout.write(figure.line() + "\n")
+            sys.stdout.flush()
+
+
+@contextmanager
+def _serving(program: Sequence[str]) -> Iterator[Api]:
+    with TemporaryDirectory(prefix="fractality-bench-") as folder:
         home = Path(folder) / "laptop"
-        initialise(home, "laptop", "key-file", None)
-        with DaemonProcess(home) as daemon:
-            api = Api(daemon.port, (home / "token").read_text(encoding="utf-8"))
-            for figure in measure_note(browser, api, notes):
-                sys.stdout.write(figure.line() + "\n")
+        init = *program, "--home", str(home), "init", "--yes", "--key-file"
+        subprocess.run(init, check=True, capture_output=True)
+        with DaemonProcess(home, program=program, embeddings=False) as daemon:
+            yield Api(daemon.port, (home / "token").read_text(encoding="utf-8"))
 
 
 def measure_note(
-    browser: Browser, api: Api, notes: Sequence[Path] = ()
+    browser: Browser, api: Api, notes: Sequence[Path] = (), release: Api | None = None
 ) -> Iterator[Figure]:
-    """Store a long note; yield the times to open it and from a key to its picture."""
+    """Store long notes; yield the times to open them and from a key to its picture."""
     count = _BYTES // len(_SECTION.format(number=100)) + 2
     text = "".join(_SECTION.format(number=number) for number in range(count))
-    api.put_node("long-note", "The diary of the roof")
-    api.request("PUT", node_path("long-note", "/body"), content=text.encode())
-    with signed_in(browser, api) as page:
-        first, again = [], []
-        for _ in range(_OPENINGS):
-            page.reload()
-            first.append(_opened(page))
-            again.append(_opened(page))
-        yield spread("200 KB note opened, first in its tab", 0, "ms", first)
-        yield spread("200 KB note opened", 0, "ms", again)
-        page.evaluate(_OPEN, "long-note")
-        yield spread("200 KB note, from a key to its picture", 0, "ms", _typed(page))
-        items = "".join(_ITEM.format(number=each) for each in range(_BYTES // 50))
-        others = {"one list": items.encode()} | {n.name: n.read_bytes() for n in notes}
+    items = "".join(_ITEM.format(number=each) for each in range(_BYTES // 50))
+    others = {"one list": items.encode()} | {n.name: n.read_bytes() for n in notes}
+    apis = {"": api} | ({" (release)": release} if release else {})
+
+    def store(key: str, content: bytes) -> str:
+        for each in apis.values():
+            each.put_node(key, key)
+            each.request("PUT", node_path(key, "/body"), content=content)
+        return key
+
+    with ExitStack() as stack:
+        pages = {
+            suffix: stack.enter_context(signed_in(browser, each))
+            for suffix, each in apis.items()
+        }
+        for page in pages.values():
+            page.add_init_script(_LOADED)
+        key = store("table", _TABLE.encode())
+        yield from _openings(pages, key, "table of 200 rows")
+        case = "table of 200 rows, from a key to its picture"
+        yield from _keystrokes(pages, key, case, (0.9, 0.5, 0.1), len(" |"))
+        key = store("long-note", text.encode())
+        yield from _openings(pages, key, "200 KB note")
+        yield from _keystrokes(pages, key, "200 KB note, from a key to its picture")
         for number, (name, content) in enumerate(others.items()):
-            key = f"long-note-{number}"
-            api.put_node(key, name)
-            whole_lines = content[:_BYTES].rpartition(b"\n")[0]
-            api.request("PUT", node_path(key, "/body"), content=whole_lines)
-            page.evaluate(f"location.hash = '#/thought/{key}'")
-            expect(page.locator(".sheet h1")).to_have_text(name)
-            yield spread(f"the same in {name}", 0, "ms", _typed(page))
+            key = store(f"long-note-{number}", content[:_BYTES].rpartition(b"\n")[0])
+            yield from _keystrokes(pages, key, f"the same in {name}")
 
 
-def _opened(page: Page) -> float:
+def _openings(pages: dict[str, Page], key: str, name: str) -> Iterator[Figure]:
+    """Load each page in turn and open a note twice. A page's key ends its cases."""
+    times = defaultdict(list)
+    for _ in range(_OPENINGS):
+        for suffix, page in pages.items():
+            page.evaluate("location.hash = '#/home'")
+            page.reload()
+            for case in ("opened, first in its tab", "opened"):
+                times[f"{name} {case}{suffix}"].append(_opened(page, key))
+            times[f"page loaded, with {name}{suffix}"].append(page.evaluate("loaded"))
+    return (spread(case, 0, "ms", times[case]) for case in sorted(times))
+
+
+def _opened(page: Page, key: str) -> float:
     """Open the note and close it; return the ms until it was painted."""
     expect(page.locator(".home-recent a").first).to_be_visible()
     time.sleep(0.5)
-    took = float(page.evaluate(_OPEN, "long-note"))
+    took = float(page.evaluate(_OPEN, key))
     page.evaluate("location.hash = '#/home'")
     expect(page.locator(".sheet")).to_be_hidden()
     return took
 
 
-def _typed(page: Page) -> list[float]:
-    """Type at the end, middle and start; return the ms from each key to its frame."""
-    text = page.get_by_role("textbox", name="Text", exact=True)
-    text.evaluate(_NOTE_KEYS)
-    for share in (1, 0.5, 0):
-        text.evaluate(_GO_TO, share)
-        time.sleep(0.5)
-        for key in _KEYS:
-            page.keyboard.press(key, delay=_KEY_MS)
-    page.wait_for_function("(keys) => window.delays.length >= keys", arg=3 * len(_KEYS))
-    return [float(each) for each in page.evaluate("window.delays")]
+def _keystrokes(
+    pages: dict[str, Page],
+    key: str,
+    case: str,
+    shares: Sequence[float] = (1, 0.5, 0),
+    from_end: int = 0,
+) -> Iterator[Figure]:
+    """Type at shares of a note's length, `from_end` letters before the line's end."""
+    texts = []
+    for page in pages.values():
+        page.evaluate(f"location.hash = '#/thought/{key}'")
+        expect(page.locator(".sheet h1")).to_have_text(key)
+        texts.append(page.get_by_role("textbox", name="Text", exact=True))
+        texts[-1].evaluate(_NOTE_KEYS)
+    for share in shares:
+        for text in texts:
+            text.evaluate(_GO_TO, [share, from_end])
+            time.sleep(0.5)
+            for pressed in _KEYS:
+                text.page.keyboard.press(pressed, delay=_KEY_MS)
+    count = len(shares) * len(_KEYS)
+    for suffix, page in pages.items():
+        page.wait_for_function("(keys) => window.delays.length >= keys", arg=count)
+        yield spread(case + suffix, 0, "ms", page.evaluate("window.delays"))
 
 
 if __name__ == "__main__":
