@@ -126,10 +126,11 @@ def test_the_menu_is_short_and_its_submenus_work_by_keys(browser, api):
         page.keyboard.press("Escape")
 
         open_view(page, "Board.canvas")
+        expect(page.get_by_text("Start writing")).to_have_count(0)
         expect(page.locator(".file-viewer")).to_be_attached()
-        expect(page.locator(".cm-content")).to_have_count(0)
+        expect(page.locator(".cm-content")).to_be_hidden()
         page.locator(".sheet-bar [aria-haspopup=menu]").click()
-        expect(items).to_have_count(7)
+        expect(items).to_have_count(8)
 
 
 def test_counts_and_filters_name_notes_and_files(browser, api):

@@ -138,7 +138,7 @@ export function editorOf(host: HTMLElement, live: LiveText, opening: Omit<Openin
   };
 }
 
-function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Omit<Opening, "onEnd">, history?: UndoHistory): EditorState {
+function stateOf({ text, awareness }: LiveText, { key, title, isDendron, isReadOnly }: Omit<Opening, "onEnd">, history?: UndoHistory): EditorState {
   return EditorState.create({
     doc: text.toString(),
     extensions: [
@@ -149,7 +149,7 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Omit<
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
-      canEdit.value ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
+      canEdit.value && !isReadOnly ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
       lineEnds,
       wholeCharacters,
       middleClick,

@@ -33,6 +33,7 @@ export interface Opening {
   /** Returns the title that the thought has now. */
   title: () => string;
   isDendron: boolean;
+  isReadOnly?: boolean;
   /** Ends when the text is left. What was typed while the daemon was away is still sent. */
   signal: AbortSignal;
   /** Called if the daemon takes no more edits, with one of `ENDS`. */

@@ -7,7 +7,6 @@ import { busyUntil } from "../api/idle.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
 import { PartNotLoaded } from "../shell/loading.ts";
-import { tellNotLoaded } from "../shell/notice.tsx";
 import { InPane, visits } from "../shell/panes.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { fileNameOf, readable } from "../shell/reading.ts";
@@ -36,6 +35,7 @@ interface TextProps {
 export function Text({ node, onEditor }: TextProps) {
   const host = useRef<HTMLDivElement>(null);
   const { editor, problem, retry } = useEditor(host, { ...node, label: fileNameOf(node) ?? node.label });
+  const viewed = viewerFor(node) && fileOf(node);
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLate(true), WAITING_MS);
@@ -52,7 +52,7 @@ export function Text({ node, onEditor }: TextProps) {
     if (editor === null || visit === null || key !== node.key) {
       return undefined;
     }
-    if (!editor.returnTo(visit) && at !== "") {
+    if (!editor.returnTo(visit) && at !== "" && !(viewed && at.startsWith("#"))) {
       editor.show(at);
     }
     if (takesTyping(visit) && isWritingAhead()) {
@@ -69,27 +69,13 @@ export function Text({ node, onEditor }: TextProps) {
   return (
     <>
       <Properties node={node} />
+      {viewed && <Viewer node={node} file={viewed} />}
       <div class="thought-text" dir="auto">
-        <div ref={host} hidden={editor === null} />
+        <div ref={host} hidden={editor === null || (fileOf(node) !== null && !node.body)} />
         {editor === null && isLate && <Waiting of={node.key} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
-      {editor && host.current && canEdit.value && <TouchBar editor={editor} host={host.current} />}
-    </>
-  );
-}
-
-/** Stands in place of the editor of an attachment, whose file could take no text. An earlier text can be read. */
-export function FileContent({ node }: { node: NodeDocument }) {
-  const viewed = viewerFor(node) && fileOf(node);
-  return (
-    <>
-      {viewed && <Viewer node={node} file={viewed} />}
-      {node.body && (
-        <div class="thought-text" dir="auto">
-          <Waiting of={node.key} />
-        </div>
-      )}
+      {editor && host.current && canEdit.value && !fileOf(node) && <TouchBar editor={editor} host={host.current} />}
     </>
   );
 }
@@ -102,7 +88,7 @@ function Viewer({ node, file }: { node: NodeDocument; file: FileOfNode }) {
     const leaving = new AbortController();
     loadingEditor.then(
       ({ openViewer }) => host.current && busyUntil(openViewer(host.current, node, file, at, leaving.signal), leaving.signal),
-      tellNotLoaded,
+      () => undefined, // `useEditor` tells of it
     );
     return () => leaving.abort();
   }, [node.key, file.hash, at]);
@@ -115,10 +101,11 @@ function Waiting({ of: key }: { of: string }) {
 }
 
 /** Opens the text of a node for writing, and again if the daemon holds another one than the editor. */
-function useEditor(host: { current: HTMLDivElement | null }, { key, label, metadata }: NodeDocument) {
+function useEditor(host: { current: HTMLDivElement | null }, { key, label, type, metadata }: NodeDocument) {
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   const [count, setCount] = useState(0);
+  const isReadOnly = fileOf({ type, metadata }) !== null; // a text would reach no file
   const title = useRef(label);
   title.current = label;
   const retry = () => setCount((before) => before + 1);
@@ -129,7 +116,7 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, metad
     const open = async () => {
       const { openEditor, ENDS } = await loadingEditor;
       const onEnd = (code: number) => (code === ENDS.deleted ? setProblem(new Problem(texts.thought.gone, 404)) : retry());
-      const opening = { key, title: () => title.current, isDendron: isDendron({ metadata }), signal, onEnd };
+      const opening = { key, title: () => title.current, isDendron: isDendron({ metadata }), isReadOnly, signal, onEnd };
       setEditor(await openEditor(host.current as HTMLDivElement, opening));
     };
     setProblem(null);

@@ -4,6 +4,7 @@ import { abilities } from "../api/abilities.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { dialog } from "../shell/beside.ts";
 import { Button, ErrorLine, Headline, SharedSign, ThoughtLine } from "../shell/pieces.tsx";
+import { folderNameOf } from "../shell/reading.ts";
 import { addressTo, go } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { canCreate } from "../spaces/new_notes.ts";
@@ -56,7 +57,7 @@ export function Home() {
           <li key={referenceTo(node)}>
             <ThoughtLine node={node}>
               <small>
-                {ago(node.updated_at)}
+                {[folderNameOf(node), ago(node.updated_at)].filter(Boolean).join(" · ")}
                 <SharedSign node={node} />
               </small>
             </ThoughtLine>

@@ -74,6 +74,6 @@ export function zoomed(view: View, at: Point, factor: number, farthest: number):
 export function between(from: View, to: View, share: number): View {
   const scale = from.scale * (to.scale / from.scale) ** share;
   // The pixels between both ends shrink evenly, so a flight is as quick near its end.
-  const way = from.scale === to.scale ? share : (1 / from.scale - 1 / scale) / (1 / from.scale - 1 / to.scale);
+  const way = Math.abs(to.scale / from.scale - 1) < 1e-9 ? share : (1 / from.scale - 1 / scale) / (1 / from.scale - 1 / to.scale);
   return { x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way, scale };
 }

@@ -9,6 +9,7 @@ import { words as erasingWords } from "../erasing/texts.ts";
 import { RecentTabs } from "../home/tabs.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { folderNameOf } from "../shell/reading.ts";
 import { Checkbox } from "../spaces/choice.tsx";
 import { canEdit, spaceWith, hasShared } from "../spaces/current.ts";
 import { referenceTo } from "../spaces/references.ts";
@@ -138,7 +139,7 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
 function noteOf(kind: Kind, node: NodeDocument): string {
   const times = { now: "", time: clock(node.updated_at), trash: ago(node.updated_at) };
   const space = node.moved_to && spaceWith(node.moved_to);
-  return [space && texts.trash.movedTo(space.name), networkOf(node), times[kind]].filter(Boolean).join(" · ");
+  return [space && texts.trash.movedTo(space.name), folderNameOf(node), networkOf(node), times[kind]].filter(Boolean).join(" · ");
 }
 
 /** Stands below a list, and tells when it comes into view. */

@@ -26,6 +26,11 @@ export function nameOf(node: Pick<NodeDocument, "label" | "source">): string {
   return fileNameOf(node) ?? (readable(node.label) || texts.common.unnamed);
 }
 
+/** Returns the name of the folder that a note's file is in, which tells namesakes apart. */
+export function folderNameOf({ source }: Pick<NodeDocument, "source">): string | undefined {
+  return source?.item.split("/").at(-2);
+}
+
 /** Cuts a label to a number of characters, if possible after a word. */
 export function shortened(label: string, longest: number): string {
   const line = label.replace(/\s+/g, " ").trim();

@@ -218,7 +218,7 @@ export const de: Texts = {
   alive: {
     lists: "Listen",
     kinds: {
-      now: { name: "Nach Energie" },
+      now: { name: "Energie" },
       time: { name: "Nach Datum" },
       trash: {
         name: "Papierkorb",

@@ -23,7 +23,7 @@ import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
 import { askToErase, deleteNote } from "./deleting.ts";
 import { fileOf } from "./file.ts";
-import { inPane, outputCommands } from "./open_note.ts";
+import { outputCommands } from "./open_note.ts";
 import { showTab } from "./panel_state.ts";
 import { words } from "./texts.ts";
 
@@ -44,6 +44,7 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
   const { key } = node;
   const { palette, panel, sheet, writing } = laterTexts();
   const [mayEdit, isMain, hasText] = [canEdit.value, pane === "main", fileOf(node) === null];
+  const within = isMain ? "main > :not(.second-pane)" : ".second-pane";
   const isOnlyName = ["placeholder", "tag"].includes(node.type) && !node.body;
   const editing = hasText ? usable(editingCommands(context)) : [];
   const template = editing.find(({ name }) => name === writing.insertTemplate);
@@ -64,7 +65,10 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
       ...folding,
     ]),
     "separator",
-    mayEdit && { name: texts.common.rename, run: () => inPane(pane, ".sheet-rename")?.click() },
+    mayEdit && {
+      name: texts.common.rename,
+      run: () => document.querySelector<HTMLElement>(`${within} .sheet-rename`)?.click(),
+    },
     mayArrange && {
       name: isPinned ? palette.does.unpin : palette.does.pin,
       run: () => setPinned(key, !isPinned),
@@ -75,7 +79,7 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
     isOnline && (template ?? false),
     submenu(words.menus.add, adding),
     "separator",
-    hasText && submenu(words.menus.export, outputCommands(node)),
+    submenu(words.menus.export, outputCommands(node)),
     isOnline && submenu(texts.circles.name, circleCommands(context)),
     "separator",
     mayArrange && { name: texts.several.delete, run: () => deleteNote(key) },

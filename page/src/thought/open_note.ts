@@ -10,7 +10,6 @@ import { download } from "../shell/download.ts";
 import { loadPart } from "../shell/loading.ts";
 import type { MenuEntry } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
-import type { Pane } from "../shell/panes.ts";
 import { nameOf } from "../shell/reading.ts";
 import { allStored } from "../shell/saving.tsx";
 import { words } from "./texts.ts";
@@ -22,11 +21,6 @@ export const noteActions = signal<readonly MenuEntry[]>([]);
 
 /** Null until the editor of the open note is there. */
 const printer = signal<Printer | null>(null);
-
-export function inPane(pane: Pane, selector: string): HTMLElement | null {
-  const within = pane === "main" ? "main > :not(.second-pane)" : ".second-pane";
-  return document.querySelector(`${within} ${selector}`);
-}
 
 /** Lets the browser print this note, as long as it is open. */
 export function usePrinter(editor: OpenEditor | null, node: NodeDocument | null): void {

@@ -15,21 +15,20 @@ import { networkOf } from "../lists/network.ts";
 import { ViewSwitch, useMapInstead } from "../mind_map/view_switch.tsx";
 import { PostedMark } from "../posting/posted_note.tsx";
 import type { ScreenProps } from "../screens.ts";
-import { InPane, activePane, visits } from "../shell/panes.ts";
+import { InPane, activePane } from "../shell/panes.ts";
 import { fileNameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
-import { isWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
+import { takeWrittenAhead } from "../shell/written_ahead.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { Actions } from "./actions.tsx";
-import { fileOf } from "./file.ts";
 import { Files, Large } from "./files.tsx";
 import { Meaning } from "./meaning.tsx";
-import { inPane, usePrinter } from "./open_note.ts";
+import { usePrinter } from "./open_note.ts";
 import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
 import { whereOf } from "./past.tsx";
-import { FileContent, Text } from "../editor/text.tsx";
+import { Text } from "../editor/text.tsx";
 import { canEdit, sharedFolders } from "../spaces/current.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
 import { countEdit } from "./pulses.ts";
@@ -46,13 +45,6 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   const pane = useContext(InPane);
   const [isMain, isActive] = [pane === "main", pane === activePane.value];
   usePrinter(isActive ? editor : null, node);
-  const isFile = node !== null && fileOf(node) !== null;
-  useEffect(() => {
-    if (isFile && isActive && isWritingAhead()) {
-      takeWrittenAhead(); // no editor will take it
-      inPane(pane, ".sheet h1")?.focus({ preventScroll: true });
-    }
-  }, [isFile, visits[pane].value]);
   const standsForNote = useNoteInstead(node);
   if (useMapInstead(key, isMain ? at : "#", node) || standsForNote) {
     return null;
@@ -80,7 +72,7 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
     >
       {circles.map((circle) => <PostedMark key={`${circle.id} ${key}`} of={key} circle={circle} />)}
       <ConflictBanner of={key} />
-      {isFile ? <FileContent key={key} node={node} /> : <Text key={key} node={node} onEditor={setEditor} />}
+      <Text key={key} node={node} onEditor={setEditor} />
       <Files key={`files of ${key}`} node={node} />
       {panel.covers.value && <FromCircles node={node} circles={circles} />}
       {question}
