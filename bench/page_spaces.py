@@ -15,6 +15,7 @@ from tests.support.daemons.browser import chromium, signed_in, wait_until_idle
 from tests.support.daemons.households import household, save, share, wait_calm
 
 _ROUNDS: Final = 10
+_READING_MS: Final = 400
 _WALK: Final = {
     "Diary": "another private note opened",
     "Home/Roof": "shared folder entered",
@@ -53,6 +54,7 @@ def _measure(page: Page) -> Iterator[Figure]:
     for path in [*_WALK] * (_ROUNDS + 1):
         row = tree.get_by_role("link", name=path.rpartition("/")[2])
         times[path].append(row.evaluate(_OPEN, path))
+        page.wait_for_timeout(_READING_MS)
         wait_until_idle(page)
     for path, case in _WALK.items():
         yield spread(case, 0, "ms", times[path][1:])  # the first round loads scripts

@@ -160,7 +160,10 @@ function ScreenLink({ screen, icon, name, children }: ScreenLinkProps) {
   return (
     <a
       class="sidebar-item"
-      href={addressIn(screen === "circles" ? null : undefined, screen)}
+      href={addressIn(
+        screen === "circles" || (screen === "home" && !phone) ? spaceOfNew.value : undefined,
+        screen,
+      )}
       title={name}
       aria-current={open === screen ? "page" : undefined}
     >

@@ -1,12 +1,14 @@
 // The line above everything: who can read the open screen of a shared space.
 
 import { isSwitching } from "../shell/panes.ts";
-import { addressTo } from "../shell/route.ts";
+import { addressTo, place } from "../shell/route.ts";
 import { space } from "./current.ts";
 import { MoveDialog } from "./move.tsx";
+import { isInSharedFolder } from "./new_notes.ts";
 import { nameOfSpace, readersOf, words } from "./texts.ts";
 
 const NAMED_IF_NARROW = 1;
+const VAULT_LISTS = new Set(["home", "alive", "tag", "say"]);
 
 /** It also holds the dialog of a move, which outlives the sheet of the note. */
 export function SpaceLine() {
@@ -19,9 +21,9 @@ export function SpaceLine() {
   }
   const isRemoved = shown.role === "removed";
   const kind = isRemoved ? "is-removed" : "";
-  const [all, few] = isRemoved
-    ? [words.wasRemoved, words.wasRemoved]
-    : [readersOf(shown), readersOf(shown, NAMED_IF_NARROW)];
+  const listsVault = isInSharedFolder.value && VAULT_LISTS.has(place.value[0]);
+  const instead = isRemoved ? words.wasRemoved : listsVault && words.alsoPrivate;
+  const [all, few] = [instead || readersOf(shown), instead || readersOf(shown, NAMED_IF_NARROW)];
   return (
     <>
       <aside class={`space-line ${kind}`} aria-label={words.whoReads}>

@@ -1576,6 +1576,7 @@ export const later: LaterTexts = {
     headline: "Deine Bereiche.",
     headlineMore: "Jeder hat eigene Notizen und eigene Mitglieder.",
     whoReads: "Wer das lesen kann",
+    alsoPrivate: "Hier stehen auch deine privaten Notizen",
     onlyYou: "Nur du kannst das lesen",
     you: "Du",
     others: (count) => `${count} weitere`,

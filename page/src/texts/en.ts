@@ -1563,6 +1563,7 @@ export const later = {
       stay: "They leave your personal space, on all your devices.",
       action: "Share the files",
     },
+    alsoPrivate: "This list also has your private notes",
     onlyYou: "Only you can read this",
     you: "You",
     others: (count: number) => `${count} others`,

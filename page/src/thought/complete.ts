@@ -12,7 +12,7 @@ import {
   pickedCompletion,
 } from "@codemirror/autocomplete";
 import { Prec } from "@codemirror/state";
-import { type KeyBinding, keymap } from "@codemirror/view";
+import { EditorView, type KeyBinding, keymap } from "@codemirror/view";
 import { ask } from "../api/client.ts";
 import type { LinkCompletion, NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
@@ -35,6 +35,9 @@ const keys: KeyBinding[] = [
   ...completionKeymap.filter(({ key }) => key !== "Escape"),
 ];
 
+/** A long name must not push its warning out of sight. */
+const wrapping = EditorView.theme({ ".cm-tooltip.cm-tooltip-autocomplete > ul > li": { whiteSpace: "normal" } });
+
 /** Returns the completions for the text of a thought. */
 export function completions(key: string, isDendron: boolean) {
   const override = [
@@ -42,7 +45,7 @@ export function completions(key: string, isDendron: boolean) {
     (context: CompletionContext) => headingCompletions(context, key, isDendron),
     tagNames,
   ];
-  return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys))];
+  return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys)), wrapping];
 }
 
 async function thoughts(context: CompletionContext, key: string, isDendron: boolean): Promise<CompletionResult | null> {
