@@ -11,8 +11,9 @@ from typing import Any
 import pytest
 
 from tests.page.mind_maps import stored
+from tests.page.writing import expect_body, put_note
 from tests.support.daemons.browser import IS_IDLE, one_time_address
-from tests.support.daemons.daemons import Api, node_path, wait_until
+from tests.support.daemons.daemons import Api, node_path, serving, wait_until
 from tests.support.daemons.engines import ENGINES, ENTER, Engine, running_engine
 from tests.support.daemons.first_runs import beginning
 from tests.support.daemons.namespaces import inside, new_namespace
@@ -187,3 +188,22 @@ def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None
 
         draw_a_map(engine, api)
         use_the_sidebar(engine, api)
+
+
+@pytest.mark.usefixtures("only_loopback")
+@pytest.mark.parametrize("name", ENGINES)
+def test_typing_stays_in_the_cells_of_a_table(name: str, tmp_path: Path) -> None:
+    """Each engine puts letters beside hidden bars, also in empty cells."""
+    (tmp_path / "profile").mkdir()
+    note = "Top\n\n| a | b |\n|-|-|\n| oak{0} |{0}|\n| {0} | {0} |\n\nEnd".format
+    with (
+        serving(tmp_path / "home") as daemon,
+        running_engine(name, tmp_path / "profile") as engine,
+    ):
+        put_note(daemon.api, "wood", note(""))
+        engine.open(one_time_address(daemon.api))
+        click(engine, showing(".home-recent a", "Wood"))
+        for index in range(4):
+            click(engine, f"{EDITOR}?.querySelectorAll('td, [role=cell]')[{index}]")
+            engine.type("s x")
+        expect_body(daemon.api, "wood", note("s x"))
