@@ -42,3 +42,10 @@ test("a flight begins here and ends there", () => {
   assert.deepEqual(between(from, to, 0), from);
   assert.deepEqual(between(from, to, 1), to);
 });
+
+test("a flight between scales that differ only by rounding stays on its way", () => {
+  for (let scale = 0.01; scale < 0.03; scale += 0.0001) {
+    const to = { x: 10, y: 0, scale: scale * (1 + Number.EPSILON / 1.5) };
+    assert.equal(between({ x: 0, y: 0, scale }, to, 0.5).x, 5);
+  }
+});
