@@ -134,8 +134,8 @@ def test_backlinks_come_from_the_whole_vault(owner):
     assert personal["items"][0]["mention"]["before"] == "Ask about "
 
 
-def test_only_a_personal_text_is_offered_the_names_of_other_spaces(owner):
-    """Each suggested name means its note."""
+def test_a_shared_text_gets_the_names_of_other_spaces_apart(owner):
+    """Its members would read them, so a client must be able to warn."""
     offered = owner.get("Diary.md", "/completions", q="Plan")
     assert "Home/Plan" in [each["name"] for each in offered["elsewhere"]]
     offered = owner.get("Home/Roof.md", "/completions", q="Diary")

@@ -5,7 +5,7 @@ import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import type { ScreenProps } from "../screens.ts";
 import { texts } from "../texts/texts.ts";
 import { placeOfThought } from "./address.ts";
-import { RESUMED, addressTo, goInstead } from "./route.ts";
+import { RESUMED, addressTo, goInstead, place } from "./route.ts";
 import { Sheet } from "./sheet.tsx";
 
 export function ByHash({ names: [hash = "", ...names] }: ScreenProps) {
@@ -13,13 +13,17 @@ export function ByHash({ names: [hash = "", ...names] }: ScreenProps) {
   const key = value?.items[0]?.key;
   const isResumed = names[0] === RESUMED;
   const isMissing = value?.items.length === 0 || problem !== null;
+  const isSearching = place.value[0] === "say";
   useEffect(() => {
+    if (isSearching) {
+      return; // a late answer must not close the search
+    }
     if (key !== undefined) {
       goInstead(...placeOfThought(key, isResumed ? [] : names));
     } else if (isResumed && isMissing) {
       goInstead("home");
     }
-  }, [key, isMissing]);
+  }, [key, isMissing, isSearching]);
   const isGone = value?.items.length === 0 || (problem !== null && problem.status !== 0);
   return isGone && !isResumed ? (
     <Sheet title={texts.thought.gone}>

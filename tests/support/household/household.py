@@ -78,11 +78,20 @@ class Household:
         founder = next(each for each in self.computers if not each.is_old)
         self.share(founder, "box1", None)
         self.rest()
+        self._check_nothing_deleted()
         for each in self.computers:
             if self.has_stick and each is not founder:
                 self.add_route(each, "--space", self.spaces["box1"])
             git_commit(self, each, dice)
             self.back_up(each)
+
+    def _check_nothing_deleted(self):
+        """Each note that sharing has put into a trash is marked as moved."""
+        for each in self.computers:
+            if not (each.is_old or self.other(each).is_old):
+                trash = each.daemon.api.get("/v1/nodes", trash="true")["items"]
+                keys = [node["key"] for node in trash if "moved_to" not in node]
+                require(not keys, "truth", f"{each.name} shows {keys} as deleted")
 
     @property
     def has_stick(self):
