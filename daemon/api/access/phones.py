@@ -244,7 +244,7 @@ async def post_outbox(call: Call) -> web.Response:
 async def _rename_file(call: Call, key: str, name: str) -> None:
     """Rename a node's file. A name that is refused becomes its label instead."""
     try:
-        await move_files(call, MoveContent(keys=[key], name=name))
+        await move_files(call, MoveContent(keys=(key,), name=name))
     except RefusedError:
         await call.service.owner.write(PatchNode(key, name))
 
