@@ -45,7 +45,7 @@ function stopsIn(view: EditorView, { from, to }: Span) {
   const stops = [];
   for (let at = from; at <= to; at = from + findClusterBreak(text, at - from)) {
     const box = view.coordsAtPos(at, at === to ? -1 : 1);
-    if (box !== null) {
+    if (box !== null && box.top < box.bottom) {
       stops.push({ at, left: box.left, top: box.top, bottom: box.bottom });
     }
   }
