@@ -135,7 +135,7 @@ export const de: Texts = {
     below: (name) => `Inhalt von ${name}`,
     more: "Mehr anzeigen",
     shared: "Geteilt",
-    enter: "Geteilten Ordner öffnen",
+    enter: "Ordner öffnen",
     cannotFollow: "Mitglieder können diesem Link nicht folgen",
     switching: "Wird geöffnet, sobald deine Änderungen gespeichert sind.",
   },

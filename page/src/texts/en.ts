@@ -134,7 +134,7 @@ export const en = {
     below: (name: string) => `Contents of ${name}`,
     more: "Show more",
     shared: "Shared",
-    enter: "Open the shared folder",
+    enter: "Open the folder",
     cannotFollow: "Members cannot follow this link",
     switching: "This opens when your changes are saved.",
   },
