@@ -135,6 +135,8 @@ class Model:
     """Computers that have deleted files while their daemons could not read them."""
     doubled: set[str] = field(default_factory=set)
     """Notes that may rightly have two files, such as a personal and a shared one."""
+    left_in_space: dict[str, set[str]] = field(default_factory=dict)
+    """The notes of each folder when it was last unshared. Its space keeps them."""
 
     def hear(self, computer, before, after, left_out=()):
         """Note how a person changed the files of a computer."""
@@ -201,11 +203,15 @@ class Model:
         self.unsteady.add(folder)
         if self._is_linked(folder):
             self._unite(folder, person)
+        else:  # as in `_unite`, sharing again deletes no note of the space
+            kept = self.left_in_space.get(folder, set())
+            self.doubled |= kept - self._notes_in(person, folder)
         self.shared.update(*map(lines_of, texts))
 
     def unshare(self, computer, folder):
         """The person's other computer goes on sharing until it has heard of it."""
         self.members[folder].discard(computer[:-1])
+        self.left_in_space[folder] = self._notes_in(computer[:-1], folder)
         self.unaware.add((f"{computer[:-1]}{1 - int(computer[-1])}", folder))
         self.unsteady.add(folder)
 
@@ -218,6 +224,9 @@ class Model:
                 lines = each.removed if is_deletion else ()
                 self.settle(computer, f"{each.folders[0]}/{each.note}", lines)
 
+    def _notes_in(self, person, folder):
+        return {*map(note_of, _below(self.views[person].files, folder))}
+
     def _unite(self, folder, person):
         """A person's version of a folder joins that of the partner.
 
@@ -228,8 +237,12 @@ class Model:
             for each in (person, PARTNER[person])
         )
         self.doubled |= own ^ theirs
+        texts = (_below(each.files, folder).values() for each in self.views.values())
+        inside = {line for each in texts for line in lines_of("\n".join(each))}
         for line, (_, note) in self.written.items():
             mine, other = (self.states[e].get(line) for e in (person, PARTNER[person]))
+            if note in own & theirs and PRESENT in (mine, other) and line not in inside:
+                continue  # it is in a personal copy of the note, in another folder
             if note in own & theirs:
                 state = REMOVED if REMOVED in (mine, other) else mine or other
             elif (note in own and mine) or (note in theirs and other):
