@@ -8,8 +8,8 @@ import random
 import socket
 import sys
 import time
-from collections.abc import Awaitable, Callable, Mapping
-from contextlib import AsyncExitStack
+from collections.abc import Awaitable, Callable, Iterator, Mapping
+from contextlib import AsyncExitStack, ExitStack, contextmanager
 from functools import partial
 from getpass import getpass
 from pathlib import Path
@@ -19,7 +19,12 @@ import msgspec
 
 from crdt.errors import FractalityError
 from crdt.store.database import store_errors
-from crdt.store.key_sources import StoreKey, has_store_key, key_source_choices
+from crdt.store.key_sources import (
+    KeySource,
+    StoreKey,
+    has_store_key,
+    key_source_choices,
+)
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.attention_sources import sync_attention
 from daemon.api.page import missing_page
@@ -36,22 +41,20 @@ from daemon.core.home.setup import open_key
 from daemon.core.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.core.version import VERSION
 from daemon.embeddings.model_offer import offer_model
+from daemon.system.browser import show_failure
 from daemon.system.system_service.desktop_notice import announce_questions
 from daemon.system.system_service.keyring_wait import wait_for_key
 from daemon.system.system_service.notify import (
-    ALIVE,
     STOPPING,
-    has_supervisor,
     is_service,
     notify,
     patience,
     ready,
     status,
-    watchdog_interval,
 )
-from daemon.system.watchdog import loop_watched
+from daemon.system.watchdog import keep_watchdog, loop_watched
 from daemon.wiring.service import open_daemon
-from daemon.wiring.setup_server import FirstRunEnd, make_device
+from daemon.wiring.setup_server import FirstRunEnd, make_device, unlock_in_browser
 from daemon.wiring.store import DaemonStart
 from fractality_client import platform
 from transport.dialing.endpoint import bind_port
@@ -77,7 +80,7 @@ loop for 30 ms."""
 def run(home: Path, flags: Mapping[str, object]) -> int:
     """Serve `home` until SIGTERM or SIGINT; return the exit status.
 
-    A home without a device gets one first, unless it runs as a service.
+    A home without a device gets one first, unless systemd runs it.
     Raises a `FractalityError` that says what to do if the daemon cannot start.
     """
     platform.allow_many_files()
@@ -107,8 +110,14 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
             return STOPPED
         config = read_config()  # the first start may have chosen a model
     # Errors of SQLite at the start and the end get a readable text, too.
-    with locked(home), store_errors():
+    with locked(home), ExitStack() as reports, store_errors():
         install_joined_device(home)
+        if first is None and not ask_passphrase and _service_needs(home, "passphrase"):
+            first = run_measured(unlock_in_browser(home, config))
+            if first.ending is FirstRunEnd.STOPPED:
+                return STOPPED
+        if first is not None and is_service(os.environ, sys.stdout.fileno()):
+            reports.enter_context(_failure_shown(home))
         key = None if first is None else first.key
         key = key or _open_key(home, ask_passphrase)
         upgrade_home(home, key.key, _announce_upgrade)
@@ -121,13 +130,29 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
     return STOPPED
 
 
-def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
-    """Return the key. A service waits for a keyring: nobody would start it again."""
-    if (
+@contextmanager
+def _failure_shown(home: Path) -> Iterator[None]:
+    """Show a failure after the welcome or unlock screen: the launcher has ended."""
+    try:
+        yield
+    except (FractalityError, BaseExceptionGroup) as error:
+        if isinstance(cause := _only(error), FractalityError):
+            show_failure(str(cause), home)
+        raise
+
+
+def _service_needs(home: Path, source: KeySource) -> bool:
+    """Whether this process is a service, and the home's key comes from `source`."""
+    return (
         is_service(os.environ, sys.stdout.fileno())
         and has_store_key(home)
-        and key_source_choices(home, os.environ) == ("keyring",)
-    ):
+        and key_source_choices(home, os.environ) == (source,)
+    )
+
+
+def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
+    """Return the key. A service waits for a keyring: nobody would start it again."""
+    if _service_needs(home, "keyring"):
         return wait_for_key(partial(open_key, home, None))
     return open_key(home, ask_passphrase)
 
@@ -223,7 +248,8 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
     async with AsyncExitStack() as parts:
         await run_with(
             parts,
-            _keep_watchdog(stop),
+            keep_watchdog(stop),
+            _stop_after(service.quit_requested.wait, stop),
             _stop_after(service.owner.wait_ended, stop),  # its thread ends by a fault
             _stop_after(service.peering.joiner.has_joined.wait, stop),
             service.peering.pairing.keep_time(),
@@ -241,15 +267,6 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
 def _has_question(service: Service) -> bool:
     found = (e for space in service.covered_spaces() for e in sync_attention(space))
     return any(each.level == "question" for each in found)
-
-
-async def _keep_watchdog(stop: asyncio.Event) -> None:
-    """Say regularly that the event loop works; stop if the supervisor was killed."""
-    interval = watchdog_interval(os.environ, os.getpid())
-    while interval is not None:
-        if not notify(os.environ, ALIVE) and has_supervisor(os.environ):
-            stop.set()
-        await asyncio.sleep(interval)
 
 
 async def _stop_after(

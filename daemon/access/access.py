@@ -77,7 +77,8 @@ class Access(msgspec.Struct):
         await self.store_if_possible()
 
     def take_over(self, browsers: Browsers) -> None:
-        """Go on with browsers that signed in before there was this store."""
+        """Go on with browsers that signed in before this store was open, too."""
+        browsers.adopt_sessions(self.browsers)
         self.browsers = browsers
         browsers.store_anew()
         self._has_changed.set()

@@ -133,6 +133,10 @@ class Browsers:
         self._is_stored = True
         return tuple(self._sessions.values())
 
+    def adopt_sessions(self, other: "Browsers") -> None:
+        """Admit the sessions of `other`, too."""
+        self._sessions = other._sessions | self._sessions
+
     def store_anew(self) -> None:
         """Let all sessions be stored, because the store is another one now."""
         self._is_stored = False

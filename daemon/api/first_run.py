@@ -48,7 +48,8 @@ class SetupDocument(WithMessages, frozen=True):
 
     state: SetupState
     """`empty`: choose a way. `making`: wait. `starting`: the device is complete, and
-    the daemon starts to serve it. `ready`: use the other routes."""
+    the daemon starts to serve it. `ready`: use the other routes. `locked`: a browser
+    must send the passphrase."""
     detail: str
     """The same in a sentence, with what is being done."""
     revision: int
@@ -85,7 +86,7 @@ class DeviceContent(Confidential, Request, frozen=True, kw_only=True):
     key_source: KeySource | None = None
     """Where to keep the key of the store; without it, the program chooses."""
     passphrase: str | None = None
-    """Locks the store. It is asked for at each start, in the terminal."""
+    """Locks the store. It is asked for at each start."""
 
     def wishes(self) -> DeviceWishes:
         """Return the wishes alone; raises `InvalidError` for a name that is none."""
@@ -155,6 +156,8 @@ async def get_setup(call: Call, query: SetupQuery) -> web.Response:
             status = await first_run.wait_changed(query.after, query.wait)
         if status.state is SetupState.EMPTY:
             key_sources += await first_run.key_sources()
+    if (unlocking := call.service.unlocking) is not None:
+        status = await unlocking.wait_changed(query.after, query.wait)
     state, told, revision = status.state, status.told, status.revision
     return json_response(
         SetupDocument(state, told, revision, machine_name(), key_sources)

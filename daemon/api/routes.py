@@ -3,6 +3,7 @@
 Without a device, most of them only say so.
 """
 
+from http import HTTPStatus
 from types import ModuleType
 from typing import Final, NoReturn
 
@@ -14,6 +15,7 @@ from daemon.api import (
     backups,
     files,
     first_run,
+    lifecycle,
     models,
     notes_folders,
     openapi,
@@ -73,7 +75,9 @@ from daemon.api.graph import (
     transfer,
     tree,
 )
+from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, Route
+from daemon.system.first_run.unlocking import LOCKED
 from fractality_client.messages import Message
 
 
@@ -94,14 +98,14 @@ _DECLARED: Final = (
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
     *_declared(conflicts, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
-    *_declared(phones, spaces, sharing),
+    *_declared(phones, spaces, sharing, lifecycle),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_OF_CIRCLES,
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
-    *_declared(recovery_phrase, path_states),
+    *_declared(recovery_phrase, path_states, lifecycle),
     state.put_model,
 )
 _PERSONAL: Final = (
@@ -150,10 +154,34 @@ async def refuse_without_device(_: Call) -> NoReturn:
 
 def _without_device(route: Route) -> Route:
     is_needed = not route.path.startswith("/v1/") and route.path != "/metrics"
-    if is_needed or route in _declared(first_run, sessions):
+    if is_needed or route in _declared(first_run, sessions, lifecycle):
         return route
     return msgspec.structs.replace(route, handler=refuse_without_device, body=None)
 
 
 ROUTES_WITHOUT_DEVICE: Final = tuple(map(_without_device, _DECLARED))
 """What is served until the home has its device."""
+
+
+async def refuse_while_locked(_: Call) -> NoReturn:
+    """Say how the home is unlocked."""
+    raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, LOCKED)
+
+
+def _while_locked(route: Route) -> Route:
+    needed = (
+        first_run.get_setup,
+        sessions.post_session,
+        sessions.redeem_session,
+        lifecycle.post_unlock,
+        lifecycle.post_quit,
+    )
+    if route in needed or route.path == "/healthz":
+        return route
+    # Tokens cannot be checked without the store, and a 401 makes clients discard them.
+    return msgspec.structs.replace(
+        route, handler=refuse_while_locked, body=None, needs_token=False
+    )
+
+
+ROUTES_WHILE_LOCKED: Final = tuple(map(_while_locked, _DECLARED))

@@ -57,6 +57,7 @@ from daemon.system.backups.backup_schedule import BackupSchedule
 from daemon.system.backups.backup_writer import BackupWriter
 from daemon.system.erasing import Erasing
 from daemon.system.first_run.first_run import FirstRun
+from daemon.system.first_run.unlocking import Unlocking
 from transport.rate_limit import TokenBucket
 
 if TYPE_CHECKING:
@@ -87,6 +88,9 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     """Has tokens as long as bad codes from browsers are rare."""
     first_run: FirstRun | None = None
     """There as long as the home has no device."""
+    unlocking: Unlocking | None = None
+    """There as long as the home waits for its passphrase."""
+    quit_requested: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
 
     def end_streams(self) -> None:
         """End the open streams, which would keep the server from stopping."""

@@ -92,6 +92,7 @@ SECTIONS: Final = {
         "init": "device.init",
         "run": "device.run",
         "open": "opening.open_page",
+        "quit": "opening.quit_daemon",
         "sessions": "opening.sessions",
         "programs": "programs.programs",
         "mcp": "programs.mcp",
@@ -131,6 +132,7 @@ _SYNONYMS: Final = {
     "find": "search",
     "ls": "list",
     "start": "run",
+    "stop": "quit",
     "share": "space share",
 }
 ALL_COMMANDS: Final = "fractality.all_commands"

@@ -1,4 +1,4 @@
-"""Serves a home without a device, until a person has chosen how it gets one.
+"""Serves a home until a person has given it a device, or entered its passphrase.
 
 Rules of this file:
 
@@ -13,7 +13,7 @@ import socket
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AsyncExitStack, contextmanager
 from enum import Enum, auto
 from pathlib import Path
 from typing import Final
@@ -25,7 +25,7 @@ from crdt.store.key_sources import StoreKey
 from daemon.access.access import access_without_store
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.page import SITE
-from daemon.api.routes import ROUTES_WITHOUT_DEVICE
+from daemon.api.routes import ROUTES_WHILE_LOCKED, ROUTES_WITHOUT_DEVICE
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import ServedHome
 from daemon.core.event_loop import run_measured
@@ -44,8 +44,18 @@ from daemon.core.terminal import lines_heard
 from daemon.sync.pairing.nearby import nearby_deps
 from daemon.system.browser import open_address
 from daemon.system.first_run.first_run import FirstRun, SetupState
-from daemon.system.system_service.notify import is_service
+from daemon.system.first_run.unlocking import LOCKED, Unlocking
+from daemon.system.system_service.notify import (
+    has_supervisor,
+    is_service,
+    notify,
+    patience,
+    ready,
+    status,
+)
+from daemon.system.watchdog import keep_watchdog
 from fractality_client import platform
+from transport.lifetime import run_with
 
 _INVITATION: Final = (
     "There is no device in {home} yet.\nSet one up in your browser:"
@@ -74,13 +84,15 @@ class FirstStart(msgspec.Struct, frozen=True):
     browsers: Browsers
     """Those that are signed in."""
     key: StoreKey | None
-    """Opens the store, if the device was made in the browser."""
+    """Opens the store, if the device was made or unlocked in the browser."""
 
 
 def make_device(
     home: Path, config: Config, ask_passphrase: AskPassphrase | None
 ) -> FirstStart | None:
     """Give an empty home its device; None if nobody was asked in a browser."""
+    if has_supervisor(os.environ):  # it has no terminal, so no phrase is printed
+        return run_measured(choose_in_browser(home, config))
     if is_service(os.environ, sys.stdout.fileno()):
         message = (
             f"There is no device in {home} yet. Create one with 'fractality init': its"
@@ -115,38 +127,72 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
     Raises `StoreInUseError` if another process uses the home, and `PortInUseError`.
     """
     make_private(home)
-    endings: asyncio.Queue[FirstRunEnd] = asyncio.Queue()
-    with ExitStack() as parts:
-        parts.enter_context(
-            platform.stop_requests(lambda: endings.put_nowait(FirstRunEnd.STOPPED))
-        )
-        first_run = parts.enter_context(FirstRun(home, nearby_deps()))
-        listening = bound_socket(config.port)
-        parts.enter_context(_closed_on_error(listening))
-        served = _served(home, first_run, config)
-        async with ApiServer(served, ROUTES_WITHOUT_DEVICE, listening.dup()) as server:
-
-            def made() -> None:
-                server.stop_accepting()
-                endings.put_nowait(FirstRunEnd.MADE)
-
-            def typed(_: bytes) -> None:
-                if first_run.status().state is SetupState.EMPTY:
-                    endings.put_nowait(FirstRunEnd.TYPED)
-
-            first_run.on_made = made
-            url = f"http://127.0.0.1:{server.port}"
-            record = RunRecord(os.getpid(), server.port, peer_port=0, url=url)
-            with run_record_kept(home, record), lines_heard(typed):
-                await _invite(home, config.public_url or url, served.access.browsers)
-                ending = await endings.get()
+    with FirstRun(home, nearby_deps()) as first_run:
+        served = _served(home, config)
+        served.first_run = first_run
+        ending, listening = await _serve(served, config)
         key = None
         if ending is FirstRunEnd.MADE:
-            key = open_key(home, first_run.wishes.ask_passphrase)
+            with _closed_on_error(listening):
+                key = open_key(home, first_run.wishes.ask_passphrase)
         return FirstStart(ending, listening, served.access.browsers, key)
 
 
-def _served(home: Path, first_run: FirstRun, config: Config) -> ServedHome:
+async def unlock_in_browser(home: Path, config: Config) -> FirstStart:
+    """Serve the unlock screen until it ends. The caller holds the home's lock."""
+    served = _served(home, config)
+    served.unlocking = unlocking = Unlocking(home)
+    notify(os.environ, status(LOCKED))
+    ending, listening = await _serve(served, config)
+    return FirstStart(ending, listening, served.access.browsers, unlocking.key)
+
+
+async def _serve(
+    served: ServedHome, config: Config
+) -> tuple[FirstRunEnd, socket.socket]:
+    """Serve the welcome or unlock screen; return its end, and the still bound port."""
+    home, first_run, stop = served.home, served.first_run, served.quit_requested
+    routes = ROUTES_WITHOUT_DEVICE if first_run else ROUTES_WHILE_LOCKED
+    endings: asyncio.Queue[FirstRunEnd] = asyncio.Queue()
+
+    def made() -> None:
+        server.stop_accepting()
+        endings.put_nowait(FirstRunEnd.MADE)
+
+    def typed(_: bytes) -> None:
+        if first_run and first_run.status().state is SetupState.EMPTY:
+            endings.put_nowait(FirstRunEnd.TYPED)
+
+    async def stopped() -> None:
+        await stop.wait()
+        endings.put_nowait(FirstRunEnd.STOPPED)
+
+    if first_run:
+        first_run.on_made = made
+    if served.unlocking:
+        served.unlocking.on_unlocked = made
+    listening = bound_socket(config.port)
+    with platform.stop_requests(stop.set), _closed_on_error(listening):
+        async with (
+            ApiServer(served, routes, listening.dup()) as server,
+            AsyncExitStack() as tasks,
+        ):
+            await run_with(tasks, stopped(), keep_watchdog(stop))
+            url = f"http://127.0.0.1:{server.port}"
+            record = RunRecord(os.getpid(), server.port, peer_port=0, url=url)
+            with run_record_kept(home, record), lines_heard(typed):
+                if is_service(os.environ, sys.stdout.fileno()):
+                    notify(os.environ, *ready())
+                else:
+                    await _invite(
+                        home, config.public_url or url, served.access.browsers
+                    )
+                ending = await endings.get()
+    notify(os.environ, status(""), patience(120))
+    return FirstRunEnd.STOPPED if stop.is_set() else ending, listening
+
+
+def _served(home: Path, config: Config) -> ServedHome:
     return ServedHome(
         home=home,
         is_home_token=home_token_check(home),
@@ -155,7 +201,6 @@ def _served(home: Path, first_run: FirstRun, config: Config) -> ServedHome:
         metrics=Metrics(),
         wall_ms=_wall_ms,
         public_url=config.public_url,
-        first_run=first_run,
     )
 
 

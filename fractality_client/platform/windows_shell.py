@@ -16,7 +16,7 @@ _SHELL_LINK, _LINK_INTERFACE, _FILE_INTERFACE = (
     UUID(f"{number:08x}-0000-0000-c000-000000000046").bytes_le
     for number in (0x21401, 0x214F9, 0x10B)
 )
-_QUERY, _RELEASE, _SAVE, _SET_ARGUMENTS, _SET_PATH = 0, 2, 6, 11, 20
+_QUERY, _RELEASE, _SAVE, _SET_ARGUMENTS, _SET_ICON, _SET_PATH = 0, 2, 6, 11, 17, 20
 """Places of methods in `IUnknown`, `IPersistFile` and `IShellLinkW`."""
 _IN_PROCESS: Final = 1
 
@@ -44,7 +44,9 @@ def write_value(key: str, name: str, text: str | None) -> None:
                 winreg.DeleteValue(opened, name)
 
 
-def write_shortcut(file: Path, program: Path, arguments: str) -> None:
+def write_shortcut(
+    file: Path, program: Path, arguments: str, icon: Path | None = None
+) -> None:
     """Write a file .lnk, or raise `OSError`."""
     if sys.platform == "win32":
         ole, link, saving = ctypes.OleDLL("ole32"), c_void_p(), c_void_p()
@@ -62,6 +64,8 @@ def write_shortcut(file: Path, program: Path, arguments: str) -> None:
             stack.callback(call, link, _RELEASE)
             call(link, _SET_PATH, c_wchar_p(str(program)))
             call(link, _SET_ARGUMENTS, c_wchar_p(arguments))
+            if icon is not None:
+                call(link, _SET_ICON, c_wchar_p(str(icon)), 0)
             call(link, _QUERY, _FILE_INTERFACE, byref(saving))
             stack.callback(call, saving, _RELEASE)
             call(saving, _SAVE, c_wchar_p(str(file)), 1)

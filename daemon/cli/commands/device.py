@@ -196,8 +196,8 @@ def check_words(
 def passphrase(session: Session) -> None:
     """Set or change the passphrase that protects this home.
 
-    Stop the daemon first. Afterwards it asks for the passphrase at each start, so run
-    it in a terminal, not as a service. Backups still open with your recovery phrase.
+    Stop the daemon first. Afterwards it asks for the passphrase at each start, in the
+    terminal or else in the browser. Backups still open with your recovery phrase.
     """
     from daemon.core.home.setup import change_passphrase
 

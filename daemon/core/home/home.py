@@ -13,6 +13,8 @@ programs               the tokens of programs, one file for each, mode 0600
 .gitignore             keeps the home out of any git repository around it
 service.log, service.json
                        log and state of a service without systemd
+failure.html           tells a browser why the daemon did not start
+launch.lock            held while a command starts or stops the daemon
 lock                   held while a process uses the home
 backup, backup.unfinished
                        the backup that is being made

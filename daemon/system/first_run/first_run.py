@@ -56,6 +56,8 @@ class SetupState(StrEnum):
 
     EMPTY = "empty"
     """It has no device; the person can choose."""
+    LOCKED = "locked"
+    """It has a device, and waits for its passphrase."""
     MAKING = "making"
     STARTING = "starting"
     """The device is complete; the daemon begins to serve it."""

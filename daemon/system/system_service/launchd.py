@@ -23,8 +23,10 @@ from daemon.system.system_service.manager import (
     wait_until,
     write_file,
 )
+from daemon.system.system_service.menu_entry import set_icon
 from daemon.system.system_service.supervisor import (
     LOG_NAME,
+    start_detached,
     start_supervisor,
     stop_supervisor,
     supervisor_state,
@@ -48,6 +50,7 @@ _ADVICE: Final = (
 )
 _APPLICATION: Final = {
     "CFBundleExecutable": "open-page",
+    "CFBundleIconFile": "icon.icns",
     "CFBundleIdentifier": f"{LABEL}.page",
     "CFBundleName": "Fractality",
     "CFBundlePackageType": "APPL",
@@ -124,6 +127,16 @@ class Launchd(msgspec.Struct, frozen=True):
         bootstrap = ("bootstrap", self._domain, self.place)
         start_supervisor(self.home, lambda: call(self.launchctl, *bootstrap))
 
+    def launch(self) -> None:
+        if self.state().starts_itself:
+            self.start()
+        else:  # launchd loads no disabled agent
+            start_detached(self.home)
+
+    def set_autostart(self, *, is_on: bool) -> None:
+        switch = "enable" if is_on else "disable"
+        call(self.launchctl, switch, f"{self._domain}/{LABEL}")
+
     def stop(self) -> None:
         stop_supervisor(self.home)
         if self._is_loaded():
@@ -139,11 +152,13 @@ class Launchd(msgspec.Struct, frozen=True):
 
     def set_menu_entry(self, *, is_there: bool) -> None:
         contents = self.own_folder / "Applications" / "Fractality.app" / "Contents"
-        script = f"#!/bin/sh\nexec {shlex.join(self._command('open'))}\n"
+        script = f"#!/bin/sh\nexec {shlex.join(self._command('open', '--start'))}\n"
         about = plistlib.dumps(_APPLICATION).decode()
         write_file(contents / "MacOS/open-page", script if is_there else None, 0o755)
         write_file(contents / "Info.plist", about if is_there else None)
-        for folder in (contents / "MacOS", contents, contents.parent):
+        icon = contents / "Resources" / "icon.icns"
+        set_icon(icon, is_there=is_there)
+        for folder in (contents / "MacOS", icon.parent, contents, contents.parent):
             with suppress(OSError):  # it is not empty
                 folder.rmdir()
 

@@ -20,6 +20,7 @@ from daemon.system.system_service.manager import (
     ServiceState,
     check_program,
 )
+from daemon.system.system_service.menu_entry import set_icon
 from daemon.system.system_service.supervisor import (
     LOG_NAME,
     start_supervisor,
@@ -51,7 +52,9 @@ class WindowsShell(Protocol):
 
     def read_value(self, key: str, name: str) -> object: ...
     def write_value(self, key: str, name: str, text: str | None) -> None: ...
-    def write_shortcut(self, file: Path, program: Path, arguments: str) -> None: ...
+    def write_shortcut(
+        self, file: Path, program: Path, arguments: str, icon: Path
+    ) -> None: ...
     def launch(self, command: str, environment: Mapping[str, str]) -> None: ...
 
 
@@ -125,6 +128,12 @@ class LoginStart(msgspec.Struct, frozen=True):
             self.home, lambda: self.shell.launch(self.read() or "", variables)
         )
 
+    def launch(self) -> None:
+        self.start()
+
+    def set_autostart(self, *, is_on: bool) -> None:
+        self.write(self.read() if is_on else None)
+
     def stop(self) -> None:
         stop_supervisor(self.home)
 
@@ -136,9 +145,12 @@ class LoginStart(msgspec.Struct, frozen=True):
     def set_menu_entry(self, *, is_there: bool) -> None:
         file = self.menu_folder / f"{_NAME}.lnk"
         file.unlink(missing_ok=True)
+        icon = self.home / "icon.ico"
+        set_icon(icon, is_there=is_there)
         if is_there:
             self.menu_folder.mkdir(parents=True, exist_ok=True)
-            self.shell.write_shortcut(file, self.python, self._arguments("open"))
+            arguments = self._arguments("open", "--start")
+            self.shell.write_shortcut(file, self.python, arguments, icon)
 
     def _arguments(self, *words: str) -> str:
         program = ["-P", "-m", "fractality", "--home", str(self.home)]

@@ -1,6 +1,7 @@
 """Defines what the service manager of each system offers, and calls its tools."""
 
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
@@ -67,6 +68,12 @@ class ServiceManager(Protocol):
     def start(self) -> None:
         """Start the service anew, and wait until the daemon runs or waits."""
 
+    def launch(self) -> None:
+        """Start the stopped service, without changing whether it starts at login."""
+
+    def set_autostart(self, *, is_on: bool) -> None:
+        """Choose whether the installed service starts at login; a daemon runs on."""
+
     def stop(self) -> None:
         """Let the daemon stop in order, and wait for that."""
 
@@ -100,6 +107,11 @@ def call(tool: Path, *arguments: str) -> str:
     return ended.stdout.strip()
 
 
+def is_packaged() -> bool:
+    """Whether this program came as a package, which has its own menu entry."""
+    return Path(sys.prefix, "packaged").exists()
+
+
 def check_program(program: Path, home: Path) -> None:
     """Raise an error if a definition could not start `program` for `home`."""
     if not program.exists():
@@ -116,7 +128,7 @@ def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
     while not condition():
         if time.monotonic() > deadline:
             return False
-        time.sleep(0.05)
+        time.sleep(0.02)
     return True
 
 

@@ -11,7 +11,6 @@ Rules of this file:
 import os
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -20,13 +19,25 @@ from daemon.client import default_home
 from daemon.core.home.home import has_store
 from daemon.system.system_service.launchd import Launchd
 from daemon.system.system_service.login_start import LoginStart
-from daemon.system.system_service.manager import Scope, ServiceError, ServiceManager
+from daemon.system.system_service.manager import (
+    Scope,
+    ServiceError,
+    ServiceManager,
+    is_packaged,
+)
 from daemon.system.system_service.systemd import Systemd
+from daemon.system.system_service.xdg_autostart import XdgAutostart
 from fractality_client import platform
 
-_SYSTEMD: Final = partial(Systemd.of, "user")
+
+def _linux_manager(home: Path, environment: Mapping[str, str]) -> ServiceManager:
+    systemd = Systemd.of("user", home, environment)
+    autostart = XdgAutostart.instead_of(systemd)
+    return autostart if is_installed(autostart) else systemd
+
+
 _MANAGERS: Final[Mapping[str, Callable[[Path, Mapping[str, str]], ServiceManager]]] = {
-    "linux": _SYSTEMD,
+    "linux": _linux_manager,
     "macos": Launchd.of,
     "windows": LoginStart.of,
 }
@@ -38,7 +49,7 @@ def this_manager(
     """Return the manager of this system for the service of `home`."""
     if scope == "user":
         return _MANAGERS[platform.NAME](home, environment)
-    if _MANAGERS[platform.NAME] is not _SYSTEMD:
+    if _MANAGERS[platform.NAME] is not _linux_manager:
         raise InvalidError("--system", "needs Linux; leave it out")
     return Systemd.of(scope, home, environment)
 
@@ -75,7 +86,8 @@ def install(manager: ServiceManager, folders: Iterable[Path] = ()) -> str:
     except BaseException:
         _roll_back(manager, previous)
         raise
-    manager.set_menu_entry(is_there=True)
+    if not is_packaged():
+        manager.set_menu_entry(is_there=True)
     done = f"Installed {manager.place}, and started it."
     return "\n".join(filter(None, (done, _last_words(manager), manager.advice)))
 
@@ -86,7 +98,8 @@ def remove(manager: ServiceManager) -> str:
     manager.check(is_change=True)
     manager.stop()
     manager.write(None)
-    manager.set_menu_entry(is_there=False)
+    if not is_packaged():
+        manager.set_menu_entry(is_there=False)
     return f"Removed {manager.place}.\nThe data in {manager.home} is kept."
 
 
@@ -109,6 +122,46 @@ def status(manager: ServiceManager) -> str:
             f"log: {manager.log}",
         ]
     )
+
+
+def is_installed(manager: ServiceManager) -> bool:
+    """Whether there is a service, and it runs the manager's home."""
+    definition = manager.read()
+    return definition is not None and manager.is_ours(definition)
+
+
+def usable_service(home: Path) -> ServiceManager | None:
+    """Return the manager of the home's user service, if it has one that responds."""
+    manager = this_manager("user", home)
+    return manager if is_installed(manager) and _responds(manager) else None
+
+
+def starts_at_login(home: Path) -> bool:
+    """Whether the user's next login starts the daemon of `home`."""
+    manager = usable_service(home)
+    return manager is not None and manager.state().starts_itself
+
+
+def set_start_at_login(manager: ServiceManager, *, is_on: bool) -> None:
+    """Turn the start at login on or off, without starting or stopping a daemon.
+
+    Raises the errors of `install`.
+    """
+    if isinstance(manager, Systemd) and not _responds(manager):
+        manager = XdgAutostart.instead_of(manager)
+    if is_on and _installed(manager) is None:
+        manager.write(manager.define(()))
+        if not is_packaged():
+            manager.set_menu_entry(is_there=True)
+    if is_installed(manager):
+        manager.set_autostart(is_on=is_on)
+
+
+def _responds(manager: ServiceManager) -> bool:
+    with suppress(ServiceError):
+        manager.check(is_change=False)
+        return True
+    return False
 
 
 def _installed(manager: ServiceManager) -> str | None:

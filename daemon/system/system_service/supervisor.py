@@ -14,6 +14,7 @@ import sys
 import time
 from collections.abc import Callable
 from contextlib import closing, suppress
+from functools import partial
 from logging.handlers import RotatingFileHandler
 from pathlib import Path
 from threading import Thread
@@ -65,6 +66,10 @@ def keep(home: Path) -> None:
     """Run the daemon of `home` until it is stopped, or has failed too often."""
     if not has_store(home):
         raise NotFoundError(f"There is no device in {home}: fractality init")
+    _supervise(home)
+
+
+def _supervise(home: Path) -> None:
     os.umask(0o077)
     file = platform.open_file(home / STATE_NAME, os.O_RDWR | os.O_CREAT)
     try:
@@ -96,6 +101,28 @@ def start_supervisor(home: Path, launch: Callable[[], object]) -> None:
             break
     if _read(home).state != _RUNNING:
         raise ServiceError("The daemon did not become ready.")
+
+
+def start_detached(home: Path) -> None:
+    """Start a supervisor that outlives this process, as `start_supervisor` does.
+
+    Unlike a service, it accepts a home without a device, for the welcome screen.
+    """
+    launch = partial(
+        subprocess.Popen,
+        [sys.executable, "-P", "-m", __name__, str(home)],
+        cwd=Path.home() if Path.home().is_dir() else home,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        **platform.DETACHED,
+    )
+    start_supervisor(home, launch)
+
+
+def supervisor_pid(home: Path) -> int:
+    """Return the process id of the home's supervisor, 0 if none lives."""
+    return _read(home).pid
 
 
 def stop_supervisor(home: Path) -> None:
@@ -211,3 +238,7 @@ def _has_locked(file: int) -> bool:
         platform.lock(file)
         return True
     return False
+
+
+if __name__ == "__main__":  # for `start_detached`: the command line loads slowly
+    _supervise(Path(sys.argv[1]))

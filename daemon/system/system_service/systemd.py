@@ -16,7 +16,6 @@ import msgspec
 
 import crdt
 from crdt.errors import InvalidError
-from daemon.core.home.config import load_config
 from daemon.core.home.machine_home import SYSTEM_HOME
 from daemon.system.system_service.manager import (
     Scope,
@@ -107,6 +106,8 @@ class Systemd(msgspec.Struct, frozen=True):
             raise ServiceError(msg) from None
 
     def define(self, folders: Iterable[Path]) -> str:
+        from daemon.core.home.config import load_config  # slow, for the menu entry
+
         self._check_program()
         paths = {"EXECUTABLE": self.program, "HOME": self.home}
         text = fill(self.template.read_text("utf-8"), paths)
@@ -135,6 +136,20 @@ class Systemd(msgspec.Struct, frozen=True):
     def start(self) -> None:
         self._call("enable", UNIT)
         self._call("restart", UNIT)
+
+    def launch(self) -> None:
+        with suppress(ServiceError):  # it does not know a unit that never failed
+            self._call("reset-failed", UNIT)
+        self._call("start", UNIT)
+
+    def set_autostart(self, *, is_on: bool) -> None:
+        self._call("enable" if is_on else "disable", UNIT)
+
+    def halt(self) -> bool:
+        """Stop the unit, but leave it enabled; return whether it was running."""
+        was_running = self.state().state.startswith(("active", "activating"))
+        self._call("stop", UNIT)
+        return was_running
 
     def stop(self) -> None:
         self._call("disable", "--now", UNIT)

@@ -592,6 +592,10 @@ EXAMPLES: Final = {
         document={"shown": "0", "answers": ["a", "b", "c"]}, refusal=409
     ),
     "POST /v1/setup/start": Example(document={}, refusal=409),
+    "POST /v1/setup/unlock": Example(document={"passphrase": "a b c"}, refusal=403),
+    "GET /v1/autostart": Example(),
+    "PUT /v1/autostart": Example(document={"enabled": False}, refusal=403),
+    "POST /v1/quit": Example(refusal=403),
     "GET /v1/recovery-phrase": Example(),
     "POST /v1/recovery-phrase/show": Example(refusal=409),
     "POST /v1/recovery-phrase/confirm": Example(

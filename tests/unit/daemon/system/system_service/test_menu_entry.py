@@ -20,4 +20,4 @@ def test_the_entry_opens_the_home(name: str) -> None:
     value = value.replace("\\\\", "\\").replace("%%", "%")
     quoted = re.findall(r'"((?:\\.|[^"\\])*)"', value)
     read = [re.sub(r"\\(.)", r"\1", argument) for argument in quoted]
-    assert read == ["/opt/fractality", "--home", f"/x/{name}", "open"]
+    assert read == ["/opt/fractality", "--home", f"/x/{name}", "open", "--start"]

@@ -46,7 +46,8 @@ class RecordedShell:
     def write_value(self, key, name, text):
         self.values[key.split("\\")[-2], name] = text
 
-    def write_shortcut(self, file, program, arguments):
+    def write_shortcut(self, file, program, arguments, icon):
+        assert icon.read_bytes()[22:26] == b"\x89PNG"
         file.write_text(f"{program} {arguments}")
 
     def launch(self, command, environment):
@@ -95,8 +96,8 @@ def test_a_service_is_installed_shown_and_removed(manager) -> None:
         f"log: {manager.log}",
     ]
     assert any(
-        "Jürgen" in text and "open" in text
-        for text in map(Path.read_text, menu(manager))
+        "Jürgen".encode() in content and b"--start" in content
+        for content in map(Path.read_bytes, menu(manager))
     )
     other = replace(manager, home=manager.home.with_name("Jürgen's"))
     for deed in (service.install, service.remove, service.status):
@@ -167,7 +168,7 @@ def test_the_application_of_a_mac_opens_the_home(manager, tmp_path: Path) -> Non
 
     said = subprocess.check_output([contents / "MacOS" / name], text=True)
 
-    assert said == f"--home {manager.home} open\n"
+    assert said == f"--home {manager.home} open --start\n"
     with pytest.raises(ServiceError, match="without sudo"):
         service.install(manager)
 

@@ -1,0 +1,116 @@
+"""The routes by which the owner's browser unlocks, quits and autostarts the daemon."""
+
+import asyncio
+from http import HTTPStatus
+
+import msgspec
+from aiohttp import hdrs, web
+
+from crdt.confidential import Confidential
+from crdt.errors import ConflictError, FractalityError
+from crdt.store.browsers import BrowserSession
+from daemon.api.problems import ProblemError
+from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import Request
+from daemon.core.home.machine_home import SYSTEM_HOME
+from daemon.system.first_run.unlocking import GUESS_SECONDS
+from fractality_client.messages import Message
+
+
+class AutostartDocument(msgspec.Struct, frozen=True):
+    """Whether the daemon starts when its user logs in."""
+
+    enabled: bool
+    is_system_service: bool
+    """If so, a browser can neither change this nor quit the daemon."""
+
+
+class AutostartContent(Request, frozen=True):
+    """Whether the daemon is to start when its user logs in."""
+
+    enabled: bool
+
+
+class PassphraseContent(Confidential, Request, frozen=True):
+    """The passphrase of the home."""
+
+    passphrase: str
+
+
+@route(
+    "GET /v1/autostart",
+    "Find out whether the daemon starts at login",
+    {200: AutostartDocument},
+)
+async def get_autostart(call: Call) -> web.Response:
+    """Return whether the user's next login starts this daemon."""
+    from daemon.system.system_service.service import starts_at_login
+
+    home = call.service.home
+    is_system = home == SYSTEM_HOME
+    enabled = is_system or await asyncio.to_thread(starts_at_login, home)
+    return json_response(AutostartDocument(enabled, is_system))
+
+
+@route("PUT /v1/autostart", "Choose whether the daemon starts at login", {204: None})
+async def put_autostart(call: Call, body: AutostartContent) -> web.Response:
+    """Turn the start at login on or off. The daemon keeps running."""
+    from daemon.system.system_service.service import set_start_at_login, this_manager
+
+    _check_may_manage(call)
+    manager = this_manager("user", call.service.home)
+    try:
+        await asyncio.to_thread(set_start_at_login, manager, is_on=body.enabled)
+    except (FractalityError, OSError) as error:
+        message = Message(
+            "daemon.autostart_failed",
+            "The start at login could not be changed: {reason}",
+            reason=error,
+        )
+        raise ConflictError(message) from None
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("POST /v1/quit", "Stop the daemon", {204: None})
+async def post_quit(call: Call) -> web.Response:
+    """Stop the daemon in order. A service starts it again only at the next login."""
+    _check_may_manage(call)
+    call.service.quit_requested.set()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("POST /v1/setup/unlock", "Unlock a home with its passphrase", {204: None})
+async def post_unlock(call: Call, body: PassphraseContent) -> web.Response:
+    """Open the store, if the passphrase is right. Guesses are limited."""
+    _check_browser(call)
+    unlocking = call.service.unlocking
+    if unlocking is None:
+        raise ConflictError(Message("setup.not_locked", "Fractality is not locked."))
+    if not unlocking.take_guess():
+        message = Message(
+            "setup.too_many_guesses",
+            "Too many attempts. Wait {seconds} seconds, and try again.",
+            seconds=GUESS_SECONDS,
+        )
+        headers: dict[str, str] = {hdrs.RETRY_AFTER: str(GUESS_SECONDS)}
+        raise ProblemError(HTTPStatus.TOO_MANY_REQUESTS, message, headers=headers)
+    await unlocking.unlock(body.passphrase)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+def _check_browser(call: Call) -> None:
+    if not isinstance(call.holder, BrowserSession):
+        message = Message(
+            "daemon.browser_only", "Only a signed-in browser can do this."
+        )
+        raise ProblemError(HTTPStatus.FORBIDDEN, message)
+
+
+def _check_may_manage(call: Call) -> None:
+    _check_browser(call)
+    if call.service.home == SYSTEM_HOME:
+        message = Message(
+            "daemon.system_service",
+            "Only an administrator can manage a system service.",
+        )
+        raise ConflictError(message)
