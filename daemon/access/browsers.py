@@ -135,7 +135,7 @@ class Browsers:
 
     def adopt_sessions(self, other: "Browsers") -> None:
         """Admit the sessions of `other`, too."""
-        self._sessions = other._sessions | self._sessions
+        self._sessions = other._sessions | self._sessions  # noqa: SLF001  # the same class
 
     def store_anew(self) -> None:
         """Let all sessions be stored, because the store is another one now."""

@@ -57,7 +57,7 @@ async def check_access(
 async def check_space(request: web.Request, home: Service) -> None:
     """Raise `ProblemError` if a request that needs no token names an unknown space."""
     named, space = await _named_space(request, home)
-    if named != home.space and space is None:
+    if named != home.space and space is None and home.unlocking is None:
         raise ProblemError(HTTPStatus.NOT_FOUND, UNKNOWN_SPACE)
 
 
@@ -67,8 +67,7 @@ async def _named_space(
     given = request.query.getall("space", ()) if "?" in request.raw_path else ()
     if len(given) != 1:  # a repeated parameter is refused with the query
         return home.space, None
-    has_device = home.first_run is None
-    return given[0], await home.spaces.find(given[0]) if has_device else None
+    return given[0], await home.spaces.find(given[0]) if home.has_open_store else None
 
 
 def _program_of(space: Service, request: web.Request) -> Program | None:

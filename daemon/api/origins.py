@@ -165,7 +165,7 @@ def _may_read(request: web.Request, service: Service, origin: str) -> bool:
         return False
     if is_open(request) or request.path == _TOKEN_CHECK:
         return True
-    if not request.path.startswith("/v1/") or service.first_run is not None:
+    if not request.path.startswith("/v1/") or not service.has_open_store:
         return False
     return origin.startswith(_EXTENSIONS) or any(
         program.origin == origin

@@ -298,8 +298,8 @@ def guard(service: Service) -> Middleware:
         resource = request.match_info.route.resource
         pattern = "none" if resource is None else resource.canonical
         service.metrics.requests[request.method, pattern, response.status] += 1
-        if service.first_run is not None:
-            # During the first-run setup, the next request may be for the daemon that
+        if not service.has_open_store:
+            # During setup or unlocking, the next request may be for the daemon that
             # takes over this port.
             response.force_close()
         elif hdrs.X_FORWARDED_FOR in request.headers and not response.prepared:

@@ -163,7 +163,8 @@ def bound_socket(port: int) -> socket.socket:
         listening.close()
         message = (
             f"Port {port} is used by another program, so the daemon did not start."
-            " Use '--port 0' for any free port, or set 'port' in config.toml."
+            " Close that program if you can. Use '--port 0' for any free port, or set"
+            " 'port' in config.toml."
         )
         raise PortInUseError(message) from error
     return listening

@@ -92,6 +92,11 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     """There as long as the home waits for its passphrase."""
     quit_requested: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
 
+    @property
+    def has_open_store(self) -> bool:
+        """Whether the welcome and unlock screens are over."""
+        return self.first_run is None and self.unlocking is None
+
     def end_streams(self) -> None:
         """End the open streams, which would keep the server from stopping."""
 

@@ -105,7 +105,9 @@ def _sign_in(
     if session.as_json:
         print_json({"address": address, "opened": is_opened})
         return
-    if is_opened and is_quiet:
+    if is_quiet:
+        if not is_opened:
+            hint("No browser was opened. For an address, run: fractality open")
         return
     if is_opened:
         hint("If your browser shows an error, open this address within a minute:")

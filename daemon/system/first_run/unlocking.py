@@ -17,8 +17,7 @@ from transport.waiting import wait_at_most
 
 LOCKED: Final = Message(
     "setup.locked",
-    "Fractality is locked. Open it from your applications menu, or with 'fractality"
-    " open', and enter your passphrase.",
+    "Fractality is locked. To enter your passphrase, run 'fractality open'.",
 )
 _UNLOCKED: Final = Message("setup.unlocked", "Opening your notes.")
 _WRONG: Final = Message("setup.wrong_passphrase", "This passphrase is wrong.")
@@ -30,9 +29,11 @@ GUESS_SECONDS: Final = 30
 class Unlocking:
     """A home that waits for its passphrase."""
 
+    key: StoreKey | None = None
+    on_unlocked: Callable[[], None]
+
     def __init__(self, home: Path) -> None:
-        self.key: StoreKey | None = None
-        self.on_unlocked: Callable[[], None] = lambda: None
+        self.on_unlocked = lambda: None
         self._home = home
         self._guesses = TokenBucket(_FREE_GUESSES, 1 / GUESS_SECONDS, 0)
         self._unlocked = asyncio.Event()
@@ -53,8 +54,11 @@ class Unlocking:
         """Keep the store's key; raise `InvalidError` if the passphrase is wrong."""
         try:
             key = await asyncio.to_thread(open_key, self._home, lambda: passphrase)
+        except KeyUnavailableError:  # it does not unwrap the key
+            raise InvalidError("passphrase", _WRONG) from None
+        try:
             await asyncio.to_thread(verify_store, self._home, key.key)
-        except (KeyUnavailableError, WrongKeyError):
+        except WrongKeyError:
             raise InvalidError("passphrase", _WRONG) from None
         self.key = key
         self._unlocked.set()

@@ -37,7 +37,7 @@ _EXIT_SECONDS: Final = 10
 
 @contextmanager
 def launch_lock(home: Path) -> Iterator[None]:
-    """Wait until no other command starts or stops the daemon, and keep others waiting."""
+    """Take turns with other commands that start or stop the daemon."""
     make_private(home)
     file = platform.open_file(home / _LOCK_NAME, os.O_RDWR | os.O_CREAT)
     try:

@@ -30,7 +30,7 @@ def menu_entry(program: Path, home: Path) -> str:
 
 
 def desktop_entry(program: Path, home: Path, *words: str) -> str:
-    """Return an entry that runs a command; desktops ignore it once `program` is gone."""
+    """Return an entry that runs a command; it is ignored once `program` is gone."""
     return _ENTRY.format(
         command=exec_line(str(program), "--home", str(home), *words),
         program=str(program).replace("\\", "\\\\"),

@@ -8,6 +8,7 @@ import { addressTo } from "../shell/route.ts";
 import { stopsSync } from "../shell/sync_status.ts";
 import { words } from "../spaces/texts.ts";
 import { sentencesOf } from "../texts/messages.ts";
+import { Remedies } from "./remedies.tsx";
 
 const SECTIONS: Partial<Record<AttentionDocument["kind"], Section>> = {
   notes_folder: "folders",
@@ -51,7 +52,8 @@ function Line({ entry }: { entry: AttentionDocument }) {
           <a href={(isHere ? "" : pageOf(space)) + addressTo("settings", section)}>
             {words.attention.open}
           </a>
-        )}
+        )}{" "}
+        <Remedies entry={entry} />
       </span>
     </p>
   );

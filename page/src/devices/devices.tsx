@@ -49,8 +49,8 @@ export function Devices(_: ScreenProps) {
         ))}
         {spaceId === null && (
           <Invitation
-            joining={isEmpty || isRemoved ? status.value.device.name : null}
-            isAgain={isRemoved}
+            joining={status.value.device.name}
+            isAgain={isRemoved || !isEmpty}
             onJoined={refreshAll}
           />
         )}

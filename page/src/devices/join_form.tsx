@@ -1,4 +1,4 @@
-// Lets this device join the devices of the person, if it is empty or was removed.
+// Lets this device join the devices of the person, for the first time or again.
 
 import { useState } from "preact/hooks";
 import { Problem, ask } from "../api/client.ts";
@@ -12,7 +12,7 @@ const AGAIN_MS = 300;
 interface JoinFormProps {
   /** What this device is called until now. */
   name: string;
-  /** Whether it was removed, and keeps what it holds. */
+  /** Whether it keeps what it holds. */
   isAgain: boolean;
   onJoined: () => void;
   onClose: () => void;

@@ -2,6 +2,7 @@
 
 import { useContext, useState } from "preact/hooks";
 import { ask, type Problem } from "../api/client.ts";
+import { StartAtLogin } from "../settings/start_at_login.tsx";
 import { Button, Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
@@ -10,6 +11,7 @@ import { laterTexts } from "../texts/texts.ts";
 import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
 import { setup } from "./setup.ts";
+import { Unlock } from "./unlock.tsx";
 
 const FORMS = { device: WithDevice, backup: WithBackup, words: WithWords };
 const { ways } = laterTexts().firstRun;
@@ -17,6 +19,10 @@ const { ways } = laterTexts().firstRun;
 export function FirstRun() {
   const [form, setForm] = useState<keyof typeof FORMS | null>(null);
   const wishes = useState<DeviceContent>({});
+  const [beganLocked] = useState(setup.value?.state === "locked");
+  if (beganLocked || setup.value?.state === "locked") {
+    return <Unlock />;
+  }
   const Form = form && FORMS[form];
   return (
     <main class="first-run">
@@ -60,6 +66,7 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
               {ways.words}
             </Button>
           </p>
+          <StartAtLogin hasPassphrase={Boolean(wishes.passphrase)} />
           <Wishes />
         </>
       ) : (

@@ -9,6 +9,7 @@ const ALL = [
   "backup",
   "import",
   "appearance",
+  "general",
   "advanced",
 ] as const;
 export type Section = (typeof ALL)[number];

@@ -1,11 +1,12 @@
 // The one screen of all settings.
 
 import type { ComponentType } from "preact";
+import { ask } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Devices } from "../devices/devices.tsx";
 import { Folders } from "../devices/folders.tsx";
-import { Part } from "../devices/parts.tsx";
+import { AddField, Part } from "../devices/parts.tsx";
 import { Programs } from "../devices/programs.tsx";
 import { Relays } from "../devices/relays.tsx";
 import { isRelay } from "../devices/standing.ts";
@@ -17,6 +18,7 @@ import { Import } from "../notes/import.tsx";
 import { FolderOffers } from "../notes/offers.tsx";
 import { Places } from "../notes/places.tsx";
 import type { ScreenProps } from "../screens.ts";
+import { tell } from "../shell/notice.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
@@ -25,6 +27,7 @@ import { canEdit } from "../spaces/current.ts";
 import { Spaces } from "../spaces/spaces.tsx";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { Appearance } from "./appearance.tsx";
+import { General } from "./general.tsx";
 import { type Section, sections } from "./sections.ts";
 
 const words = laterTexts().settings;
@@ -36,6 +39,7 @@ const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   backup: BackupSettings,
   import: ImportSettings,
   appearance: Appearance,
+  general: General,
   advanced: Advanced,
 };
 
@@ -113,7 +117,21 @@ function Advanced() {
     <>
       <Relays relays={relays} onChange={refresh} />
       <Folders folders={status.value.folders} onChange={refresh} />
+      <DeviceAddress />
       <Programs />
     </>
+  );
+}
+
+function DeviceAddress() {
+  const { title, about, action, done } = words.address;
+  const add = async (address: string) => {
+    await ask("POST /v1/peers", { body: { address } });
+    tell(done);
+  };
+  return (
+    <Part title={title} about={about}>
+      <AddField name={title} like="192.168.1.7:7374" action={action} onAdd={add} />
+    </Part>
   );
 }

@@ -109,7 +109,7 @@ interface CrossingProps {
   onChange: (withEmbedded: boolean) => void;
 }
 
-function Crossing({ plan, withEmbedded, onChange }: CrossingProps) {
+export function Crossing({ plan, withEmbedded, onChange }: CrossingProps) {
   if (plan.value === null) {
     return <ErrorLine problem={plan.problem} onRetry={plan.refresh} />;
   }

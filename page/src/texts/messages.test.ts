@@ -54,7 +54,7 @@ test("a command keeps the shared space that the daemon has named in it", () => {
   const fix = text.replace("fractality", "fractality --space abc");
   assert.equal(
     messageOf({ fix, messages: { fix: { code: "any", values: {}, text } } }, "fix"),
-    fix,
+    `${fix} Without a terminal: Settings → Devices.`,
   );
 });
 
@@ -64,4 +64,11 @@ test("advice to add a relay names the app's form, not the command", () => {
     messageOf({ fix, messages: { fix: { code: "any", values: {}, text: fix } } }, "fix"),
     "Add a relay on both: Settings → Advanced → Relays.",
   );
+});
+
+test("a command gets a place in the app only if the app does the same there", () => {
+  const daily = "For daily ones: fractality backup --schedule FOLDER";
+  assert.equal(problemText({ detail: daily }), `${daily}. Without a terminal: Settings → Backup.`);
+  const sharing = "Use 'fractality folder add FOLDER --share-existing'.";
+  assert.equal(problemText({ detail: sharing }), sharing);
 });

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { CodedMessage } from "../api/schema.ts";
+import { placesOf } from "./places.ts";
 import { language } from "./tables.ts";
 import { texts } from "./texts.ts";
 import { type MessageTable, translate } from "./translate.ts";
@@ -71,7 +72,14 @@ function translated(message: CodedMessage | undefined, english: string): string 
     return english;
   }
   const text = withSpaceOf(english, translate(message, table.value, texts.language));
-  return text.replace(ADD_RELAY, () => texts.sidebar.relayPlace);
+  return withPlaces(text.replace(ADD_RELAY, () => texts.sidebar.relayPlace));
+}
+
+/** Adds where the app does the same as the commands in a text. */
+function withPlaces(text: string): string {
+  const places = placesOf(text).map((each) => texts.common.places[each]);
+  const end = /[.?!]$/.test(text) ? "" : ".";
+  return places.length === 0 ? text : `${text}${end} ${texts.common.inApp} ${places.join("; ")}.`;
 }
 
 /** Names a shared space in the commands of a translation in which the daemon has named it. */

@@ -25,6 +25,8 @@ elif verb == "print-disabled":
     print('"local.fractality" =>', "disabled" if disabled.exists() else "enabled")
 elif verb == "enable":
     disabled.unlink(missing_ok=True)
+elif verb == "disable":
+    disabled.touch()
 elif verb == "bootout":
     leaving.touch() if loaded.exists() else sys.exit("Boot-out failed: 3")
 elif verb == "bootstrap":

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from daemon.client import DaemonAbsentError, connect
-from daemon.system.system_service import service
+from daemon.system.system_service import launching, service, takeover
 from daemon.system.system_service.launchd import Launchd
 from daemon.system.system_service.login_start import LoginStart
 from daemon.system.system_service.manager import ServiceError
@@ -205,3 +205,57 @@ def test_each_system_has_its_manager(name, kind, tmp_path: Path, monkeypatch) ->
     assert isinstance(service.this_manager("user", tmp_path), kind)
     with pytest.raises(InvalidError, match="/var/lib" if kind is Systemd else "Linux"):
         service.this_manager("system", tmp_path)
+
+
+@WITH_SUPERVISOR
+def test_the_start_at_login_is_independent_of_the_daemon(manager, monkeypatch) -> None:
+    """Turning it on starts nothing, and turning it off stops nothing."""
+    monkeypatch.setattr(service, "this_manager", lambda *_: manager)
+    service.set_start_at_login(manager, is_on=True)
+    assert service.starts_at_login(manager.home)
+    assert not launching.is_serving(manager.home)
+
+    launching.start_daemon(manager.home)
+    service.set_start_at_login(manager, is_on=False)
+
+    assert not service.starts_at_login(manager.home)
+    assert launching.is_serving(manager.home)
+
+
+@pytest.mark.parametrize("system", ["linux"])
+def test_a_unit_is_started_and_quit_through_systemd(manager, monkeypatch, tmp_path):
+    """It stays enabled, and its last words explain a failure."""
+    monkeypatch.setattr(service, "this_manager", lambda *_: manager)
+    systemctl = RecordedSystemctl(tmp_path)
+    service.set_start_at_login(manager, is_on=True)
+    assert launching.stop_daemon(manager.home)
+    systemctl.refuse("start", "Job failed.")
+    systemctl.show("StatusText=No room.")
+
+    with pytest.raises(ServiceError, match=r"No room\. Log: journalctl"):
+        launching.start_daemon(manager.home)
+
+    verbs = [each.split()[2] for each in systemctl.asked if "reset" not in each]
+    assert verbs == ["daemon-reload", "enable", "stop", "start"]
+
+
+@pytest.mark.parametrize("system", ["linux", "windows"])
+@pytest.mark.parametrize(("version", "is_taken"), [("0.7.0", True), ("10.0.0", False)])
+def test_only_an_older_service_is_taken_over(manager, monkeypatch, version, is_taken):
+    """The service of a newer installation is left as it is."""
+    monkeypatch.setattr(service, "this_manager", lambda *_: manager)
+    other = manager.home.with_name("uv tools")
+    (other / f"lib/python3/site-packages/fractality-{version}.dist-info").mkdir(
+        parents=True
+    )
+    (other / "bin").mkdir()
+    (other / "bin/program").touch()
+    field = "program" if isinstance(manager, Systemd) else "python"
+    former = replace(manager, **{field: other / "bin/program"})
+    service.set_start_at_login(former, is_on=True)
+
+    takeover.take_over(manager.home)
+
+    assert manager.read() == (manager if is_taken else former).define(())
+    if isinstance(manager, Systemd):
+        assert ("uv tools" in menu(manager)[0].read_text()) is not is_taken
