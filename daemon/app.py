@@ -43,6 +43,7 @@ from daemon.core.version import VERSION
 from daemon.embeddings.model_offer import offer_model
 from daemon.system.browser import show_failure
 from daemon.system.system_service.desktop_notice import announce_questions
+from daemon.system.system_service.heartbeat import keep_watchdog
 from daemon.system.system_service.keyring_wait import wait_for_key
 from daemon.system.system_service.notify import (
     STOPPING,
@@ -52,7 +53,7 @@ from daemon.system.system_service.notify import (
     ready,
     status,
 )
-from daemon.system.watchdog import keep_watchdog, loop_watched
+from daemon.system.watchdog import loop_watched
 from daemon.wiring.service import open_daemon
 from daemon.wiring.setup_server import FirstRunEnd, make_device, unlock_in_browser
 from daemon.wiring.store import DaemonStart

@@ -33,10 +33,15 @@ _FAILURE: Final = """\
 <meta name="color-scheme" content="light dark">
 <title>Fractality</title>
 <main style="font: 1.1rem/1.5 system-ui;
-  max-width: 36em; margin: 15vh auto; padding: 1em">
+  max-width: 36em; margin: 15vh auto; padding: 1em; overflow-wrap: anywhere">
 <h1>Fractality could not start</h1>
-<p style="overflow-wrap: anywhere">{cause}</p>
+<p>{cause}</p>
 <p>Once that is resolved, open Fractality again.</p>
+<details>
+<summary>Restore a backup instead</summary>
+<p>If your data is damaged, rename the folder <code>{home}</code> in your file manager,
+and keep it. Then open Fractality, and choose <i>Restore a backup</i>.</p>
+</details>
 </main>
 """
 _CODE_SECONDS: Final = 60
@@ -69,7 +74,8 @@ def show_failure(cause: str, home: Path) -> None:
     """Show in the browser why the daemon did not start, if there is a desktop."""
     import tempfile
 
-    page, name = _FAILURE.format(cause=html.escape(cause)), "failure.html"
+    page = _FAILURE.format(cause=html.escape(cause), home=html.escape(str(home)))
+    name = "failure.html"
     try:
         _show(page, _readable_place(home / name, os.environ), os.environ)
     except StoreError:  # the home is full or not writable

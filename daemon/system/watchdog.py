@@ -15,13 +15,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Final
 
-from daemon.system.system_service.notify import (
-    ALIVE,
-    has_supervisor,
-    notify,
-    watchdog_interval,
-)
-
 logger = logging.getLogger(__name__)
 
 STUCK: Final = 1
@@ -62,15 +55,6 @@ def loop_watched(
     finally:
         is_over.set()
         watcher.join()
-
-
-async def keep_watchdog(stop: asyncio.Event) -> None:
-    """Say regularly that the event loop works; stop if the supervisor was killed."""
-    interval = watchdog_interval(os.environ, os.getpid())
-    while interval is not None:
-        if not notify(os.environ, ALIVE) and has_supervisor(os.environ):
-            stop.set()
-        await asyncio.sleep(interval)
 
 
 def _end(thread: int) -> None:

@@ -45,6 +45,7 @@ from daemon.sync.pairing.nearby import nearby_deps
 from daemon.system.browser import open_address
 from daemon.system.first_run.first_run import FirstRun, SetupState
 from daemon.system.first_run.unlocking import LOCKED, Unlocking
+from daemon.system.system_service.heartbeat import keep_watchdog
 from daemon.system.system_service.notify import (
     has_supervisor,
     is_service,
@@ -53,7 +54,6 @@ from daemon.system.system_service.notify import (
     ready,
     status,
 )
-from daemon.system.watchdog import keep_watchdog
 from fractality_client import platform
 from transport.lifetime import run_with
 

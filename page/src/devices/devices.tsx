@@ -49,7 +49,7 @@ export function Devices(_: ScreenProps) {
         ))}
         {spaceId === null && (
           <Invitation
-            joining={status.value.device.name}
+            joining={isEmpty || isRemoved || value.items.length > 1 ? status.value.device.name : null}
             isAgain={isRemoved || !isEmpty}
             onJoined={refreshAll}
           />

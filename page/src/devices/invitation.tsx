@@ -17,9 +17,9 @@ const TICK_MS = 5000;
 const opened = signal<Opened | null>(null);
 
 interface InvitationProps {
-  /** The name of this device. */
-  joining: string;
-  /** Whether it has notes to keep if it joins. */
+  /** The name of this device if it can join another one: it is empty, or was removed. */
+  joining: string | null;
+  /** Whether it was removed, and keeps what it holds. */
   isAgain: boolean;
   onJoined: () => void;
 }
@@ -54,12 +54,14 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
           <Button kind="main" onClick={open}>
             {isOver ? texts.devices.add.showNew : texts.devices.add.show}
           </Button>
-          <Button kind="text" onClick={() => setJoining(true)}>
-            {texts.devices.add.join}
-          </Button>
+          {joining !== null && (
+            <Button kind="text" onClick={() => setJoining(true)}>
+              {texts.devices.add.join}
+            </Button>
+          )}
         </p>
       </div>
-      {isJoining && (
+      {isJoining && joining !== null && (
         <JoinForm name={joining} isAgain={isAgain} onJoined={onJoined} onClose={() => setJoining(false)} />
       )}
     </li>

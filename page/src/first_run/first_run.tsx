@@ -66,8 +66,8 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
               {ways.words}
             </Button>
           </p>
-          <StartAtLogin hasPassphrase={Boolean(wishes.passphrase)} />
           <Wishes />
+          <StartAtLogin hasPassphrase={Boolean(wishes.passphrase)} />
         </>
       ) : (
         <p role="status">{setup.value && messageOf(setup.value, "detail")}</p>
