@@ -113,6 +113,18 @@ def test_dropped_files_are_told_apart(
         expect(report(page, "letter.docx")).to_contain_text("cannot be imported")
 
 
+def enter_path(page, path):
+    """Confirm the open dialog that chooses a folder with a typed path."""
+    page.get_by_role("dialog").get_by_role("textbox").fill(str(path))
+    page.locator(".dialog-ways > button").last.click()
+
+
+def add_notes_folder(page, path):
+    page.get_by_role("button", name="Choose a notes folder").click()
+    page.get_by_role("checkbox", name="Save new notes").uncheck()
+    enter_path(page, path)
+
+
 def test_a_notes_folder_asks_on_the_page(
     browser: Browser, api: Api, tmp_path: Path
 ) -> None:
@@ -121,9 +133,7 @@ def test_a_notes_folder_asks_on_the_page(
     with signed_in(browser, api) as page:
         open_settings(page, "Folders")
         part = page.get_by_role("region", name="Notes folders")
-        part.get_by_role("checkbox", name="Save new notes").uncheck()
-        part.get_by_role("textbox").fill(f'"{folder}"')
-        page.keyboard.press("Enter")
+        add_notes_folder(page, f'"{folder}"')
         expect(part).to_contain_text("Up to date: 2 notes.")
         part.get_by_role("button", name="Pause").click()
         expect(part).to_contain_text("Paused on this device.")
@@ -161,9 +171,7 @@ def test_the_page_asks_where_notes_belong(
         report(page, "honey").get_by_role("button", name="Keep separate").click()
         expect(report(page, "honey")).to_contain_text("2 new.")
         open_settings(page, "Folders")
-        part.get_by_role("checkbox", name="Save new notes").uncheck()
-        part.get_by_role("textbox").fill(str(folders[2]))
-        page.keyboard.press("Enter")
+        add_notes_folder(page, folders[2])
         expect(part).to_contain_text("Nothing has changed yet.")
         keep_picture(page, "which-source")
         assert barriers(page) == []
@@ -179,11 +187,10 @@ def test_backups_are_set_up(browser: Browser, api: Api, tmp_path: Path) -> None:
     with signed_in(browser, api) as page:
         open_settings(page, "Backup")
         part = page.get_by_role("region", name="Backup")
-        part.get_by_role("textbox").fill(str(tmp_path / "unplugged"))
-        page.keyboard.press("Enter")
-        expect(page.get_by_role("status")).to_contain_text("a folder that exists")
-        part.get_by_role("textbox").fill(str(tmp_path))
-        page.keyboard.press("Enter")
+        part.get_by_role("button", name="Choose a backup folder").click()
+        enter_path(page, tmp_path / "unplugged")
+        expect(page.get_by_role("dialog")).to_contain_text("a folder that exists")
+        enter_path(page, tmp_path)
 
         expect(part).to_contain_text("Last backup:")
         assert len([*tmp_path.glob("*.backup")]) == 1
