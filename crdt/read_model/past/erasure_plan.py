@@ -10,7 +10,7 @@ import msgspec
 
 from crdt.errors import NotFoundError
 from crdt.graph.conflict_copies import MAY_CONFLICT, is_conflict_copy, original_name
-from crdt.graph.origin import NOT_ERASED, became
+from crdt.graph.origin import NOT_ERASED, became, item_in
 from crdt.graph.records import UNLISTED, Node
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
@@ -39,6 +39,8 @@ class ErasedNode(msgspec.Struct, frozen=True):
     key: str
     label: str
     reason: ErasureReason
+    path: str | None = None
+    """The path of its file in its source. None for the reason `trash`."""
 
 
 def plan_erasure(
@@ -46,11 +48,14 @@ def plan_erasure(
 ) -> list[ErasedNode]:
     """Return the nodes that a request concerns, or raise `NotFoundError`."""
     named = [_known(connection, index, key) for key in request.keys]
-    found = {each.key: ErasedNode(each.key, each.label, "named") for each in named}
+    found: dict[str, ErasedNode] = {}
 
     def add(node: Node, reason: ErasureReason) -> None:
-        found.setdefault(node.key, ErasedNode(node.key, node.label, reason))
+        path = item_in(node.metadata)
+        found.setdefault(node.key, ErasedNode(node.key, node.label, reason, path))
 
+    for node in named:
+        add(node, "named")
     if request.has_related and not request.only_versions:
         for other in [each for node in named for each in _versions(connection, node)]:
             add(other, "other version")

@@ -52,9 +52,10 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
           <p class="soft">{what === "versions" ? words.countVersions : words.count(value.count)}</p>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
           <ul class="erasing-list" tabIndex={0}>
-            {value.items.map(({ key, label, reason }) => (
+            {value.items.map(({ key, label, path, reason }) => (
               <li key={key} dir="auto">
-                {label || key} <span class="faint">{words.reasons[reason]}</span>
+                {path?.replace(/\.md$/i, "") ?? (label || key)}{" "}
+                <span class="faint">{words.reasons[reason]}</span>
               </li>
             ))}
             {value.count > value.items.length && (
