@@ -17,9 +17,9 @@ const TICK_MS = 5000;
 const opened = signal<Opened | null>(null);
 
 interface InvitationProps {
-  /** The name of this device if it can join another one: it is empty, or was removed. */
+  /** The name of this device if it can join another one: it is empty, or was paired before. */
   joining: string | null;
-  /** Whether it was removed, and keeps what it holds. */
+  /** Whether it keeps what it holds. */
   isAgain: boolean;
   onJoined: () => void;
 }
