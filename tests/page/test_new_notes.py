@@ -213,8 +213,7 @@ def test_a_reader_of_a_shared_folder_makes_own_notes(browser, house, ada, space)
     """The role in the space does not limit the vault."""
     bob = house.first("bob")
     house.keep_vaults(bob)
-    join_with_folder(ada, space, bob, "Home")
-    run(ada, "space", "role", space, "Bob", "reader")
+    join_with_folder(ada, space, bob, "Home", "reader")
     wait_role(bob, space, "reader")
     with signed_in(browser, bob.api) as page:
         visit(page, bob, space, "home")

@@ -122,9 +122,9 @@ def share(owner, folder="family", *flags):
     return CommandLine(owner.home).json(*words, *flags)["space"]
 
 
-def join_with_folder(inviter, space, joiner, folder="family"):
+def join_with_folder(inviter, space, joiner, folder="family", role=None):
     """Let Bob join, with a folder in his vault."""
-    code = invite(inviter, space, "Bob")
+    code = invite(inviter, space, "Bob", role)
     place = "--at", code["endpoint"], "--folder", vault(joiner) / folder
     run(joiner, "space", "join", code["code"], *place, "--yes")
 
