@@ -594,7 +594,9 @@ EXAMPLES: Final = {
     "POST /v1/setup/start": Example(document={}, refusal=409),
     "POST /v1/setup/unlock": Example(document={"passphrase": "a b c"}, refusal=403),
     "GET /v1/autostart": Example(),
-    "PUT /v1/autostart": Example(document={"enabled": False}, refusal=403),
+    "PUT /v1/autostart": Example(
+        document={"enabled": False}, refusal=403, broken={"enabled": (1, "yes", None)}
+    ),
     "POST /v1/quit": Example(refusal=403),
     "GET /v1/recovery-phrase": Example(),
     "POST /v1/recovery-phrase/show": Example(refusal=409),
