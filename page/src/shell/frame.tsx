@@ -32,6 +32,7 @@ import { Button, ErrorLine } from "./pieces.tsx";
 import { behind, goBack, place } from "./route.ts";
 import { Sidebar, Tabs } from "./sidebar.tsx";
 import { SignIn } from "./sign_in.tsx";
+import { focusedBeforeQuery } from "./written_ahead.ts";
 
 const FIRST_RUN: Screen = {
   where: "whole",
@@ -141,7 +142,7 @@ function SignedIn() {
 
 /** Stands over the screen, and gives the focus back to it. */
 function Search() {
-  const [opener] = useState(focused);
+  const [opener] = useState(() => focusedBeforeQuery() ?? focused());
   useEffect(
     () => () => {
       requestAnimationFrame(() => {

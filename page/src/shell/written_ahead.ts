@@ -58,6 +58,11 @@ export function beginQueryAhead(): void {
   focusQuery();
 }
 
+/** Returns the element from which the query's hidden field has taken the focus. */
+export function focusedBeforeQuery(): Element | null {
+  return query?.focused ?? null;
+}
+
 function focusQuery(): void {
   const active = document.activeElement;
   if (query !== null && active !== query.field) {
