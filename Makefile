@@ -33,7 +33,7 @@ export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
 
 .PHONY: help
 help: ## List the targets.
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/\1\t\2/p' $(MAKEFILE_LIST) | expand -t 12
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/\1\t\2/p' $(MAKEFILE_LIST) | expand -t 15
 
 .PHONY: run
 run: install ## Start the daemon; pass options as ARGS="--port 0".
@@ -85,8 +85,19 @@ test-slow: .test-setup ## Run what `make test` leaves out: tests/slow.txt, mypy 
 	$(RUN_TESTS) --suite slow $(PYTEST)
 
 .PHONY: test-all
-test-all: ## Run both of these with the variants of each test; a release must pass it.
-	@$(MAKE) --no-print-directory --jobs 1 test test-slow PYTEST="--variants $(PYTEST)"
+test-all: ## Run both of these with the variants of each test, and test-packages; a release must pass it.
+	@$(MAKE) --no-print-directory --jobs 1 test test-slow test-packages PYTEST="--variants $(PYTEST)"
+
+.PHONY: packages
+packages: $(DEVELOPING) $(SITE) ## Build the .deb, the archive and the Windows installer in dist/; needs micromamba.
+	@CI=true scripts/system-packages packages
+	$(PYTHON_HERE) -m installers $(ARGS)
+
+.PHONY: test-packages
+test-packages: packages $(ENGLISH) releases ## Install, upgrade and remove them in a bare Debian and under Wine; needs root.
+	@CI=true scripts/system-packages test installing
+	@dpkg --status $(FOR_SYSTEMD) xdg-utils > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD) xdg-utils
+	scripts/test-packages $(PYTHON_HERE) $(PYTEST)
 
 .PHONY: unit
 unit: .test-setup ## Run tests of any suite, without other checks; PYTEST="-k name" selects them.
@@ -246,7 +257,7 @@ lock: ## Update constraints.txt to the newest compatible versions.
 .PHONY: clean
 clean: ## Remove everything that was installed, built or cached.
 	rm -rf $$(readlink $(VENV)/postgresql) $(VENV) tests/interop/node_modules page/node_modules \
-		bench/compare/node_modules daemon/page .*_cache .hypothesis
+		bench/compare/node_modules daemon/page build dist .*_cache .hypothesis
 
 $(PYTHON_HERE):
 	scripts/venv $(VENV)

@@ -28,7 +28,7 @@ def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
     folders = {each.relative_to(tests).parts[0] for each in tests.rglob("test_*.py")}
     run = {Path(each).name for each in pytestconfig.getini("testpaths")}
 
-    assert folders - run == {"reference", "systemd", "windows"}
+    assert folders - run == {"packages", "reference", "systemd", "windows"}
 
 
 def test_listed_tests_exist() -> None:

@@ -1,0 +1,49 @@
+"""Build the .deb, the archive and the Windows installer, with checksums, in dist/."""
+
+import argparse
+import hashlib
+import os
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from installers import formats, staging
+from installers.project import BUILD, DIST, BuildError
+
+
+def build(options: formats.PackOptions) -> list[Path]:
+    """Build the three packages, and return their paths."""
+    BUILD.mkdir(exist_ok=True)
+    options.output.mkdir(exist_ok=True)
+    with TemporaryDirectory(dir=BUILD) as work, ThreadPoolExecutor() as pool:
+        linux, windows = staging.stage(Path(work))
+        jobs = [
+            pool.submit(formats.deb, linux, options),
+            pool.submit(formats.archive, linux, options),
+            pool.submit(formats.windows_installer, windows, options),
+        ]
+        return [job.result() for job in jobs]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="python -m installers", description=__doc__)
+    parser.add_argument("--fast", action="store_true", help="do not compress")
+    parser.add_argument(
+        "--revision", type=int, default=1, help="number of the build of this version"
+    )
+    arguments = parser.parse_args()
+    os.umask(0o022)
+    try:
+        files = build(formats.PackOptions(DIST, arguments.revision, arguments.fast))
+    except BuildError as error:
+        sys.exit(f"Error: {error}")
+    with (DIST / "SHA256SUMS").open("w", encoding="utf-8") as checksums:
+        for file in files:
+            digest = hashlib.sha256(file.read_bytes()).hexdigest()
+            checksums.write(f"{digest}  {file.name}\n")
+            print(f"{file.stat().st_size / 1e6:6.1f} MB  {file}")
+
+
+if __name__ == "__main__":
+    main()
