@@ -24,6 +24,7 @@ WOOD = f"""Wood
 | **elm** | [[Saw\\|the saw]] |      |
 
 End"""
+PARSER_OUT_OF_TIME = "() => { let now = Date.now(); Date.now = () => (now += 25); }"
 
 
 def test_cells_keep_their_places_and_one_row_changes(browser, api):
@@ -125,6 +126,7 @@ def test_an_input_method_writes_in_every_empty_cell(browser, api):
     with signed_in(browser, api) as page:
         open_note(page, api, "composed").get_by_role("cell").first.click()
         session = page.context.new_cdp_session(page)
+        page.evaluate(PARSER_OUT_OF_TIME)
         for _ in range(6):
             for text in ("k", "き"):
                 composition = {"text": text, "selectionStart": 1, "selectionEnd": 1}

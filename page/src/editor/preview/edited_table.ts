@@ -6,6 +6,7 @@ import { syntaxTree } from "@codemirror/language";
 import { type EditorState, type Line, type Range, StateField } from "@codemirror/state";
 import { BlockWrapper, Decoration, EditorView, ViewPlugin } from "@codemirror/view";
 import { DIRECTION_REACH, directionOf } from "../direction.ts";
+import { treeAtSelection } from "../parsed.ts";
 import type { Span } from "../places.ts";
 import { cellSpan, parseRow, type Row, shownSpan } from "../writing/table_rows.ts";
 import { isActive } from "./state.ts";
@@ -37,7 +38,9 @@ function findTables(state: EditorState): EditedTable[] {
   const lines = editedPositions(state).map((at) => doc.lineAt(at));
   const tables: EditedTable[] = [];
   for (const line of lines) {
-    const node = tableNodeAt(syntaxTree(state), line);
+    // On a busy machine the parser falls behind, and the table would turn into source between two keys.
+    const tree = line.text.includes("|") ? treeAtSelection(state) : syntaxTree(state);
+    const node = tableNodeAt(tree, line);
     if (node === null || tables.some(({ to }) => line.to <= to)) {
       continue;
     }
