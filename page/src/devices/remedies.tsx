@@ -2,9 +2,10 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { AttentionDocument } from "../api/schema.ts";
+import type { AttentionDocument, FollowContent } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Form, Question } from "../shell/dialogs.tsx";
+import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Crossing } from "../spaces/share.tsx";
 import { laterTexts, texts } from "../texts/texts.ts";
@@ -17,18 +18,23 @@ const BY_CODE: Partial<Record<string, readonly Remedy[]>> = {
   "attention.expelled.fix": ["readmit"],
   "attention.marker_foreign.fix": ["unshare"],
   "attention.marker_stray.fix": ["unshare", "share"],
+  "attention.no_device_left.fix": ["recover"],
   "attention.shared_missing.fix": ["unshare", "share"],
   "notes_folder.was_ignored.fix": ["syncIgnored"],
+  "space.reader_unsent": ["discard"],
 };
 
 export function Remedies({ entry }: { entry: AttentionDocument }) {
   const [asked, setAsked] = useState<Remedy | null>(null);
-  const { space, subject: path, messages: { fix } = {} } = entry;
+  const { space, subject: path, messages: { cause, fix } = {} } = entry;
   const { id: named } = fix?.values ?? {};
   const id = String(named ?? space);
   const close = () => setAsked(null);
+  const follow = (body: FollowContent) =>
+    ask("POST /v1/spaces/{id}/follow", { path: { id }, body, space: null });
   const requests = {
-    readmit: () => ask("POST /v1/spaces/{id}/follow", { path: { id }, body: {}, space: null }),
+    readmit: () => follow({}),
+    discard: () => follow({ force: true }),
     unshare: () => ask("POST /v1/spaces/unshare", { body: { path }, space: null }),
     syncIgnored: () =>
       ask("POST /v1/notes-folders/resume", { body: { path, sync_ignored: true }, space }),
@@ -39,13 +45,14 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
   }
   return (
     <>
-      {BY_CODE[fix?.code ?? ""]?.map((each) => (
+      {BY_CODE[(fix ?? cause)?.code ?? ""]?.map((each) => (
         <Button key={each} onClick={() => setAsked(each)}>
           {words[each].action}
         </Button>
       ))}
       {asked === "share" && <ShareAgain path={path} to={id} onClose={close} />}
-      {asked !== null && asked !== "share" && (
+      {asked === "recover" && <Recover onSend={follow} onClose={close} />}
+      {asked !== null && asked !== "share" && asked !== "recover" && (
         <Question
           title={`${words[asked].action}?`}
           means={[path, words[asked].means]}
@@ -55,6 +62,34 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
         />
       )}
     </>
+  );
+}
+
+interface RecoverProps {
+  onSend: (body: FollowContent) => Promise<unknown>;
+  onClose: () => void;
+}
+
+function Recover({ onSend, onClose }: RecoverProps) {
+  const [phrase, setPhrase] = useState("");
+  const { action, means } = words.recover;
+  return (
+    <Form
+      title={action}
+      action={action}
+      canSend={phrase.trim() !== ""}
+      onSend={() => onSend({ words: phrase })}
+      onClose={onClose}
+    >
+      <label class="small-field">
+        {means}
+        <input
+          {...PRIVATE}
+          value={phrase}
+          onInput={({ currentTarget }) => setPhrase(currentTarget.value)}
+        />
+      </label>
+    </Form>
   );
 }
 

@@ -112,6 +112,8 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
     </label>
   );
   const [leftOut, remarks] = [lines("left_out"), lines("remarks")];
+  const missingDisks = Object.keys(folder.left_out).filter((name) => folder.messages?.[`left_out/${name}`]?.code === "notes_folder.missing_disk");
+  const forgetDisk = (name: string) => ask("POST /v1/notes-folders/forget-disk", { body: { path: `${path}/${name}`, deleted: false } }).then(onChange);
   return (
     <Entry name={path} ways={ways}>
       {cause === null && <p>{folder.in_step ? words.folders.inStep(notes) : words.folders.busy}</p>}
@@ -138,6 +140,11 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
       )}
       <Reasons title={words.folders.gone(gone)} lines={[...(folder.gone_files ?? [])]} />
       <Reasons title={words.folders.leftOut(leftOut.length)} lines={leftOut} />
+      {missingDisks.map((name) => (
+        <div key={name} class="notes-ways">
+          <Button onClick={() => forgetDisk(name)}>{words.folders.forgetDisk(name)}</Button>
+        </div>
+      ))}
       <Reasons title={words.folders.remarks(remarks.length)} lines={remarks} />
       {spaceId === null && choice("settings")}
       {spaceId === null && choice("plugins")}

@@ -1120,6 +1120,8 @@ export const later: LaterTexts = {
     share: { action: "Dateien teilen", means: "Alle Mitglieder des Bereichs können sie dann lesen." },
     unshare: { action: "Persönlich machen", means: "Die Dateien bleiben hier, als persönliche Notizen. Mitglieder behalten ihre Kopien." },
     readmit: { action: "Wieder aufnehmen", means: "Tu das nur, wenn du das Gerät noch hast. Es kann den Bereich dann wieder lesen." },
+    discard: { action: "Ungesendete Änderungen verwerfen", means: "Dieses Gerät erhält eine neue Kopie des Bereichs. Exportiere zuerst, was du brauchst: Das lässt sich nicht rückgängig machen." },
+    recover: { action: "Bereich zurückholen", means: "Deine Wiederherstellungsphrase" },
     syncIgnored: { action: "Ignorierte Dateien teilen", means: "Alle Mitglieder können sie dann lesen. Einstellungen → Ordner nennt sie." },
   },
   settings: {
@@ -1337,6 +1339,7 @@ export const later: LaterTexts = {
       restore: "Wiederherstellen",
       deleted: "Ich habe sie gelöscht",
       gone: (count) => `${figure(count)} Dateien sind betroffen`,
+      forgetDisk: (folder: string) => `Dateien von „${folder}“ ohne den Datenträger schreiben`,
       syncErased: "Wieder synchronisieren",
       deleteErased: "Endgültig löschen",
       settings: "Einstellungen, Themes und CSS-Bausteine von Obsidian synchronisieren",

@@ -1108,6 +1108,8 @@ export const later = {
     share: { action: "Share files", means: "All members of the space can then read them." },
     unshare: { action: "Make personal", means: "The files stay here, as personal notes. Members keep their copies." },
     readmit: { action: "Let it back in", means: "Do this only if you still have the device. It can then read the space again." },
+    discard: { action: "Discard unsent changes", means: "This device gets a new copy of the space. Export what you need first: this cannot be undone." },
+    recover: { action: "Recover the space", means: "Your recovery phrase" },
     syncIgnored: { action: "Share ignored files", means: "All members can then read them. Settings → Folders lists them." },
   },
   settings: {
@@ -1319,6 +1321,7 @@ export const later = {
       restore: "Restore them",
       deleted: "I deleted them",
       gone: (count: number) => `${figure(count)} files are affected`,
+      forgetDisk: (folder: string) => `Write the files of “${folder}” without its disk`,
       syncErased: "Sync them again",
       deleteErased: "Delete them permanently",
       settings: "Sync Obsidian's settings, themes and CSS snippets",
