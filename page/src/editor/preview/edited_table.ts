@@ -3,7 +3,13 @@
 // They stay lines of the editor, so typing, undo, suggestions and other people's carets work as in any text.
 
 import { syntaxTree } from "@codemirror/language";
-import { type EditorState, type Line, type Range, StateField } from "@codemirror/state";
+import {
+  type EditorState,
+  type Line,
+  type Range,
+  StateField,
+  type Transaction,
+} from "@codemirror/state";
 import { BlockWrapper, Decoration, EditorView, ViewPlugin } from "@codemirror/view";
 import { DIRECTION_REACH, directionOf } from "../direction.ts";
 import { treeAtSelection } from "../parsed.ts";
@@ -59,9 +65,29 @@ function findTables(state: EditorState): EditedTable[] {
   return tables;
 }
 
+/** Text beside an outer bar adds a cell or ends the table, but a new layout would interrupt the input method. */
+function composesAtRowEdge(transaction: Transaction): boolean {
+  const { startState, newDoc, changes } = transaction;
+  const line = startState.doc.lineAt(startState.selection.main.head);
+  return (
+    transaction.isUserEvent("input.type.compose") &&
+    newDoc.lines === startState.doc.lines &&
+    [line.from, line.to].some((at) => changes.touchesRange(at))
+  );
+}
+
 const editedTables = StateField.define<EditedTable[]>({
   create: findTables,
-  update(before, { state }) {
+  update(before, transaction) {
+    const { state, changes } = transaction;
+    if (composesAtRowEdge(transaction)) {
+      return before.map((table) => ({
+        ...table,
+        from: changes.mapPos(table.from),
+        to: changes.mapPos(table.to, 1),
+        rule: state.doc.line(table.rule.number),
+      }));
+    }
     const now = findTables(state);
     return now.length + before.length === 0 ? before : now;
   },
@@ -136,8 +162,10 @@ function decorateRows({ state, viewport }: EditorView) {
 
 const rows = ViewPlugin.define((view) => ({
   shown: decorateRows(view),
-  update({ state, startState, viewportChanged }) {
-    if (viewportChanged || state.field(editedTables) !== startState.field(editedTables)) {
+  update({ state, startState, viewportChanged, transactions, changes }) {
+    if (transactions.some(composesAtRowEdge)) {
+      this.shown = { cells: this.shown.cells.map(changes), bars: this.shown.bars.map(changes) };
+    } else if (viewportChanged || state.field(editedTables) !== startState.field(editedTables)) {
       this.shown = decorateRows(view);
     }
   },
