@@ -211,7 +211,7 @@ def test_she_shares_a_folder_and_founds_a_circle(page):
     open_view(page, "Circles")
     page.get_by_label("Circle name").fill("Study")
     page.get_by_role("button", name="Create").click()
-    expect(page.get_by_role("heading", name="Study")).to_be_visible()
+    expect(page.get_by_role("link", name="Study", exact=True)).to_be_visible()
 
 
 def test_a_backup_is_restored_in_another_account(debian, page, kept):

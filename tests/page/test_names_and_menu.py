@@ -144,9 +144,9 @@ def test_counts_and_filters_name_notes_and_files(browser, api):
 
 def test_members_do_not_learn_which_notes_one_reads(browser, api):
     """Reading a shared note sends no pulse."""
-    space = api.request("POST", "/v1/spaces", {"name": "Club", "member": "Ada"}).document[
-        "space"
-    ]
+    space = api.request(
+        "POST", "/v1/spaces", {"name": "Club", "member": "Ada"}
+    ).document["space"]
     api.request("PUT", f"/v1/nodes/rules?space={space['id']}", {"label": "Rules"})
     with signed_in(browser, api) as page:
         asked = []
