@@ -29,6 +29,7 @@ LATE: Final = 10**15
 SCOPE: Final = NodeScope(types=("task",), networks=("work",))
 NOT_SCOPED: Final = {
     "active_days",
+    "count_of_type",
     "edge_types",
     "energies_at",
     "missing_nodes",
