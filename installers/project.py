@@ -19,14 +19,16 @@ class BuildError(Exception):
     """The packages cannot be built; the message says why."""
 
 
-def run(*command: str | Path) -> None:
-    """Run a tool in the repository, or raise `BuildError`."""
+def run(*command: str | Path, captures: bool = False) -> bytes:
+    """Run a tool in the repository, and return captured output. Raises `BuildError`."""
+    output = subprocess.PIPE if captures else None
     try:
-        subprocess.run(command, cwd=REPOSITORY, check=True)
+        done = subprocess.run(command, cwd=REPOSITORY, stdout=output, check=True)
     except FileNotFoundError:
         raise BuildError(f"{command[0]} is needed, but not installed.") from None
     except subprocess.CalledProcessError as error:
         raise BuildError(f"{command[0]} exited with {error.returncode}.") from None
+    return done.stdout or b""
 
 
 def link_tree(source: Path, target: Path) -> None:

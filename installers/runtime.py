@@ -109,7 +109,7 @@ def _build(target: Target) -> None:
         *("micromamba", "create", "--yes", "--quiet", "--always-copy"),
         f"--prefix={prefix}",
         f"--platform={target.conda_platform}",
-        f"--file={SOURCES / target.name / 'python.txt'}",
+        f"--file={_write_conda_urls(target)}",
         # OpenSSL reads its settings below this path, so only root may write there.
         f"--relocate-prefix={DEBIAN_PREFIX}",
     )
@@ -129,6 +129,19 @@ def _build(target: Target) -> None:
     for pattern in _lines(SOURCES / "unused.txt"):
         remove(prefix, pattern.format(stdlib=target.stdlib, site=target.site_packages))
     compile_bytecode(prefix / target.stdlib)
+
+
+def _write_conda_urls(target: Target) -> Path:
+    """Write the URLs of the pinned packages at micromamba's configured server."""
+    query = "config", "list", "channel_alias", "--json"
+    settings = msgspec.json.decode(run("micromamba", *query, captures=True))
+    server = settings["channel_alias"].rstrip("/")
+    pins = _lines(SOURCES / target.name / "python.txt")
+    file = target.runtime.with_suffix(".txt")
+    file.write_text(
+        "@EXPLICIT\n" + "".join(f"{server}/{pin}\n" for pin in pins), "utf-8"
+    )
+    return file
 
 
 def _lines(file: Path) -> list[str]:
