@@ -152,6 +152,11 @@ class Windows(Account):
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         return subprocess.Popen(["wine", *command], env=self.variables, **pipes)
 
+    def install_silently(self, installer):
+        """Return the exit status. The installer passes its pipes on to Python."""
+        with self.start(installer, "/S") as process:
+            return process.wait()
+
     def click_menu_entry(self):
         self.run("start", "/unix", self.menu_entry)
         return self.opened_address()

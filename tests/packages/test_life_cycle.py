@@ -290,7 +290,7 @@ def test_an_upgrade_restarts_the_daemons_that_ran(
     before = ada.running(), (windows.home / "run.json").stat().st_mtime_ns
 
     debian.install(second_build.deb)
-    windows.run(second_build.installer, "/S")
+    assert windows.install_silently(second_build.installer) == 0
 
     assert f"{VERSION}-99" in debian.run("dpkg-query", "--show", "fractality")
     listing = windows.run("reg", "query", rf"{CURRENT_VERSION}\Uninstall\Fractality")
@@ -314,7 +314,7 @@ def test_a_program_in_use_is_not_replaced(windows, second_build):
     code = "print(flush=True); input()"
     with windows.start(windows.program / "python.exe", "-c", code) as python:
         python.stdout.readline()
-        windows.run(second_build.installer, "/S", status=2)
+        assert windows.install_silently(second_build.installer) == 2
 
     assert marker.stat().st_ctime_ns == before
     assert "Rex" in finds(windows, "puppy", "text")
@@ -344,7 +344,7 @@ def test_removal_leaves_notes_and_homes(debian, ada, windows, screen, kept):
 def test_a_new_installation_opens_the_old_homes(debian, ada, windows, second_build):
     """Their keys have survived the removal."""
     debian.install(second_build.deb)
-    windows.run(second_build.installer, "/S")
+    assert windows.install_silently(second_build.installer) == 0
 
     for user in (ada, windows):
         user.click_menu_entry()
