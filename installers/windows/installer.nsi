@@ -53,12 +53,14 @@ Var QuitStatus ; 0 if a daemon was stopped
     DetailPrint "Stopping Fractality"
     ExecWait '${PROGRAM} quit' $QuitStatus
     StrCpy $1 0
-    ; Windows lets nobody write to a loaded library, and each of our processes loads this one.
-    ${DoWhile} ${FileExists} "$INSTDIR\vcruntime140.dll"
+    ; Windows lets nobody write to a running program.
+    ${DoWhile} ${FileExists} "$INSTDIR\python.exe"
         ClearErrors
-        FileOpen $0 "$INSTDIR\vcruntime140.dll" a
+        FileOpen $0 "$INSTDIR\python.exe" a
+        FileClose $0
+        FileOpen $0 "$INSTDIR\pythonw.exe" a
+        FileClose $0
         ${IfNot} ${Errors}
-            FileClose $0
             ${Break}
         ${EndIf}
         IntOp $1 $1 + 1
