@@ -41,7 +41,10 @@ def test_from_the_welcome_screen_to_quitting_and_unlocking(browser, tmp_path):
 
         desktop.click()
         size = dict(zip(("width", "height"), NARROW, strict=True))
-        with browser.new_page(locale="de", color_scheme="dark", viewport=size) as page:
+        with browser.new_context(
+            locale="de", color_scheme="dark", viewport=size
+        ) as other:
+            page = other.new_page()
             page.goto(desktop.opened()[-1])
             page.get_by_label("Passphrase").fill("wrong")
             page.keyboard.press("Enter")
