@@ -68,6 +68,7 @@ def read_trash(page):
     page.get_by_label("Show my copies from before sharing").check()
     page.get_by_role("link", name=re.compile("Roof Moved to “Home”")).click()
     expect(page.locator(".card")).to_contain_text("moved to the shared space")
+    expect(page.get_by_role("heading", name="Roof")).to_be_visible()
     check(page, "vault-trash")
 
 
