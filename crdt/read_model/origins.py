@@ -174,7 +174,7 @@ def read_backdated(
     """Return the unedited nodes from this device that are older than their files."""
     rows = connection.execute(
         f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND +state = 1"
-        " AND version = 1 AND changed_by = ?"
+        " AND version = 1 AND changed_by = ? AND type != 'file'"
         f" AND {SAVED_MS} BETWEEN updated_ms + 1 AND ?",
         (source, OWN_DEVICE, now_ms),
     )

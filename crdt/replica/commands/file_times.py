@@ -1,4 +1,4 @@
-"""Gives a new node of a notes folder the modification time of its file."""
+"""Gives a new note, but no attachment, the modification time of its file."""
 
 from typing import Final
 
@@ -21,7 +21,7 @@ def dated_by_file(command: TakeItem, now_ms: int) -> TakeItem:
     A node's time of change is never before its creation, and can only advance.
     """
     node, time_ms = command.node, saved_ms(command.own)
-    if time_ms is None:
+    if time_ms is None or node.type == "file":
         return command
     if isinstance(node, ImportNode):
         time_ms = min(node.created_ms, time_ms, now_ms)
@@ -46,7 +46,7 @@ def derive_time(batch: WriteBatch, key: str) -> Outcome:
     """
     number, node = visible_node(batch, key)
     time_ms = min(saved_ms(node.metadata) or 0, batch.now_ms)
-    if time_ms <= node.updated_ms:
+    if time_ms <= node.updated_ms or node.type == "file":
         return Outcome(node.key, is_changed=False)
     after = replace(node, updated_ms=time_ms, has_body=batch.has_body(number))
     batch.write_entries(node.key, body_stamp(after, batch.device))
