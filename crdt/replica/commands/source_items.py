@@ -47,6 +47,7 @@ from crdt.merging.conflict_records import ConflictKind, as_stale
 from crdt.merging.front_merge import merge_fronts, split_front
 from crdt.merging.results import MergedText, SideAuthor, with_authors
 from crdt.merging.stored_fronts import front_in, front_of
+from crdt.merging.unknown_base import are_edited_copies
 from crdt.replica.commands.bodies import put_body
 from crdt.replica.commands.conflict_recording import (
     last_editor,
@@ -270,7 +271,9 @@ def _put_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> bool:
         return _put_text(batch, command)
     elif had_text(batch.connection, number, command.text):
         base = command.text  # the item is just older
-    elif command.is_new or not command.text:
+    elif not command.text or (
+        command.is_new and not are_edited_copies(present, command.text)
+    ):
         base = ""
     else:
         own = SideAuthor(format_id(batch.device), batch.now_ms)

@@ -85,6 +85,21 @@ def test_a_note_keeps_only_its_own_lines_if_the_other_name_comes_late(
     assert [one.read() for one in three] == [wanted] * 3
 
 
+@pytest.mark.parametrize("is_read_first", [True, False])
+def test_an_edited_copy_conflicts_whenever_it_is_read(two, is_read_first):
+    """Two computers move one file into a folder, and one of them edits it."""
+    laptop, phone = two
+    laptop.write("Dose.md", "Give her 5.0 ml\nLet her rest\n")
+    laptop.settle()
+    phone.write("Dose.md", "Give her 5.3 ml\nLet her rest\n")
+    if is_read_first:
+        phone.settle()
+    give(laptop.device, phone.device)
+    exchange(*two)
+    for one in two:
+        assert one.read()["Dose.md"].count("rest") == len(one.conflicts()) == 1
+
+
 def test_notes_that_met_under_one_name_stay_one(three: list[Mirrored]) -> None:
     """Also if they are renamed later. And notes that a person merges are no mixture."""
     laptop, phone, _ = three
