@@ -91,6 +91,27 @@ class MovedConflicts:
         ]
 
 
+async def carry_unshared(
+    space: RunningSpace, personal: RunningSpace, heirs: Mapping[NodeKey, NodeKey]
+) -> None:
+    """Copy the open conflicts of an unshared folder to its personal notes.
+
+    `heirs` maps each key in the space to the key of the personal note.
+    """
+
+    def adoptions(replica: Replica) -> list[AdoptConflicts]:
+        notes = (
+            NodeWithText(node, body_text(replica, node.key))
+            for node in filter(None, map(partial(visible_node, replica), heirs))
+            if node.type == OTHER_VERSION or records_in(node.metadata)
+        )
+        return [adoption(e, heirs[e.node.key], e.text, is_shared=False) for e in notes]
+
+    if commands := await space.owner.run(adoptions):
+        now_ms = personal.wall_ms()
+        await personal.owner.run(lambda e: e.apply(commands, now_ms, UNDO_REQUEST))
+
+
 def adoption(
     old: NodeWithText, key: NodeKey, text: str, *, is_shared: bool
 ) -> AdoptConflicts:

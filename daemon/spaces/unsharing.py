@@ -30,12 +30,14 @@ from daemon.notes.folders.folder_checks import unmark
 from daemon.notes.folders.graph.unshared_files import (
     UnsharedFolder,
     outdated_versions,
+    personal_heirs,
     take_over,
 )
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.other_spaces import remove_marker
 from daemon.notes.folders.report import NotesFolderReport
+from daemon.spaces.moved_conflicts import carry_unshared
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import UnshareRecord
@@ -199,6 +201,10 @@ async def _release(
             outdated = None if is_own else {*record.outdated}
             await asyncio.to_thread(ignore_in_vault, Path(vault.path), path)
             await asyncio.to_thread(take_over, graph, disk, unshared, outdated)
+            find = partial(personal_heirs, source=vault.source, folder=unshared)
+            heirs = await person.personal.owner.run(find)
+            keys = {key: node.key for key, (node, _) in heirs.items()}
+            await carry_unshared(space, person.personal, keys)
         # The vault must not see these files as ignored, or their deletions are void.
         await vaults.release(vault.path, local.paths.get(record.source, ""))
         await asyncio.to_thread(remove_marker, path, record.space)

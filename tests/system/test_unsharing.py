@@ -110,6 +110,29 @@ def test_every_marker_without_a_space_is_listed(house):
     assert in_home(ada.home, "Rome", space=space)
 
 
+def test_a_conflict_follows_its_file_out_of_a_space_and_back(house):
+    """It can be settled where the file is, and is never listed twice in a space."""
+    ada, desk = two_computers(house, {"family/Dose.md": "Give 2.0 ml\n"})
+    space, family = share(ada), vault(ada) / "family"
+    wait_calm(ada, desk)
+    desk.stop()
+    save(desk, {"family/Dose.md": "Give 3.0 ml\n"})
+    save(ada, {"family/Dose.md": "Give 2.5 ml\n"})
+    run(ada, "sync")
+    wait_calm(ada, start(desk))
+
+    run(ada, "space", "unshare", family)
+    wait_until(lambda: not [*vault(desk).rglob(MARKER_FILE)])
+    wait_calm(ada, desk)
+    (conflict,) = desk.api.get("/v1/conflicts")["items"]
+    assert {conflict["first"], conflict["second"]} == {"Give 2.5 ml\n", "Give 3.0 ml\n"}
+
+    run(ada, "space", "share", family, "--to", space, "--yes")
+    wait_calm(ada, desk)
+    assert len(in_space(desk, space).get("/v1/conflicts")["items"]) == 1
+    assert desk.api.get("/v1/conflicts")["items"] == []
+
+
 def test_unsharing_reaches_a_computer_that_was_off(house):
     """Each file keeps its identity and its last agreed text, also when shared again."""
     lines = "{} ml\n\nof syrup\n\nat {}\n".format

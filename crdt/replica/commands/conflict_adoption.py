@@ -6,7 +6,7 @@ from crdt.graph.commands import AdoptConflicts
 from crdt.graph.conflict_copies import ADOPTED_COPY, DISPUTED
 from crdt.graph.records import OTHER_VERSION, Metadata
 from crdt.graph.schema import written_metadata
-from crdt.merging.conflict_records import ConflictRecord
+from crdt.merging.conflict_records import ConflictRecord, records_in
 from crdt.replica.commands.conflict_recording import set_metadata
 from crdt.replica.commands.nodes import replace_node, visible_node
 from crdt.replica.commands.outcome import Outcome
@@ -17,10 +17,13 @@ def adopt_conflicts(batch: WriteBatch, command: AdoptConflicts) -> Outcome:
     """Stage the records of a move, and the type of a copy, unless that was done."""
     number, node = visible_node(batch, command.key)
     known = node.metadata | written_metadata(batch.node_entries(node.key))
+    # A folder that is shared again brings back conflicts that the space still has.
+    listed = {(each.part, each.hash) for each in records_in(node.metadata).values()}
     new: Metadata = {}
     for each in command.records:
-        name = msgspec.convert(each, ConflictRecord).name(command.moved_ms)
-        if name not in known:
+        record = msgspec.convert(each, ConflictRecord)
+        name = record.name(command.moved_ms)
+        if name not in known and (record.part, record.hash) not in listed:
             new[name] = each
     # The mark stays when the copy is kept, so it does not become a copy again.
     if command.disputed is not None and known.get(ADOPTED_COPY) != command.moved_ms:

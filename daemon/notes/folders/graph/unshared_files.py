@@ -110,7 +110,7 @@ def take_over(
     baseline = folder.in_owner(lambda replica: replica.read_store(read))
     entries = {f"{folder.path}/{e.path}": e for e in baseline if e.file != IGNORED}
     vault.forget_below(folder.path)
-    heirs = vault.read(partial(_heirs, source=vault.source, folder=folder))
+    heirs = vault.read(partial(personal_heirs, source=vault.source, folder=folder))
     for path, entry in [*entries.items()]:
         is_outdated = _outdated_tag(entry.node, entry.digest) in (outdated or ())
         if is_outdated and entry.node not in heirs:
@@ -141,7 +141,7 @@ def take_over(
     _add_notes(vault, folder, new, versions)
 
 
-def _heirs(
+def personal_heirs(
     replica: Replica, source: str, folder: UnsharedFolder
 ) -> dict[NodeKey, tuple[Node, Ancestry]]:
     """Return the personal notes of an unshared folder, by their keys in the space."""
