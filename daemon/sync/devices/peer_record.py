@@ -238,6 +238,9 @@ class PeerRecord(msgspec.Struct, eq=False):
         before, self.pending = self.pending, now
         if not now.lacking_there:
             self.lacks_key_there = False
+        # The data may have come another way, and a relay has no digest to compare.
+        if not (now.lacking_here or now.lacking_there) and self.ended in _BROKEN:
+            self.ended = None
         if before is None:
             return
         is_out = now.lacking_there < before.lacking_there

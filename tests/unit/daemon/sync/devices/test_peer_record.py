@@ -314,3 +314,15 @@ def test_a_relay_with_everything_explains_more_than_a_missing_route() -> None:
     ):
         assert record.status(MEMBER, HERE, None, reason, relay).trouble == trouble
     assert record.status(MEMBER, HERE, "webrtc", Linked(0), relay).trouble is None
+
+
+@pytest.mark.parametrize("lacking", [0, 1])
+def test_a_fault_ends_when_neither_side_lacks_anything(lacking):
+    """A device refuses a relay's checkpoint, and gets all from another device."""
+    record = PeerRecord()
+    record.session_ended(EndCause.BROKEN_CHECKPOINT)
+    record.link_made()
+
+    record.note(Progress(lacking_here=lacking, lacking_there=0), {})
+
+    assert (record.ended is None) == (lacking == 0)
