@@ -23,14 +23,19 @@ _FIELD: Final = re.compile(
 )
 """A field with its value in the same line and in the lines below."""
 _ANCHOR: Final = re.compile(r"(?:^|[\s\[{,])&\w")
-_PLAIN: Final = r"\w(?:[\w ,;./()'+&!?@%-]|:(?=\S))*(?<![ :])"
-_QUOTED: Final = r"\"[\w ,;./()'+&!?@%\[\]|#:=*-]*\"|'[\w ,;./()\"+&!?@%\[\]|#:=*-]*'"
-_WORD: Final = r"\w[\w ./+&-]*(?<! )"
-_SIMPLE: Final = re.compile(
-    rf"(?:([A-Za-z][\w ./-]{{0,99}}(?<! )):(?: ({_PLAIN}|{_QUOTED})"
-    rf"| \[((?:{_WORD}(?:, {_WORD})*)?)\])?|( *)- ({_PLAIN}|{_QUOTED}))\n"
+_PLAIN: Final = (
+    r"(?:[^-?:,\[\]{}#&*!|>'\"%@` \n]|-(?=\w))"
+    r"(?:[^: \n]++|:(?=\S)| ++(?=[^#\n]))*+"
 )
-"""A field with a text or a list, or an item of a list: lines without any doubt."""
+_QUOTED: Final = r"\"[^\"\\\n]*+\"|'[^'\n]*+'"
+_FLOW_ITEM: Final = re.compile(rf"\w(?: *+[\w./+&()'-]++)*+|{_QUOTED}")
+_SIMPLE: Final = re.compile(
+    r"(?:(?:(\w[\w ./-]{0,99}+(?<! )):|( *+)-)"
+    rf"(?: ++({_PLAIN}|{_QUOTED}"
+    rf"|\[ *+(?:(?:{_FLOW_ITEM.pattern}) *+(?:, *+|(?=\])))*+\]))?"
+    r"|#.*+)? *+\n"
+)
+"""A field, an item of a list, a comment or a blank line: lines without any doubt."""
 
 
 def may_have_front(text: str) -> bool:
@@ -62,7 +67,7 @@ def _simple_fields(front: str) -> dict[str, Any] | None:
 
     Most are so, and the parser of PyYAML takes five times as long for them.
     """
-    if len(front) > MAX_METADATA_BYTES:
+    if len(front) > MAX_METADATA_BYTES or not front.replace("\n", "").isprintable():
         return None
     fields: dict[str, Any] = {}
     at, last, indent = 0, "", None
@@ -71,24 +76,26 @@ def _simple_fields(front: str) -> dict[str, Any] | None:
         if line is None:
             return None
         at = line.end()
-        name, value, words, space, item = line.groups()
-        if name is None:
-            if indent not in {"any", space}:
-                return None
-            indent = space
-            fields[last] = [*(fields[last] or ()), _simple_value(item)]
-        elif name in fields:
+        name, space, value = line.groups()
+        if name in fields:
             return None
-        elif words is not None:
-            fields[name] = [plain_scalar(word) for word in words.split(", ") if word]
-            indent = None
-        else:
-            fields[name] = None if value is None else _simple_value(value)
+        if name is not None:
+            fields[name] = _simple_value(value)
             last, indent = name, "any" if value is None else None
+        elif space is not None:
+            if indent == "any":
+                fields[last], indent = [], space
+            if indent != space:
+                return None
+            fields[last].append(_simple_value(value))
     return fields
 
 
-def _simple_value(text: str) -> str | float | bool | None:
+def _simple_value(text: str | None) -> object:
+    if text is None:
+        return None
+    if text[0] == "[":
+        return [_simple_value(item) for item in _FLOW_ITEM.findall(text)]
     return text[1:-1] if text[0] in "\"'" else plain_scalar(text)
 
 

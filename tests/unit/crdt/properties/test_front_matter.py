@@ -1,13 +1,13 @@
 """Front matter keeps what a person wrote, and cannot blow up."""
 
+import random
 from typing import Any
 
 import pytest
 from hypothesis import given
-from hypothesis import strategies as st
 
 from crdt.errors import InvalidError
-from crdt.properties import front_matter, plain_values
+from crdt.properties import front_matter, plain_values, yaml_fields
 from tests.support.replicas.exported_graphs import metadatas
 
 
@@ -64,29 +64,53 @@ def test_values_are_what_the_person_wrote(text: str, fields: dict[str, Any]) -> 
     assert fields == front_matter.decode(text)
 
 
-_lines = st.tuples(
-    st.sampled_from(("a: ", "b-c: ", "a:\n- ", "- ", "  - ", "d:", "")),
-    st.sampled_from(
-        [
-            *("x", "3.10", "26", "true", "~", "'1'", '"a: b"', "[a, b]", "[]", "a:b"),
-            *("2024-01-02 12:30", "x #y", "C++", "@a", "x ", "é", "[[a]]", "it's", "|"),
-            "a: b",
-        ]
-    ),
-)
+STARTS = [
+    *("a{}: ", "b-c {}: ", "é{}:  ", "{}: ", "l{}:\n- ", "m{}: \n\n  - "),
+    *("n{}:\n-\n- ", "- ", "  - ", "-", "d:", "d: ", " e: ", "f : ", "", " ", "#"),
+]
+VALUES = [
+    *("x", "3.10", "26", "true", "null", "'1'", '"a: b"', "[a, b]", "[]", "a:b", "é"),
+    *("2024-01-02 12:30", "x #y", "C++", "[[a]]", "it's", "a: b", "---", "...", "⚓"),
+    *("x", "y z", " ", ", ", "''", '""', '"[[a, b]]"', "<<"),
+]
+SIGNS = "-?:,[]{}#&*!|>'\"%@`~=\\().\t\r\x85\xa0\u2028\ufeff\x7f"
 
 
-@given(st.lists(_lines.map("".join), max_size=5).map("\n".join))
-def test_a_comment_changes_no_field(text: str) -> None:
-    """Simple lines are read without the YAML parser, to the same end."""
-    results: list[object] = []
-    for front in (f"{text}\n", f"{text}\n# a comment\n"):
-        try:
-            results.append(front_matter.decode(front))
-        except InvalidError:
-            results.append(None)
+def mixture(chance):
+    def line(number):
+        pools = chance.choices([VALUES, SIGNS], [3, 1], k=chance.randrange(4))
+        pieces = [*map(chance.choice, pools)]
+        value = "".join(pieces) if chance.random() < 0.8 else f"[{','.join(pieces)}]"
+        return f"{chance.choice(STARTS).format(number)}{value}\n"
 
-    assert repr(results[0]) == repr(results[1])
+    return "".join(map(line, range(chance.randint(1, 4))))
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_simple_lines_give_the_fields_of_the_yaml_library(seed, monkeypatch):
+    """The quick path changes no value and no type, and accepts no broken YAML."""
+    chance = random.Random(seed)
+    fronts = [mixture(chance) for _ in range(5_000)]
+    with monkeypatch.context() as patch:
+        patch.setattr(yaml_fields, "decode", lambda _: None)
+        simple = [each for each in fronts if front_matter.decode(each) is not None]
+
+    assert len(simple) > 500
+    for front in simple:
+        assert repr(front_matter.decode(front)) == repr(yaml_fields.decode(front))
+
+
+def test_usual_front_matter_needs_no_yaml_library(monkeypatch):
+    """Templates leave empty items, blank lines and trailing spaces."""
+    monkeypatch.delattr(yaml_fields, "decode")
+    front = 'tags: \n- \n\n# links\nup: ["[[A]]",b]\nurl: https://a.b/?c=1#d \nx: ⚓\n'
+
+    assert front_matter.decode(front) == {
+        "tags": [None],
+        "up": ["[[A]]", "b"],
+        "url": "https://a.b/?c=1#d",
+        "x": "⚓",
+    }
 
 
 BOMB = "a0: &a0 [x, x]\n" + "".join(
