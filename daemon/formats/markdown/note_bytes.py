@@ -84,9 +84,9 @@ def written_note(
     properties lose the `removed_tags`; if these are not known, all without an edge.
     """
     node, is_own = exported.node, note_origin(exported) is not None
-    (form, before), text = _form_and_fields(exported), shown_text(exported, path)
-    fields = property_lines.shown_fields(before, node.metadata)
-    parts = _parts(replace(form, front=_front(form, before, fields)), text)
+    stored, text = _stored_parts(exported), shown_text(exported, path)
+    fields = property_lines.shown_fields(_fields_in_form(stored), node.metadata)
+    parts = _parts(stored, fields, text)
     label = label_of(node.label)
     if is_own:
         # A note has the fields of a placeholder for a moment if both were made apart.
@@ -110,9 +110,8 @@ def written_note(
     wanted = _set_on_purpose(missing, others, said, names) if is_own else missing
     shown = _shown(wanted, names)
     fields = _with_links(fields, shown.values())
-    form = replace(form, front=_front(form, before, fields))
     left_out = [edge.id for edge in missing if edge.id not in shown]
-    return WrittenNote(form, text, fields, left_out)
+    return WrittenNote(_form_with(stored, fields), text, fields, left_out)
 
 
 def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
@@ -126,11 +125,9 @@ def told_label(exported: ExportedNode, path: str, *, is_legacy: bool) -> str:
 
 
 def _told_parts(exported: ExportedNode, path: str) -> NoteText:
-    form, before = _form_and_fields(exported)
-    front = _front(
-        form, before, property_lines.shown_fields(before, exported.node.metadata)
-    )
-    return _parts(replace(form, front=front), shown_text(exported, path))
+    stored, metadata = _stored_parts(exported), exported.node.metadata
+    fields = property_lines.shown_fields(_fields_in_form(stored), metadata)
+    return _parts(stored, fields, shown_text(exported, path))
 
 
 def shown_text(exported: ExportedNode, path: str) -> str:
@@ -145,24 +142,30 @@ def shown_text(exported: ExportedNode, path: str) -> str:
     return f"# {label}" if is_heading else label
 
 
-def _form_and_fields(exported: ExportedNode) -> tuple[NoteForm, Metadata]:
-    origin = note_origin(exported)
+def _stored_parts(exported: ExportedNode) -> NoteText:
+    """Return the body of a node, with the form and the front matter of its origin."""
+    origin, body = note_origin(exported), exported.body or ""
     form = form_of(origin)
-    if origin and notes.stored_text({}, exported.body or "", form.front).fault:
-        form = replace(form, has_front_in_body=True)
+    if origin and (text := notes.stored_text({}, body, form.front)).fault:
+        return replace(text, form=replace(form, has_front_in_body=True))
     try:
-        return form, property_lines.fields_of(form.front)
+        return NoteText(property_lines.fields_of(form.front), body, form)
     except InvalidError:  # merged lines can be no YAML; the metadata have all values
-        return replace(form, front=""), {}
+        return NoteText({}, body, replace(form, front=""))
 
 
-def _front(form: NoteForm, before: Metadata, fields: Metadata) -> str:
-    return property_lines.with_fields(form.front, fields, before)
+def _fields_in_form(stored: NoteText) -> Metadata:
+    return {} if stored.fault else stored.fields
 
 
-def _parts(form: NoteForm, text: str) -> NoteText:
+def _form_with(stored: NoteText, fields: Metadata) -> NoteForm:
+    form, before = stored.form, _fields_in_form(stored)
+    return replace(form, front=property_lines.with_fields(form.front, fields, before))
+
+
+def _parts(stored: NoteText, fields: Metadata, text: str) -> NoteText:
     """Return the front matter and the body that a reader finds in a note."""
-    return notes.text_of(content_of(form, text))
+    return notes.text_of(content_of(_form_with(stored, fields), text), stored)
 
 
 def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:

@@ -80,8 +80,11 @@ class NoteText(msgspec.Struct, frozen=True):
         return NoteText(self.fields, self.form.front + self.body, form, fault)
 
 
-def part(content: bytes) -> NoteText:
-    """Return the parts of a file; raise `InvalidError` if it is not UTF-8."""
+def part(content: bytes, known: NoteText | None = None) -> NoteText:
+    """Return the parts of a file; raise `InvalidError` if it is not UTF-8.
+
+    If the file has the front matter of `known`, that is not parsed again.
+    """
     try:
         text = content.decode()
     except UnicodeDecodeError:
@@ -103,6 +106,9 @@ def part(content: bytes) -> NoteText:
         return NoteText({}, body, form).with_fault(
             Message("front_matter.too_large", "front matter: it is too large")
         )
+    if known is not None and known.front == form.front:
+        parts = NoteText(known.fields, body, form)
+        return parts.with_fault(known.fault) if known.fault else parts
     try:
         return NoteText(front_matter.decode(front), body, form)
     except InvalidError as error:
@@ -177,7 +183,8 @@ def body_of(text: str) -> str:
     """Return what follows the front matter, with all signs as they are."""
     front, body = front_matter.split(text)
     try:
-        front_matter.decode(front or "")
+        if front:
+            front_matter.decode(front)
     except InvalidError:
         return text
     return body

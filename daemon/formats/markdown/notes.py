@@ -180,11 +180,12 @@ def _leading_labels(path: str, text: NoteText) -> tuple[NoteLabels, NoteLabels]:
     """Return the labels if the leading heading is the only one, and without any."""
     page = _page(path, text)
     title = properties.title(_fields(text, page), text.front)
+    without = _labels(path, title, page, FoundLinks(None, {}, []))
+    if label_of(title):
+        return without, without
     heading = links.leading_heading(text.shown, dialect_of(path, text.fields))
-    return (
-        _labels(path, title, page, FoundLinks(heading, {}, [], has_title=True)),
-        _labels(path, title, page, FoundLinks(None, {}, [])),
-    )
+    found = FoundLinks(heading, {}, [], has_title=True)
+    return _labels(path, title, page, found) if heading else without, without
 
 
 def labels_in(file: ArchivedFile) -> NoteLabels:
@@ -258,7 +259,7 @@ def _labels(
 
 
 def _first_label(path: str, *titles: str) -> str:
-    labels = map(label_of, (*titles, posixpath.basename(path)))
+    labels = map(label_of, filter(None, (*titles, posixpath.basename(path))))
     return next(filter(None, labels), None) or key_of(path)
 
 
@@ -272,9 +273,9 @@ def _page(path: str, text: NoteText) -> logseq.LogseqPage | None:
     return logseq.page_of(path, text.shown, properties.title(text.fields, text.front))
 
 
-def text_of(content: bytes) -> NoteText:
+def text_of(content: bytes, known: NoteText | None = None) -> NoteText:
     """Return the parts of a file; a front matter that is too large stays text."""
-    text = note_text.part(content)
+    text = note_text.part(content, known)
     if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
         limit = Message(
             "front_matter.too_much_json",
