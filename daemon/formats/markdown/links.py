@@ -18,7 +18,9 @@ from crdt.unicode_forms import normalized
 from daemon.formats.markdown.inline_spans import InlineSpans
 from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.formats.markdown.parsed_text import parse
+from daemon.formats.markdown.passage_scanner import scan
 from daemon.formats.markdown.passages import (
+    Passages,
     leading_lines,
     may_have_top_headings,
     reference_name,
@@ -34,6 +36,8 @@ for a part of the name: this is a link to `[a`."""
 _SIGN: Final = re.compile(rf"\\[!-/:-@\[-`{{-~]|{WIKI_LINK}|``*+|\$\$?|<|\[|\]|#")
 """An escaped sign, a link, or the begin of something else that may matter. Each branch
 begins with one letter, because the search is three times as fast then."""
+_LINK_OR_TAG: Final = re.compile(r"\[\[|\]\((?!https?:)|#(?<![A-Za-z0-9]#)\S")
+"""A passage without it has no tag, and only web links and reference links."""
 _WIKI_LINKS: Final = re.compile(WIKI_LINK)
 LINK_TARGET: Final = re.compile(
     r"\(\s*+(?:<((?:\\.|[^<>\\\n])*+)>"
@@ -64,6 +68,8 @@ _REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256
 """Characters before a tag that are looked at, against quadratic time."""
+_MAX_SCANNED: Final = 64_000
+"""Characters. After an edit of a longer text, the parser's cached chunks are faster."""
 _DENDRON_VAULT: Final = re.compile(r"\s*dendron://[^/]*/")
 _OUTLINE: Final = re.compile(r"^[ \t]+- ", re.MULTILINE)
 
@@ -122,8 +128,9 @@ def leading_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> str:
     start = "" if _is_plain(body) else leading_lines(body)
     if not start:
         return ""
-    parsed = parse(start, has_indented_code=has_indented_code(body, dialect))
-    return (parsed.passages.heading or "") if parsed.begins_with_title else ""
+    has_code = has_indented_code(body, dialect)
+    passages, begins_with_title = _passages(start, has_code=has_code)
+    return (passages.heading or "") if begins_with_title else ""
 
 
 def is_only_top_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> bool:
@@ -140,19 +147,29 @@ def has_indented_code(body: str, dialect: Dialect) -> bool:
     return dialect is not Dialect.LOGSEQ or _OUTLINE.search(body) is None
 
 
+def _passages(text: str, *, has_code: bool) -> tuple[Passages, bool]:
+    """Return the passages of a text, and whether it begins with a title."""
+    if len(text) <= _MAX_SCANNED and (found := scan(text, has_indented_code=has_code)):
+        return found
+    parsed = parse(text, has_indented_code=has_code)
+    return parsed.passages, parsed.begins_with_title
+
+
 def _parse(body: str, dialect: Dialect) -> FoundLinks:
-    parsed = parse(body, has_indented_code=has_indented_code(body, dialect))
-    passages = parsed.passages
+    has_code = has_indented_code(body, dialect)
+    passages, begins_with_title = _passages(body, has_code=has_code)
     links: list[MarkdownLink] = []
     tags: dict[str, None] = {}
     for text in passages.texts:
         if "[" not in text and "#" not in text:
             continue
+        if not passages.definitions and not _LINK_OR_TAG.search(text):
+            continue
         if passages.definitions or _has_signs(text):
             _Search(text, passages.definitions, links, tags, dialect).run()
         elif "[[" in text:
             links += wiki_links(text, dialect)
-    has_title = parsed.begins_with_title and passages.top_headings == 1
+    has_title = begins_with_title and passages.top_headings == 1
     return FoundLinks(passages.heading, Counter(links), list(tags), has_title)
 
 

@@ -156,8 +156,12 @@ class _ChunkReader:
                 self._take_text(tokens[at - 1], token.content)
 
     def _take_text(self, opening: "Token", text: str) -> None:
-        self._passages.add(opening, text)
-        if opening.type == "heading_open" and opening.level == 0 and "\n" not in text:
+        if opening.type != "heading_open":
+            self._passages.add_paragraph(text)
+            return
+        is_top = opening.tag == "h1" and opening.level == 0
+        self._passages.add_heading(text, is_top=is_top)
+        if opening.level == 0 and "\n" not in text:
             level = int(opening.tag[1])
             self._first = LineRole(
                 LineKind.HEADING, begins_block=True, level=level, name=text

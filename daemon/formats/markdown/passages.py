@@ -7,12 +7,9 @@ Obsidian, between `%%`, are text: it finds links in them.
 
 import re
 from itertools import islice
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
-
-if TYPE_CHECKING:
-    from markdown_it.token import Token
 
 _BLANK_LINES: Final = re.compile(r"\A(?:[ \t]*+[\r\n])++")
 _TOP_HEADING: Final = re.compile(
@@ -44,13 +41,32 @@ class Passages(msgspec.Struct):
     definitions: dict[str, str] = {}
     """Targets of reference definitions, `[name]: target`, by their names."""
 
-    def add(self, opening: "Token", text: str) -> None:
-        """Add the text of a paragraph or heading, which a token has opened."""
+    def add_heading(self, text: str, *, is_top: bool) -> None:
+        """Add a heading; `is_top` says whether it counts for `top_headings`."""
         # With several lines it is more likely a paragraph with a rule below it.
-        if opening.type != "heading_open" or "\n" in text:
-            _add_paragraph(self, text)
+        if "\n" in text:
+            self.add_paragraph(text)
         elif text:
-            _add_heading(self, opening, text)
+            self.texts.append(text)
+            self.heading = self.heading or text
+            self.top_headings += is_top
+
+    def add_paragraph(self, text: str) -> None:
+        """Add a paragraph, which may begin with definitions or be a table."""
+        if "|" not in text and "]:" not in text:
+            self.texts.append(text)
+            return
+        lines = [line.strip() for line in text.split("\n")]
+        at = 0
+        while at < len(lines) and (definition := _DEFINITION.match(lines[at])):
+            name = reference_name(definition[1])
+            self.definitions.setdefault(name, definition[2] or definition[3])
+            at += 1
+        if at + 1 < len(lines) and begins_table(lines[at], lines[at + 1]):
+            while at < len(lines) and "|" in lines[at]:
+                self.texts += _CELL.findall(lines[at])
+                at += 1
+        self.texts.append("\n".join(lines[at:]))
 
     def extend(self, following: "Passages") -> None:
         """Add the passages of the text that follows."""
@@ -80,28 +96,3 @@ def reference_name(text: str) -> str:
 def begins_table(header: str, below: str) -> bool:
     """Whether two lines, without their indentation, are the first ones of a table."""
     return "|" in header and _UNDER_HEADER.match(below) is not None
-
-
-def _add_heading(found: Passages, opening: "Token", text: str) -> None:
-    found.texts.append(text)
-    found.heading = found.heading or text
-    if opening.tag == "h1" and opening.level == 0:
-        found.top_headings += 1
-
-
-def _add_paragraph(found: Passages, text: str) -> None:
-    """Add a paragraph, which may begin with definitions or be a table."""
-    if "|" not in text and "]:" not in text:
-        found.texts.append(text)
-        return
-    lines = [line.strip() for line in text.split("\n")]
-    at = 0
-    while at < len(lines) and (definition := _DEFINITION.match(lines[at])):
-        name = reference_name(definition[1])
-        found.definitions.setdefault(name, definition[2] or definition[3])
-        at += 1
-    if at + 1 < len(lines) and begins_table(lines[at], lines[at + 1]):
-        while at < len(lines) and "|" in lines[at]:
-            found.texts += _CELL.findall(lines[at])
-            at += 1
-    found.texts.append("\n".join(lines[at:]))
