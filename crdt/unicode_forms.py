@@ -17,6 +17,8 @@ def normalized(form: Literal["NFC", "NFD"], text: str) -> str:
     """
     if text.isascii():
         return text
+    if len(text) - len(text.encode("ascii", "ignore")) < _PIECE:
+        return unicodedata.normalize(form, text)  # the search would take far longer
     cuts = [0, *(run.end() for run in _LONG_RUN.finditer(text)), len(text)]
     pieces = (text[start:end] for start, end in pairwise(cuts))
     return "".join(unicodedata.normalize(form, piece) for piece in pieces)

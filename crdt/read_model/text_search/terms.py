@@ -24,11 +24,16 @@ LONGEST_WORD: Final = 48
 _SIGN: Final = "\ue000"
 """A term for a sign begins with this character, which SQLite takes for a letter. Then
 comes the code point of the sign."""
-_SIGNS: Final = re.compile(
-    r"[+$<=>.#@%]"  # first, as the library then skips all other characters fast
-    r"(?:(?<=[+$<=>])|(?<=\.)(?<![\w.].)(?=\w)|(?<=[#@])(?=\w)|(?<=\w[#%]))"
-)
-"""ASCII signs that are terms. Some are so only beside a word."""
+_SIGN_PATTERNS: Final = {
+    ".": re.compile(r"\.(?=\w)(?<![\w.].)"),
+    "#": re.compile(r"#(?:(?=\w)|(?<=\w.))"),
+    "@": re.compile(r"@(?=\w)"),
+    "%": re.compile(r"%(?<=\w.)"),
+    **{sign: re.compile(re.escape(sign)) for sign in "+$<=>"},
+}
+"""ASCII signs that are terms. Some are so only beside a word. Each pattern begins with
+its sign, as the library then skips all other characters fast."""
+_SIGNS: Final = re.compile("|".join(each.pattern for each in _SIGN_PATTERNS.values()))
 _BEYOND_ASCII: Final = re.compile(r"[^\x00-\x7f][^A-Za-z]*")
 """What has to be translated. It spans spaces, as each match costs a call."""
 _DIGIT_OR_SIGN: Final = re.compile(f"[0-9{_SIGN}]")
@@ -94,9 +99,9 @@ _FORMS: Final = _Forms()
 def index_text(text: str) -> str:
     """Return a text in which the tokenizer of SQLite finds the terms of `text`."""
     if text.isascii():
-        return _SIGNS.sub(_spell, text) if _SIGNS.search(text) else text
+        return _with_spelled_signs(text) if _SIGNS.search(text) else text
     composed = normalized("NFC", text)
-    return _BEYOND_ASCII.sub(_translate, _SIGNS.sub(_spell, composed))
+    return _BEYOND_ASCII.sub(_translate, _with_spelled_signs(composed))
 
 
 def term_forms(text: str) -> list[str]:
@@ -172,8 +177,12 @@ def _translate(found: re.Match[str]) -> str:
     return found.group().translate(_FORMS)
 
 
-def _spell(found: re.Match[str]) -> str:
-    return _spelled(found.group())
+def _with_spelled_signs(text: str) -> str:
+    # A pass for each sign is faster than a call for each match.
+    for sign, pattern in _SIGN_PATTERNS.items():
+        if sign in text:
+            text = pattern.sub(_spelled(sign), text)
+    return text
 
 
 def _spelled(sign: str) -> str:
