@@ -18,6 +18,7 @@ from crdt.store.erasures import ErasureKind, read_erased_files
 from crdt.store.sources.note_rules import read_note_rules
 from daemon.core.faults import logged
 from daemon.core.writer.owner import Owner
+from daemon.formats.markdown.parse_cache import clear_parse_caches
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 
@@ -58,6 +59,7 @@ class Erasing(RunningPart):
     def committed(self, committed: Committed) -> None:
         """Note erasures, after a commit."""
         if any(each.type in _EVENTS for each in committed.events):
+            clear_parse_caches()
             self._has_news.set()
 
     @property
@@ -126,6 +128,7 @@ class Erasing(RunningPart):
                 await asyncio.sleep(_RETRY_SECONDS)
             else:
                 self._is_scrubbed.clear()
+                clear_parse_caches()  # a text can be read until it is scrubbed
         files = await self._owner.run(lambda r: r.read_store(read_erased_files))
         if files:
             await self._tidy_files()

@@ -42,3 +42,13 @@ def test_the_least_recently_used_result_goes_when_the_cache_is_full():
     get("bb")
     get("bb", rules=1)
     assert parsed == ["aa", "bb", "cc", "bb", "bb"]
+
+
+def test_clearing_frees_all_room_and_drops_a_running_parse():
+    """A text that is erased during its parse does not stay."""
+    cache = ParseCache(4, len)
+    cache.get("a", 0, lambda: "aa")
+    cache.get("b", 0, lambda: cache.clear() or "bb")
+
+    assert [cache.get(each, 0, lambda: "22") for each in "ba"] == ["22", "22"]
+    assert [cache.get(each, 0, lambda: "33") for each in "ba"] == ["22", "22"]
