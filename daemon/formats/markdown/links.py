@@ -28,7 +28,7 @@ from daemon.formats.markdown.passages import (
 
 _INNER: Final = r"\[[^\[\]\n]*\]"
 WIKI_LINK: Final = (
-    rf"\[\[(?!{_INNER}\]\])(?:[^\[\]\n]|{_INNER})++\]\]"
+    rf"\[\[(?!{_INNER}\]\])(?:[^\[\]\n]++|{_INNER})++\]\]"
     r"|\[\[(?:[^\[\]\n]|\[(?!\[)|\](?!\]))++\]\]"
 )
 """The name may have brackets in it. Obsidian also takes the third bracket of `[[[a]]]`
@@ -41,7 +41,7 @@ _LINK_OR_TAG: Final = re.compile(r"\[\[|\]\((?!https?:)|#(?<![A-Za-z0-9]#)\S")
 _WIKI_LINKS: Final = re.compile(WIKI_LINK)
 LINK_TARGET: Final = re.compile(
     r"\(\s*+(?:<((?:\\.|[^<>\\\n])*+)>"
-    r"|((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\])*+\))*+\))++))"
+    r"|((?:\\.|[^\s()\\]++|\((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\])*+\))*+\))++))"
     r"(?:\s++(?:\"[^\"]*\"|'[^']*'|\([^()]*\)))?+\s*+\)"
 )
 """What follows the text of a Markdown link; a target may hold balanced brackets."""
@@ -68,8 +68,6 @@ _REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256
 """Characters before a tag that are looked at, against quadratic time."""
-_MAX_SCANNED: Final = 64_000
-"""Characters. After an edit of a longer text, the parser's cached chunks are faster."""
 _DENDRON_VAULT: Final = re.compile(r"\s*dendron://[^/]*/")
 _OUTLINE: Final = re.compile(r"^[ \t]+- ", re.MULTILINE)
 
@@ -149,7 +147,7 @@ def has_indented_code(body: str, dialect: Dialect) -> bool:
 
 def _passages(text: str, *, has_code: bool) -> tuple[Passages, bool]:
     """Return the passages of a text, and whether it begins with a title."""
-    if len(text) <= _MAX_SCANNED and (found := scan(text, has_indented_code=has_code)):
+    if found := scan(text, has_indented_code=has_code):
         return found
     parsed = parse(text, has_indented_code=has_code)
     return parsed.passages, parsed.begins_with_title

@@ -118,7 +118,7 @@ class Note(msgspec.Struct, frozen=True):
 
 def is_note(path: str) -> bool:
     """Whether a file is a note: it ends in `.md`, and no part of its path is hidden."""
-    is_hidden = any(part.startswith(".") for part in path.split("/"))
+    is_hidden = path.startswith(".") or "/." in path
     return path.lower().endswith(SUFFIX) and not is_hidden
 
 

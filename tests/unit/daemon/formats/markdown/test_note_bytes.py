@@ -1,6 +1,7 @@
 """A node becomes a note that other programs understand."""
 
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from hypothesis import example, given
@@ -9,6 +10,7 @@ from hypothesis import strategies as st
 from crdt.graph.origin import Origin
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
+from crdt.properties import front_matter
 from crdt.properties.property_lines import fields_of, with_fields
 from daemon.formats.markdown.note_bytes import written_note
 from daemon.formats.markdown.note_names import NoteNames
@@ -204,3 +206,24 @@ def test_a_note_from_a_folder_changes_only_where_its_node_did() -> None:
 def test_an_empty_note_stays_empty() -> None:
     """Nobody asked for its name in it."""
     assert written(origin=Origin("notes", "Tree.md")) == ""
+
+
+@pytest.mark.parametrize("front", [FRONT, "---\na: 1\nb: [\n---\n"])
+def test_front_matter_is_parsed_once(front, monkeypatch):
+    """That also holds for a broken one, which is stored in the body."""
+    parts = part(f"{front}# Oak\n".encode())
+    origin = Origin("vault", "Tree.md", parts.form.front or None)
+    metadata = {} if parts.fault else parts.fields
+    decode = Mock(wraps=front_matter.decode)
+    monkeypatch.setattr(front_matter, "decode", decode)
+
+    written(
+        "Oak",
+        metadata,
+        parts.body,
+        (("tagged", "tag:wood"), ("tagged", "tag:old")),
+        origin,
+    )
+
+    parsed = [call.args[0] for call in decode.call_args_list]
+    assert parsed.count(front_matter.split(front)[0]) == 1
