@@ -78,7 +78,9 @@ def is_program_name(name: str) -> bool:
 
 def shown_metadata(metadata: Metadata) -> Metadata:
     """Return the metadata without those of the program."""
-    return {name: each for name, each in metadata.items() if not is_program_name(name)}
+    return {
+        name: each for name, each in metadata.items() if not name.startswith(PROGRAM)
+    }
 
 
 def program_metadata(metadata: Metadata) -> Metadata:
@@ -191,7 +193,7 @@ def is_mixture(node: Node) -> bool:
 
     They were made apart, and had different names when the devices met.
     """
-    return len({*_own_makers(node).values()}) > 1
+    return len(_makers(node.metadata)) > 1 and len({*_own_makers(node).values()}) > 1
 
 
 def has_more_makers(before: Metadata, after: Metadata) -> bool:

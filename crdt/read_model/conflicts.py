@@ -23,7 +23,7 @@ from crdt.properties.property_lines import property_text
 from crdt.read_model.copy_authors import copy_authors
 from crdt.read_model.origins import read_item_node
 from crdt.read_model.rows import NODE_COLUMNS, to_node
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.devices import OWN_DEVICE
 
 COPY_ID: Final = "copy"
@@ -145,7 +145,7 @@ def _recorded(
     records = records_in(node.metadata)
     if not records:
         return
-    text = load_body(connection, number, 1).text()
+    text = load_text(connection, number)
     found = open_conflicts(records, text=text, front=front_of(node))
     order = {
         n: (records[n].part, e.start, -len(e.passage), n) for n, e in found.items()

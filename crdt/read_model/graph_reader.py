@@ -89,7 +89,7 @@ from crdt.read_model.text_search.text_index import (
 )
 from crdt.read_model.text_search.text_search import TextSearch
 from crdt.read_model.text_search.titles import keys_called, similar_titles
-from crdt.store.bodies import body_updates_since, load_body
+from crdt.store.bodies import body_updates_since, load_text
 from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.erasures import ErasureKind, all_pending
 from crdt.store.unconfirmed_phrase import read_unconfirmed_phrase
@@ -636,7 +636,7 @@ class GraphReader(StoreReader):
         """Return the long text of a visible node, empty if it has none."""
         number = self._visible(key)
         with store_errors():
-            return load_body(self._connection, number, 1).text()
+            return load_text(self._connection, number)
 
     def file_text(self, key: str) -> FileText | None:
         """Return the text of a visible node's file, None if none was extracted."""

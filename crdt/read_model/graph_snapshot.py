@@ -14,7 +14,7 @@ from crdt.index.graph_index import TRASHED, GraphIndex
 from crdt.read_model.past.node_past import IN_TRASH_SINCE, TRASH_MS
 from crdt.read_model.past.past_blocks import rows_of_steps
 from crdt.read_model.rows import EDGE_COLUMNS, NODE_COLUMNS, read_node, to_edge, to_node
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.circles.circles import CircleMembershipState, read_circles
 from crdt.store.database import Database, store_errors
 from crdt.store.devices import OWN_DEVICE, device_ids
@@ -70,7 +70,7 @@ class GraphSnapshot:
         """Return the long text of a node."""
         with store_errors():
             number = self._index.keys.number(key)
-            return load_body(self._connection, number, 1).text()
+            return load_text(self._connection, number)
 
     def edges(self) -> Iterator[Edge]:
         """Yield every visible edge, in the order in which they were added here."""

@@ -2,14 +2,13 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from functools import partial
 from typing import Protocol, TypeVar
 
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.rows import node_state, read_node
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.database import Connection, Database, StoreReader, store_errors
 
 Found = TypeVar("Found")
@@ -24,6 +23,9 @@ class GraphView(Protocol):
 
     def read_store(self, read: Callable[[Connection], Found]) -> Found:
         """Return what `read` returns for a connection to the store."""
+
+    def read_node(self, key: str) -> Node | None:
+        """Return a node, also one in the trash."""
 
     def read_body(self, number: int) -> str:
         """Return the text of a node row."""
@@ -41,10 +43,13 @@ class CommittedView(StoreReader):
         with store_errors():
             return read(self._connection)
 
+    def read_node(self, key: str) -> Node | None:
+        return stored_node(self._connection, self.index, key)
+
     def read_body(self, number: int) -> str:
         """Return the text of a node row."""
         with store_errors():
-            return load_body(self._connection, number, 1).text()
+            return load_text(self._connection, number)
 
     @contextmanager
     def snapshot(self) -> Iterator[None]:
@@ -53,10 +58,16 @@ class CommittedView(StoreReader):
             yield
 
 
+def stored_node(connection: Connection, index: GraphIndex, key: str) -> Node | None:
+    if not (number := index.keys.number(key)):
+        return None
+    with store_errors():
+        return read_node(connection, number)
+
+
 def any_node(graph: GraphView, key: str) -> Node | None:
     """Return a node, also one in the trash."""
-    number = graph.index.keys.number(key)
-    return graph.read_store(partial(read_node, number=number)) if number else None
+    return graph.read_node(key)
 
 
 def visible_node(graph: GraphView, key: str) -> Node | None:

@@ -73,11 +73,11 @@ def read_item_node(connection: apsw.Connection, source: str, item: str) -> Node 
     return None if row is None else to_node(row)
 
 
-def derived_among(connection: apsw.Connection, numbers: Sequence[int]) -> set[int]:
-    """Return those of some edges that are derived, without decoding their rows."""
+def explicit_among(connection: apsw.Connection, numbers: Sequence[int]) -> set[int]:
+    """Return the edge numbers that lack the mark of derived edges."""
     rows = connection.execute(
         "SELECT edge.id FROM json_each(?) AS asked JOIN edge ON edge.id = asked.value"
-        " WHERE json_type(edge.metadata, ?) IS NOT NULL",
+        " WHERE json_type(edge.metadata, ?) IS NULL",
         (msgspec.json.encode([*numbers]).decode(), f'$."{DERIVED_MARK}"'),
     )
     return {number for (number,) in rows}

@@ -24,9 +24,11 @@ from crdt.envelopes.payload import BodyChange, Change, ShardChange
 from crdt.errors import ReadOnlyError
 from crdt.graph import digest
 from crdt.graph.events import Event
+from crdt.graph.records import Node
 from crdt.ids import DeviceId, NodeKey, ShardNumber
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
+from crdt.read_model.graph_view import stored_node
 from crdt.read_model.saved_index import load_index
 from crdt.replica.results import UnreportedCommits
 from crdt.replica.staging.awaited_nodes import AwaitedNodes
@@ -47,6 +49,8 @@ from crdt.store.text_versions import TextVersions
 _KEY_CHARACTERS: Final = 600
 """No key of an entry has more: it names a node, and a field or a name of metadata."""
 _FREEZE_AT_ONCE: Final = 256
+_CACHED_NODES: Final = 512
+"""Enough for one group of changed notes with the targets of their links."""
 _ROWS_FOR_A_STEP: Final = 250
 """A batch folds the index in proportion to its new rows, so folding keeps up."""
 
@@ -90,6 +94,8 @@ class GraphWriter:
             self.shards = Shards(self.connection, identity.client_id)
             self.node_changes = NodeChanges(self.connection)
             self._unsealed = journal.replay(self.connection, self.totals, self.shards)
+        self._nodes: dict[str, Node | None] = {}
+        """The nodes that were read since the last transaction."""
         self._early = EarlyEdges(self.connection)
         self.awaited = AwaitedNodes()
         """What edges count for that wait for a node of a checkpoint."""
@@ -125,6 +131,17 @@ class GraphWriter:
     def has_unsealed(self) -> bool:
         """Whether some changes of this device are in no envelope yet."""
         return bool(self._unsealed)
+
+    def read_node(self, key: str) -> Node | None:
+        """Return a node, which is read once between two transactions."""
+        if key in self._nodes:
+            return self._nodes[key]
+        node = stored_node(self.connection, self.index, key)
+        if not self.connection.in_transaction:
+            if len(self._nodes) >= _CACHED_NODES:
+                self._nodes.clear()
+            self._nodes[key] = node
+        return node
 
     def check_writable(self) -> None:
         """Raise `ReadOnlyError` if this device is read-only."""
@@ -244,6 +261,7 @@ class GraphWriter:
     def transaction(self) -> Iterator[Totals]:
         """Commit what the block writes and its changes of the totals, or roll back."""
         totals = msgspec.structs.replace(self.totals)
+        self._nodes.clear()
         self.shards.begin()
         with store_errors(self._database.home):
             self.connection.execute("BEGIN IMMEDIATE")

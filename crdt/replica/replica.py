@@ -19,6 +19,7 @@ from crdt.errors import RefusedError
 from crdt.graph import digest
 from crdt.graph.commands import EditBody, Executable
 from crdt.graph.events import Event
+from crdt.graph.records import Node
 from crdt.ids import DeviceId
 from crdt.index.graph_index import GraphIndex
 from crdt.keys.identity import Identity
@@ -230,6 +231,10 @@ class Replica:
         """Read tables that do not belong to the graph; return what `read` returns."""
         with store_errors():
             return read(self._connection)
+
+    def read_node(self, key: str) -> Node | None:
+        """Return a node, also one in the trash. Callers must not change it."""
+        return self._writer.read_node(key)
 
     def read_body(self, number: int) -> str:
         """Return the text of a node row; those that were saved last are cached."""

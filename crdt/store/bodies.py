@@ -25,6 +25,7 @@ from crdt.store.base_texts import (
     is_based_on,
 )
 from crdt.store.editors import BodyEditors
+from crdt.yjs.derived_clients import read_first_text
 from crdt.yjs.document import BodyDocument, BodySummary, merge
 from crdt.yjs.update import decode_state_vector
 
@@ -105,7 +106,7 @@ class Bodies:
         reading = self._readings.get(number)
         if reading is not None and reading.stored == _read(self._connection, number):
             return reading.text
-        return load_body(self._connection, number, self._client_id).text()
+        return load_text(self._connection, number)
 
     def has(self, number: int) -> bool:
         """Whether anybody ever wrote into the body of a node row."""
@@ -164,6 +165,15 @@ def load_body(connection: apsw.Connection, number: int, client_id: int) -> BodyD
     """Return the body of a node row, an empty one if it has none yet."""
     snapshot, tail = _layers(connection, number)
     return BodyDocument(client_id, snapshot + tail)
+
+
+def load_text(connection: apsw.Connection, number: int) -> str:
+    """Return the text of a node row. One that was never edited needs no document."""
+    snapshot, tail = _layers(connection, number)
+    if not snapshot:
+        return ""
+    first = read_first_text(snapshot[0]) if len(snapshot) == 1 and not tail else None
+    return first[1] if first else BodyDocument(1, snapshot + tail).text()
 
 
 def save_body(

@@ -7,6 +7,7 @@ import stat
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -275,11 +276,18 @@ def _opening_by(
     return open_
 
 
+@cache
+def _c_library() -> object:
+    import ctypes
+
+    return ctypes.CDLL(None, use_errno=True)
+
+
 def _renamed(function: str, *arguments: object) -> bool:
     """Rename by a function of the C library; return False if it or the disk cannot."""
     import ctypes
 
-    rename = getattr(ctypes.CDLL(None, use_errno=True), function, None)
+    rename = getattr(_c_library(), function, None)
     if rename is None:
         return False
     failed, number = rename(*arguments), ctypes.get_errno()

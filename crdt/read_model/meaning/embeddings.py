@@ -28,7 +28,7 @@ from crdt.read_model.meaning.passages import (
     drop_passages,
     queue_passages,
 )
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 
 NO_VECTOR: Final = b""
 """Stored for a text that is empty or that the model cannot embed."""
@@ -228,7 +228,7 @@ def _label_and_body(connection: apsw.Connection, node: int) -> tuple[str, str] |
     if row is None:
         return None
     label, has_body = row
-    return str(label), load_body(connection, node, 1).text() if has_body else ""
+    return str(label), load_text(connection, node) if has_body else ""
 
 
 def store_vectors(

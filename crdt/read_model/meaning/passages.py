@@ -20,7 +20,7 @@ import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
 from crdt.read_model.meaning.model_input import DATA_URL, text_hash, without_markup
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 
 MODEL_SHIFT: Final = 40
 """The row of a node's vector is `model << MODEL_SHIFT | node`."""
@@ -104,7 +104,7 @@ def drop_passages(
 
 def model_inputs(connection: apsw.Connection, node: int) -> list[str]:
     """Return the text to embed for each passage of a node's body."""
-    body = load_body(connection, node, 1).text()
+    body = load_text(connection, node)
     return [without_markup(passage.text) for passage in cut(body)]
 
 
@@ -177,7 +177,7 @@ def read_passage(
         "SELECT text_hash FROM passage WHERE id = ?", (_rows(model, 0)[0] + number,)
     ).fetchone()
     place = number % MAX_PASSAGES
-    passages = cut(load_body(connection, number >> PLACE_BITS, 1).text(), place + 2)
+    passages = cut(load_text(connection, number >> PLACE_BITS), place + 2)
     if stored is None or place >= len(passages):
         return None
     found = passages[place]

@@ -24,7 +24,7 @@ from crdt.read_model.past.node_past import (
     replaced_since,
 )
 from crdt.read_model.rows import read_edge, read_node
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.erasures import ErasureKind, read_pending
 from crdt.yjs.text_difference import difference
@@ -92,7 +92,7 @@ def read_entries(
     page = [entry for entry in entries if entry.id < before][:limit]
     if node is None or not any("body" in entry.changed for entry in page):
         return page
-    text = load_body(connection, number, 1).text()
+    text = load_text(connection, number)
     wanted = {entry.id for entry in page}
     texts = _excerpts(changes, text, fields_of(node), wanted, may_read)
     return [msgspec.structs.replace(entry, text=texts.get(entry.id)) for entry in page]
@@ -121,7 +121,7 @@ def read_trashed(connection: apsw.Connection, number: int) -> tuple[Node, str]:
     is_pending = pending is not None and pending.kind is not ErasureKind.VERSIONS
     if node is None or node.deleted_ms is None or is_pending or is_erased(node):
         raise NotFoundError(Message("trash.gone", "That is not in the trash."))
-    return node, load_body(connection, number, 1).text()
+    return node, load_text(connection, number)
 
 
 def _shown_changes(
@@ -229,7 +229,7 @@ def read_version(
     edges |= {(each.type, each.target): each for each in before.edges}
     text = before.text
     if text is None:
-        text = load_body(connection, number, 1).text()
+        text = load_text(connection, number)
     return NodeVersion(
         before.fields or fields_of(node),
         text,

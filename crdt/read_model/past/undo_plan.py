@@ -54,7 +54,7 @@ from crdt.read_model.past.node_past import (
 )
 from crdt.read_model.past.undo_trees import ReplacedChildEdge, kept_child_edges
 from crdt.read_model.rows import read_edge, read_node
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.yjs.text_difference import applied, difference, rebased
 
 UndoEffect: TypeAlias = Literal["remove", "restore", "change"]
@@ -111,7 +111,7 @@ class StoredGraph:
 
     def text(self, number: int) -> str:
         """Return the text of a node."""
-        return load_body(self.connection, number, 1).text()
+        return load_text(self.connection, number)
 
 
 class FormerNode(msgspec.Struct, frozen=True):

@@ -6,7 +6,7 @@ from typing import Final
 
 import apsw
 
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 
 _MARKERS: Final = {
     "czech": "jsou ktery nebo jako podle",
@@ -74,7 +74,7 @@ def sampled_bodies(connection: apsw.Connection) -> list[str]:
     )
     numbers = [number for (number,) in rows]
     sample = numbers[:: len(numbers) // _SAMPLE + 1]
-    return [load_body(connection, number, 1).text() for number in sample]
+    return [load_text(connection, number) for number in sample]
 
 
 def are_english(texts: Iterable[str]) -> bool | None:

@@ -21,7 +21,7 @@ from crdt.read_model.text_search.spellings import (
     spellings_in,
 )
 from crdt.read_model.text_search.terms import has_forms, index_text, indexed_forms
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 
 ALL_INDEXED: Final = (
     "DELETE FROM setting WHERE name IN ('unindexed texts', 'texts without spellings')"
@@ -129,7 +129,7 @@ def has_same_properties(one: Node, other: Node) -> bool:
 
 def body_of(connection: apsw.Connection, number: int, node: Node) -> str:
     """Return the body of a node, empty if it has none."""
-    return load_body(connection, number, 1).text() if node.has_body else ""
+    return load_text(connection, number) if node.has_body else ""
 
 
 def update_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> None:

@@ -20,7 +20,7 @@ from crdt.read_model.past.node_past import (
 )
 from crdt.read_model.text_search.text_index import index_again
 from crdt.store.base_texts import erase_bases
-from crdt.store.bodies import compact_body, load_body
+from crdt.store.bodies import compact_body, load_text
 from crdt.store.circles.match_vectors import delete_note_vectors
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
@@ -116,7 +116,7 @@ def _keep_shown_of_sources(
     These are the bases of later merges. With fewer lines in the base, a merge keeps
     more lines of both sides, so no edit is lost.
     """
-    present = load_body(connection, number, 1).text()
+    present = load_text(connection, number)
     former = (each.before.text for each in changes_of(connection, number))
     texts = {text_tag(text): text for text in former if text is not None}
     query = "SELECT source, tag, text FROM given_text WHERE node = ?"

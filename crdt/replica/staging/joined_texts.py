@@ -13,7 +13,7 @@ import msgspec
 from crdt.graph.commands import PutBody
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.yjs.text_difference import applied, difference, rebased
 
 MAX_CHARACTERS: Final = 4 * 1024 * 1024
@@ -37,7 +37,7 @@ def separations(
     for each in joined:
         number = index.keys.number(each.node)
         if index.states[number] == VISIBLE:
-            present = texts.get(each.node) or load_body(connection, number, 1).text()
+            present = texts.get(each.node) or load_text(connection, number)
             texts[each.node] = _separated(each, present)
     return [PutBody(key, text) for key, text in texts.items()]
 

@@ -39,7 +39,7 @@ from crdt.read_model.rows import (
     update_nodes,
 )
 from crdt.read_model.text_search.text_index import queue_bodies, replace_texts
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.change_feed import FeedStamps, write_erasures, write_scope_exits
 from crdt.store.devices import OWN_DEVICE, device_number
 
@@ -82,7 +82,6 @@ class StagedRows(msgspec.Struct, eq=False):
         self,
         connection: apsw.Connection,
         index: GraphIndex,
-        client_id: int,
         stamps: FeedStamps,
         *,
         defers_indexing: bool = False,
@@ -122,7 +121,7 @@ class StagedRows(msgspec.Struct, eq=False):
             queue_bodies(connection, sorted(queued))
             indexed -= queued
         if indexed:
-            self._write_texts(connection, index, client_id, indexed)
+            self._write_texts(connection, index, indexed)
         if self.texts:
             queue_nodes(connection, sorted(self.texts))
         self._states = {n: node_state(self.nodes[n]) for n in self.changed_nodes}
@@ -173,14 +172,13 @@ class StagedRows(msgspec.Struct, eq=False):
         self,
         connection: apsw.Connection,
         index: GraphIndex,
-        client_id: int,
         numbers: set[int],
     ) -> None:
         rows = [
             (
                 number,
                 node,
-                load_body(connection, number, client_id).text()
+                load_text(connection, number)
                 if node.has_body and number not in self.bodies
                 else self.bodies.get(number, ""),
             )

@@ -595,7 +595,6 @@ class WriteBatch:
         self.rows.write(
             self.connection,
             self.index,
-            self.client_id,
             FeedStamps.of(self.events, first_event, self.now_ms),
             defers_indexing=defers_indexing,
         )

@@ -19,7 +19,7 @@ from crdt.ids import CircleId, NodeKey
 from crdt.read_model.meaning.embeddings import stored_models
 from crdt.read_model.meaning.known_vectors import known_vectors
 from crdt.read_model.meaning.model_input import text_hash
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_text
 from crdt.store.circles import match_vectors
 from crdt.store.circles.match_vectors import ExcerptRowId, HashedVector, NoteTextId
 from crdt.store.database import Connection
@@ -177,5 +177,5 @@ def _present_hashes(connection: Connection, key: NodeKey) -> dict[NoteTextId, by
     if (row := connection.execute(query, (key,)).fetchone()) is None:
         return {}
     number, label = row
-    note = indexed_note(key, label, load_body(connection, number, 1).text())
+    note = indexed_note(key, label, load_text(connection, number))
     return {name: text_hash(text) for name, text in note.texts.items()}

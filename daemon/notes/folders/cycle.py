@@ -285,6 +285,7 @@ class FolderCycle:
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):
                 baseline.put(replace(entry, file=IGNORED))
         self.save()  # the ignore rules may change while the daemon is stopped
+        changed = self._walk()
         self._disk.remove_leftovers()
         self._files.is_folding = self._disk.is_folding()
         self._writes.permissions.begin()
@@ -297,7 +298,7 @@ class FolderCycle:
             for entry in self._graph.unchanged(group):
                 baseline.put(entry)
         self._files.seen.clear()
-        self._files.add_settled(self._walk())
+        self._files.add_settled(changed)
         for kind, handler in self._copied.items():
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
 
@@ -514,7 +515,7 @@ class FolderCycle:
         self._files.left_out |= {at: why for at, why in then.left_out.items() if why}
         self._touched |= then.nodes | self._baseline.movable
         self._baseline.movable = set()
-        self._waiting |= then.pending
+        self._waiting |= dict.fromkeys(then.replan, "") | then.pending
         self._must_walk |= then.must_walk
         self.files_changed(then.changing)
         settled = filter(self._files.is_wanted, then.settled)

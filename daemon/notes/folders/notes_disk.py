@@ -26,7 +26,7 @@ import time
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 from typing import BinaryIO, Final
 
 from crdt.graph.file_modes import READABLE
@@ -77,6 +77,7 @@ from daemon.notes.folders.note_paths import (
     marked_path,
     second_version,
 )
+from daemon.notes.moving.folder_tree import folders_of
 from daemon.sync.store_and_forward.careful_renames import exchange, rename_if_free
 from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client import platform
@@ -343,7 +344,7 @@ class NotesDisk:
         time_ns = time_ms * 1_000_000
         if own and (before.time_ns if before else 0) < time_ns < own.time_ns:
             with suppress(OSError):  # not all file systems support it
-                os.utime(self._root / temporary, ns=(own.time_ns, time_ns))
+                os.utime(self._at(temporary), ns=(own.time_ns, time_ns))
 
     def read(self, path: str, max_bytes: int) -> tuple[FileMark, bytes] | None:
         """Return the mark and the content of a note, or None if it is gone.
@@ -406,7 +407,7 @@ class NotesDisk:
         It is flushed at once, or later with its `group`. It gets the mode of the
         existing file, as far as the synced mode `shared` allows.
         """
-        temporary, folder = self.aside(path), PurePosixPath(path).parent
+        temporary, folder = self.aside(path), posixpath.dirname(path)
         self._check_way(path)
         if platform.is_held(self._root / path):  # fail before writing in vain
             raise BlockedFileError(HELD)
@@ -503,7 +504,7 @@ class NotesDisk:
     def discard(self, temporary: str) -> None:
         """Remove a temporary file, if it is there."""
         with suppress(OSError):
-            (self._root / temporary).unlink()
+            os.unlink(self._at(temporary))
 
     def has(self, path: str) -> bool:
         """Whether there is anything at a path."""
@@ -527,7 +528,7 @@ class NotesDisk:
         self._check_way(to)
         before, after = self._at(path), self._at(to)
         with self._faults():
-            self._make_folder(PurePosixPath(to).parent)
+            self._make_folder(posixpath.dirname(to))
             with changes():
                 is_same = folded(to) == folded(path) and (
                     _are_one(before, after) or (self.has(to) and not self.is_listed(to))
@@ -559,12 +560,11 @@ class NotesDisk:
             self.folders.prune(posixpath.dirname(path))
 
     def remove_leftovers(self) -> None:
-        """Remove the temporary files that a crash has left."""
-        with folder_faults():
-            for path, entry, _ in self._files(bool, {}):
-                # Until 0.6.0, the prefix for attachments had one more letter.
-                if entry.name.startswith(self._prefix.removesuffix("-")):
-                    self.discard(path)
+        """Remove the temporary files that the last scan found, as after a crash."""
+        for path in self.walked.hidden:
+            # Until 0.6.0, the prefix for attachments had one more letter.
+            if posixpath.basename(path).startswith(self._prefix.removesuffix("-")):
+                self.discard(path)
 
     def _files(
         self, is_wanted: Callable[[str], bool], passed: dict[str, str]
@@ -588,7 +588,9 @@ class NotesDisk:
         except PermissionError as error:
             raise BlockedFileError(read_failure(error, self._at(path))) from error
 
-    def _make_folder(self, folder: PurePosixPath) -> None:
+    def _make_folder(self, folder: str) -> None:
+        if os.path.isdir(self._at(folder)):
+            return
         try:
             (self._root / folder).mkdir(parents=True, exist_ok=True)
         except FileNotFoundError as error:  # see `_rename_to_new`
@@ -626,7 +628,7 @@ class NotesDisk:
 
     def _create(self, path: str, replaced: int | None, shared: int) -> BinaryIO:
         mode = first_mode(replaced, shared)
-        file = platform.open_file(self._root / path, _NEW_FILE, mode)
+        file = platform.open_file(self._at(path), _NEW_FILE, mode)
         if replaced is not None:  # restore bits that the umask removed
             with suppress(OSError):  # not all file systems have modes
                 platform.set_mode(file, mode)
@@ -644,7 +646,7 @@ class NotesDisk:
         Names are never reused, because the store may still refer to one after a crash.
         """
         name = f"{self._prefix}{secrets.token_hex(8)}.tmp"
-        return str(PurePosixPath(path).parent / name)
+        return posixpath.join(posixpath.dirname(path), name)
 
     def _check_same(
         self, path: str, expected: bytes | FileMark | None
@@ -671,11 +673,13 @@ class NotesDisk:
         self._check_mounted(path)
         if not platform.allows_path(path):
             raise NameRefusedError(REFUSED)
-        folders = list(PurePosixPath(path).parents)[:-1]
-        kinds = {path: stat.S_ISREG, **{str(each): stat.S_ISDIR for each in folders}}
-        for each, is_right in kinds.items():
-            with self._faults(), suppress(FileNotFoundError, NotADirectoryError):
-                if not is_right(os.lstat(self._root / each).st_mode):
+        with self._faults():
+            for each in (path, *folders_of(path)):
+                try:
+                    mode = os.lstat(self._at(each)).st_mode
+                except (FileNotFoundError, NotADirectoryError):
+                    continue
+                if not (stat.S_ISREG(mode) if each == path else stat.S_ISDIR(mode)):
                     message = "Something else has the name of a note, or of its folder."
                     raise NameTakenError(message)
 

@@ -24,6 +24,7 @@ from crdt.errors import (
 )
 from crdt.graph.records import LAND_KEY, UNLISTED
 from crdt.ids import NodeKey, has_control_characters
+from crdt.read_model.origins import has_notes
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Connection
@@ -211,7 +212,8 @@ class NotesFolders(RunningPart):
         if source is None and found.path in self._used:
             source = self._used[found.path].folder.source
         if source is None:
-            items = await asyncio.to_thread(sampled_notes, found)
+            is_first = not await self._owner.run(lambda e: e.read_store(has_notes))
+            items = [] if is_first else await asyncio.to_thread(sampled_notes, found)
             kept = [each.source for each in known]
             source = await self._owner.run(lambda e: source_of(e, found, items, kept))
         await asyncio.to_thread(checks.write_patterns, found, ignore)

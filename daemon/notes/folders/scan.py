@@ -12,6 +12,7 @@ Invariants:
 - Files of one kind never wait for those of another kind.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from posixpath import basename
@@ -149,9 +150,11 @@ class FolderScanner(SettlingFiles):
         the same file, renamed to a new name or over another file.
         """
         now_ms, taken = self._awake_ms(), dict[str, FileNow | None]()
+        by_kind = defaultdict[SyncKind, list[str]](list)
+        for path in self.seen:
+            by_kind[kind_at(path)].append(path)
         for kind, handler in self._handlers.items():
-            paths = [path for path in self.seen if kind_at(path) is kind]
-            if not (files := self._read(self._ready(paths, now_ms), handler)):
+            if not (files := self._read(self._ready(by_kind[kind], now_ms), handler)):
                 continue
             if self._awaits_hash(files, kind) or self._search_gone(files, kind, now_ms):
                 self.add_again(files)
@@ -180,7 +183,9 @@ class FolderScanner(SettlingFiles):
                 # Unchanged: the system also reports the daemon's own writes.
                 del self.seen[path]
                 continue
-            if mark is None and path in known and self._is_hidden(path):
+            is_waiting = self.seen[path] is seen and not is_settled
+            is_missing = mark is None and path in known
+            if is_missing and not is_waiting and self._is_hidden(path):
                 del self.seen[path]
                 continue
             if is_settled:

@@ -9,9 +9,17 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import Executable, SaidItem, TakeItem, TakeLinks, text_tag
+from crdt.graph.commands import (
+    Executable,
+    PutEdge,
+    SaidItem,
+    TakeItem,
+    TakeLinks,
+    text_tag,
+)
 from crdt.graph.items import ItemFields
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, is_same
@@ -21,6 +29,7 @@ from crdt.read_model.origins import item_key, read_items
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from crdt.store.sources.given_items import read_given
+from crdt.store.sources.notes_folders import content_digest
 from daemon.formats.markdown import notes
 from daemon.formats.markdown.links import MarkdownLink
 from daemon.formats.markdown.note_index import NoteIndex
@@ -34,6 +43,7 @@ from daemon.notes.imports.source_keys import SourceIdentity, SourceKeys
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.names import LinkScope, scope_of
 from daemon.notes.links.rewriting import renaming, rewritten
+from daemon.notes.links.targets import TextEdges
 from daemon.notes.links.upgrade import uses_legacy_rules
 from fractality_client.messages import Message
 
@@ -58,12 +68,10 @@ class TakenNote(msgspec.Struct, frozen=True):
 
     def _with(self, **changes: object) -> "TakenNote":
         commands = [
-            msgspec.structs.replace(each, **changes)
-            if isinstance(each, TakeItem)
-            else each
+            replace(each, **changes) if isinstance(each, TakeItem) else each
             for each in self.commands
         ]
-        return msgspec.structs.replace(self, commands=commands)
+        return replace(self, commands=commands)
 
     @property
     def placeholders(self) -> list[str]:
@@ -107,12 +115,46 @@ class SourceNotes:
 
     def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
         """Return what notes that a note was like this before it became `later`."""
+        if later is not None and (stored := self._stored_version(file, later)):
+            return stored
         take, links, *_ = self._take(file, lambda _: {}, later).commands
         return SaidItem(
             source=self.source,
             item=file.path,
             take=take if isinstance(take, TakeItem) else None,
             links=links if isinstance(links, TakeLinks) else None,
+        )
+
+    def _stored_version(self, file: ArchivedFile, later: TakenNote) -> SaidItem | None:
+        """Return the result of `said` without parsing, if this file was read last.
+
+        Its stored links must still be the node's edges: a name may have changed since.
+        """
+        index, take = self._replica.index, later.commands[0]
+        read = partial(read_given, source=self.source, item=file.path)
+        given = self._replica.read_store(read)
+        if (
+            given is None
+            or not isinstance(take, TakeItem)
+            or not given.packed_links
+            or given.content != content_digest(file.content)
+            or given.node != index.keys.number(later.key)
+            or (links := given.links).keys() != index.targets(later.key)
+        ):
+            return None
+        edges = TextEdges(
+            [
+                PutEdge(later.key, target, kind, link.weight, link.metadata)
+                for (kind, target), link in links.items()
+            ]
+        )
+        node = replace(take.node, **msgspec.structs.asdict(given.fields))
+        text = notes.text_of(file.content).body
+        return SaidItem(
+            source=self.source,
+            item=file.path,
+            take=replace(take, node=node, text=text, content=given.content),
+            links=link_taking(self.source, file.path, later.key, edges, is_note=True),
         )
 
     def _take(

@@ -9,6 +9,9 @@ class Followup(msgspec.Struct):
     """The cycle queues all of it."""
 
     nodes: set[NodeKey] = set()
+    """Nodes that are reloaded from the graph, and then planned again."""
+    replan: set[NodeKey] = set()
+    """Nodes that are only planned again, as nothing but their files has changed."""
     changing: list[str] = []
     """Files that have to settle first."""
     settled: list[str] = []

@@ -119,7 +119,7 @@ class DiskChanges:
                 if is_same and mark is not None and entry.file.is_renamed(mark):
                     entry = replace(entry, file=mark)
                 self._baseline.put(replace(entry, path=to))
-                then.nodes.add(each.node)
+                then.replan.add(each.node)
 
     def remove(self, actions: Sequence[RemoveFile], then: Followup) -> None:
         """Remove the files of deleted nodes."""
@@ -160,8 +160,10 @@ class DiskChanges:
                     (e.now.key, e.content) for _, e in placing if e.content is not None
                 ]
                 self._graph.save([entry for entry, _ in placing], texts)
-                for entry, _ in placing:
+                for entry, file in placing:
                     self._place(entry, then)
+                    if file.now != nodes.visible[entry.node]:
+                        then.nodes.add(entry.node)
 
     def follow_modes(self, keys: Iterable[NodeKey], nodes: FolderNodes) -> None:
         """Sync permission bits between these nodes and their files."""
@@ -250,7 +252,7 @@ class DiskChanges:
         self._baseline.put(
             replace(entry, file=mark, digest=planned.digest, state=planned.node)
         )
-        then.nodes.add(entry.node)
+        then.replan.add(entry.node)
 
     def _unplanned(self, entry: BaselineEntry) -> BaselineEntry | None:
         """Store that a planned write is cancelled; return the entry if a file exists.

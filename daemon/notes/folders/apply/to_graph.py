@@ -93,8 +93,11 @@ class GraphChanges:
         for each in actions:
             entry = entries[each.node]
             item = each.item or (self._nodes.get(each.node) or entry).item
-            self._baseline.put(replace(entry, item=item, path=each.path, file=UNMARKED))
-            then.settled.append(each.path)
+            file = files[each.path]
+            mark = file.mark if file and file.digest == entry.digest else UNMARKED
+            self._baseline.put(replace(entry, item=item, path=each.path, file=mark))
+            if mark == UNMARKED:
+                then.settled.append(each.path)
             then.nodes.add(each.node)
         if followed := [entries[each.node] for each in actions if each.item]:
             self._graph.rename(followed)

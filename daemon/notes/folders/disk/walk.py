@@ -25,6 +25,8 @@ class WalkedPaths(msgspec.Struct):
     empty: set[str] = set()
     ignored: list[str] = []
     """The files and folders that a pattern covers."""
+    hidden: list[str] = []
+    """The files whose names begin with a dot."""
 
 
 def files_below(
@@ -69,6 +71,8 @@ def files_below(
             elif verdict is not None:
                 note(verdict)
             if kind is EntryKind.FILE:
+                if entry.name.startswith("."):
+                    found.hidden.append(path)
                 yield path, entry, verdict
             elif verdict is None:
                 waiting.append(path)

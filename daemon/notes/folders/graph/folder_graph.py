@@ -41,6 +41,7 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.attachments.editor_files import is_editor_key
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.formats.records import ExportedNode
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.ignored_files import IgnoredFiles
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp
@@ -326,22 +327,27 @@ class FolderGraph:
         """
 
         def write(replica: Replica) -> list[RenderedFile]:
+            shown, events = self._source.shown, replica.totals.events
+            nodes = {key: shown.exported(replica, key) for key in keys}
+
+            def current(key: NodeKey) -> ExportedNode | None:
+                """A new label can change the links in the other notes."""
+                is_same = replica.totals.events == events
+                return nodes[key] if is_same else shown.exported(replica, key)
+
             writable = () if replica.is_read_only else keys
             for key in writable:
-                if key in agreed:
-                    self._names(replica).relabel(agreed[key], self._source.folder)
+                if key in agreed and (note := current(key)):
+                    self._names(replica).relabel(note, agreed[key], self._source.folder)
             files = adopted(replica, self._source.name, writable)
             if files:
                 replica.apply(files, self.wall_ms())
-                self._source.shown.forget_names()
+                shown.forget_names()
             notes: list[RenderedFile] = []
             for key in keys:
-                now, node = (
-                    self._source.shown.now(replica, key),
-                    visible_node(replica, key),
-                )
-                if now is not None and node is not None:
-                    content = self._source.shown.content(replica, key)
+                now, node = shown.now(replica, key), visible_node(replica, key)
+                if now and node and (note := current(key)):
+                    content = shown.render(replica, now, note)
                     digest = content_digest(content)
                     time_ms = file_time(node, digest)
                     notes.append(RenderedFile(now, digest, time_ms, content))

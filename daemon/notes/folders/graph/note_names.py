@@ -32,6 +32,7 @@ from daemon.formats.markdown.note_bytes import TITLE, told_label
 from daemon.formats.markdown.note_paths import note_origin
 from daemon.formats.markdown.notes import SUFFIX
 from daemon.formats.markdown.relabelling import relabelling
+from daemon.formats.records import ExportedNode
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.note_paths import marked_path
@@ -122,12 +123,11 @@ class NewNames:
             yield from notes.relink(key, name, _name_of(former))
         yield from self.renaming({key: item})
 
-    def relabel(self, agreed: BaselineEntry, folder: int) -> None:
-        """Bring the label of a node and the place where its note has it into step."""
+    def relabel(self, node: ExportedNode, agreed: BaselineEntry, folder: int) -> None:
+        """Make a node's label equal to the title, heading or name of its note."""
         key = agreed.node
-        node = self._shown.exported(self._replica, key)
-        origin = None if node is None else note_origin(node)
-        if node is None or origin is None or origin.source != self._notes.source:
+        origin = note_origin(node)
+        if origin is None or origin.source != self._notes.source:
             return
         path = origin.item[: -len(SUFFIX)]
         is_legacy = uses_legacy_rules(self._replica)

@@ -22,7 +22,7 @@ from crdt.graph.records import TOPIC_TYPE, Edge, Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.graph_view import any_node, body_text, visible_node
-from crdt.read_model.origins import derived_among, read_origins
+from crdt.read_model.origins import explicit_among, read_origins
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
@@ -41,6 +41,7 @@ from daemon.notes.folders.reconcile.states import NodeNow
 from daemon.notes.moving.places import new_note_folder
 
 _DIGEST_BYTES: Final = 16
+_NO_NAMES: Final = NoteNames({})
 _encode: Final = msgspec.json.Encoder(order="deterministic").encode
 
 
@@ -60,12 +61,9 @@ class ShownNotes:
         origin = self._learn_item(replica, key, node)
         if node is None or origin is None or not is_note(origin.item):
             return None
-        number = replica.index.keys.number(key)
+        number, is_new = replica.index.keys.number(key), origin_of(node) is None
         text = replica.read_store(partial(body_hash, number=number))
-        unusual, removed = _edges(replica, _unusual_edges(replica, number))
-        explicit = [each for each in unusual if not is_derived(each)]
-        edges = [(e.type, str(e.target)) for e in _without_topics(replica, explicit)]
-        edges += (("", tag) for tag in removed)
+        edges = _edges_beside_text(replica, number)
         # If the path says it, the note needs no `title`.
         is_named = basename(origin.item) == f"{node.label}{SUFFIX}"
         shown = (
@@ -73,7 +71,7 @@ class ShownNotes:
             shown_metadata(node.metadata),
             (origin.front, origin.form),
             text.hex(),
-            sorted(edges),
+            edges or [],
             is_named,
         )
         digest = hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES]
@@ -81,9 +79,9 @@ class ShownNotes:
             key,
             origin.item,
             digest,
-            is_new=origin_of(node) is None,
+            is_new=is_new,
             is_born_as_file=is_made_in(node),
-            may_name_others=bool(explicit or removed) or origin_of(node) is None,
+            may_name_others=edges is not None or is_new,
             mode=shared_mode(node.metadata),
         )
 
@@ -145,17 +143,22 @@ class ShownNotes:
 
     def content(self, replica: Replica, key: NodeKey) -> bytes:
         """Return the bytes of the note of a visible node."""
-        exported = self.exported(replica, key)
-        if exported is None:
-            return b""
-        number, path = replica.index.keys.number(key), self._items[key][: -len(SUFFIX)]
+        now, exported = self.now(replica, key), self.exported(replica, key)
+        return self.render(replica, now, exported) if now and exported else b""
+
+    def render(self, replica: Replica, now: NodeNow, exported: ExportedNode) -> bytes:
+        """Return the bytes of a note whose state and text the caller has just read."""
+        path = now.item[: -len(SUFFIX)]
+        if not now.may_name_others and note_origin(exported) is not None:
+            return written_note(exported, (), path, _NO_NAMES, ()).content
+        number = replica.index.keys.number(now.key)
         edges, removed = _edges(replica, replica.index.edges.outgoing(number))
         edges = _without_topics(replica, edges)
         if note_origin(exported) is not None and _shows_no_links(edges):
             tags = [
                 each for each in edges if each.type == TAGGED and tag_of(each.target)
             ]
-            return written_note(exported, tags, path, NoteNames({}), removed).content
+            return written_note(exported, tags, path, _NO_NAMES, removed).content
         for edge in edges:
             if edge.target not in self._items:
                 # It may have come just now, and nobody has told of it yet.
@@ -211,15 +214,30 @@ def _without_topics(replica: Replica, edges: Iterable[Edge]) -> list[Edge]:
     return [each for each in edges if not is_left_out(each)]
 
 
+def _edges_beside_text(replica: Replica, number: int) -> list[tuple[str, str]] | None:
+    """Return a node's explicit edges as (type, target), and removed tags as ("", tag).
+
+    None means that all its edges follow from its text.
+    """
+    if not (numbers := _unusual_edges(replica, number)):
+        return None
+    unusual, removed = _edges(replica, numbers)
+    explicit = [each for each in unusual if not is_derived(each)]
+    edges = [(e.type, str(e.target)) for e in _without_topics(replica, explicit)]
+    edges += (("", tag) for tag in removed)
+    return sorted(edges) if explicit or removed else None
+
+
 def _unusual_edges(replica: Replica, number: int) -> list[int]:
     """Return the edges from a node, but for derived ones that lead to visible nodes."""
     index = replica.index
-    numbers = index.edges.outgoing(number)
-    derived = replica.read_store(partial(derived_among, numbers=numbers))
+    if not (numbers := index.edges.outgoing(number)):
+        return []
+    explicit = replica.read_store(partial(explicit_among, numbers=numbers))
     return [
         at
         for at in numbers
-        if at not in derived or index.states[index.edges.targets[at]] != VISIBLE
+        if at in explicit or index.states[index.edges.targets[at]] != VISIBLE
     ]
 
 

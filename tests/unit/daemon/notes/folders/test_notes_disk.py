@@ -182,6 +182,7 @@ def test_a_kill_loses_nothing(
 
     planned = PlannedWrite(temporary, content_digest(new) if new else b"", b"")
     assert on(folder).is_done(planned, _PATH, content_digest(b"old")) == is_done
+    disk.scan()
     disk.remove_leftovers()
 
     assert {path.read_bytes() for path in folder.iterdir()} == left
