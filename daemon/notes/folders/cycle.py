@@ -44,7 +44,7 @@ from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
 from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.note_paths import SyncKind, is_synced, item_at
+from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import FileAction
 from daemon.notes.folders.reconcile.guard import (
@@ -314,7 +314,7 @@ class FolderCycle:
         if not ignored.record.is_outdated:
             return
         if self._disk.ignore.rules.has_patterns:
-            for path in self._graph.unknown(self._disk.scan(is_synced)):
+            for path in self._graph.unknown(self._disk):
                 ignored.note(path)
         ignored.record.is_outdated, ignored.is_unsaved = False, True
 

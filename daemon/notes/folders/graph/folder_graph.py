@@ -160,11 +160,7 @@ class FolderGraph:
         unpaired = {*paths} - {each.path for each in entries}
         found = old_copies.possible_nodes(in_owner, self.source, sorted(unpaired))
         notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
-
-        def read(paths: Collection[str]) -> dict[str, list[bytes]]:
-            contents = disk.contents(paths, MAX_NOTE_BYTES)
-            return {path: [each, *former(path)] for path, each in contents.items()}
-
+        read = partial(_versions, disk, former=former)
         paired, keys = set[str](), {each.node for each in entries}
         for based in old_copies.old_notes(in_owner, notes, read, keys):
             self.save_bases(based)
@@ -222,11 +218,23 @@ class FolderGraph:
             self._in_owner(lambda replica: replica.write_store(write))
             ignored.is_unsaved = False
 
-    def unknown(self, paths: Iterable[str]) -> list[str]:
-        """Return the paths that no node of the source has, not even in the trash."""
-        read = partial(item_keys, source=self.source)
-        known = self._in_owner(lambda replica: replica.read_store(read))
-        return [path for path in paths if item_at(path) not in known]
+    def unknown(self, disk: NotesDisk) -> set[str]:
+        """Return the files that no node of the source has, not even in the trash.
+
+        A file is known if it equals a version of a node that was renamed since.
+        """
+        in_owner, read = self._in_owner, partial(item_keys, source=self.source)
+        known = in_owner(lambda replica: replica.read_store(read))
+        paths = {path for path in disk.scan(is_synced) if item_at(path) not in known}
+        found = old_copies.possible_nodes(in_owner, self.source, sorted(paths))
+        notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
+        for based in old_copies.old_notes(
+            in_owner, notes, partial(_versions, disk), ()
+        ):
+            paths -= {entry.path for entry, base in based if base is not None}
+        return paths - {
+            e.path for e in old_copies.old_attachments(in_owner, found, disk)
+        }
 
     def _update(self, **changes: object) -> None:
         def update(store: Connection) -> None:
@@ -534,3 +542,13 @@ class FolderGraph:
         return NewNames(
             replica, self._source.notes(replica), self._source.shown, self.wall_ms
         )
+
+
+def _versions(
+    disk: NotesDisk,
+    paths: Collection[str],
+    former: Callable[[str], Sequence[bytes]] = lambda _: (),
+) -> dict[str, list[bytes]]:
+    """Return the content of each note file, followed by its `former` contents."""
+    contents = disk.contents(paths, MAX_NOTE_BYTES)
+    return {path: [each, *former(path)] for path, each in contents.items()}
