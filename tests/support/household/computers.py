@@ -37,7 +37,7 @@ class Computer:
         )
         self.vault = folder / f"{name}-files" / "notes"
         self.vault.mkdir(parents=True)
-        self.is_apart = self.is_full = self.is_revoked = False
+        self.is_apart = self.is_full = self.is_revoked = self.is_restored = False
         self.has_backup = False
         """Whether it has one that knows the other computer, and so can reach it."""
         self.left_out = set()
@@ -165,6 +165,10 @@ class Computer:
             self.run("sync", "--resume", *space, check=False)
         elif code == "folder.paused_since_restore":
             self.run("folder", "resume", entry["subject"], *space, check=False)
+        elif code == "attention.marker_stray" and self.is_restored:
+            # Its backup is older than the space, so a person confirms the folder.
+            to = "--to", re.search(r"--to (\w+)", entry["fix"])[1]
+            self.run("space", "share", entry["subject"], *to, "--yes", check=False)
         elif code == "notes_folder.erased":
             self._answer_erased(entry, space, is_deleted)
         elif code in ("notes_folder.files_gone", "notes_folder.thoughts_deleted"):

@@ -313,6 +313,7 @@ class Household:
         words = "restore", backup, "--name", name, "--key-file"
         one.run(*words, typed=self.words[one.person])
         one.is_apart = self.is_at_rest = False
+        one.is_restored = True
         one.turn_on()
         other = self.other(one)
         other.make_usable()
@@ -359,6 +360,8 @@ class Household:
             require(not lost, "text", f"{each.name} lacks its ignored {lost}")
         self.model.check(views)
         self.renamed.clear()
+        for each in self.computers:
+            each.is_restored = False
         self.is_at_rest = True
 
     def check_stores(self):

@@ -135,6 +135,8 @@ class Model:
     """Computers that have deleted files while their daemons could not read them."""
     doubled: set[str] = field(default_factory=set)
     """Notes that may rightly have two files, such as a personal and a shared one."""
+    reordered: set[str] = field(default_factory=set)
+    """Notes in which a person has moved a line into, out of or within a conflict."""
     left_in_space: dict[str, set[str]] = field(default_factory=dict)
     """The notes of each folder when it was last unshared. Its space keeps them."""
 
@@ -151,6 +153,7 @@ class Model:
             gone.pop(source, None)
             old, new = {*lines_of(before.get(source))}, {*lines_of(text)}
             self.written = dict.fromkeys(new - old, (person, note)) | self.written
+            self._note_reordering(person, note, before.get(source) or "", text)
             is_unaware = (computer, folder_of(path)) in self.unaware
             is_shared = is_unaware or person in self.members[folder_of(path)]
             if is_shared and note not in left_out:
@@ -165,6 +168,13 @@ class Model:
                 if (each.computer, each.note) == (computer, note_of(path)):
                     lines |= each.removed
             self._add(Edit(computer, note_of(path), folders, removed=lines))
+
+    def _note_reordering(self, person, note, before, after):
+        old, new = ("\n".join(lines_of(each)) for each in (before, after))
+        for each in self.views[person].conflicts:
+            passage = "\n".join(lines_of(each["text"]))
+            if passage in old and passage not in new:
+                self.reordered.add(note)
 
     def _add(self, edit):
         """A removed computer's folder is read-only, so a missing file comes back."""
@@ -280,6 +290,7 @@ class Model:
             if len(files) > 1
         }
         self.views, self.edits, self.read_only = views, [], set()
+        self.reordered = set()
         self.unsteady, self.unaware, self.unread = set(), set(), set()
 
     def check_audience(self, person, place, text):
@@ -380,7 +391,7 @@ class Model:
                     require(not lost, "text", f"{where}, and one file lacks {lost}")
 
     def _check_conflicts(self, person, view):
-        touched = {
+        touched = self.reordered | {
             e.note for e in self.edits
             if e.added or e.removed or e.undecided or e.leaves_folder
         }  # fmt: skip
