@@ -1,6 +1,6 @@
 """Finds the nodes that come from a folder or file, by an index of the store."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 import apsw
@@ -87,6 +87,27 @@ def is_changed_here(connection: apsw.Connection, number: int) -> bool:
     """Whether this device has made the last stored change of a node."""
     query = "SELECT 1 FROM node WHERE id = ? AND changed_by = ?"
     return connection.execute(query, (number, OWN_DEVICE)).fetchone() is not None
+
+
+def changed_here(connection: apsw.Connection, keys: Iterable[str]) -> list[NodeKey]:
+    """Return the keys of the nodes whose last stored change this device has made."""
+    return _keys_where(connection, keys, f"changed_by = {OWN_DEVICE}")
+
+
+def without_origin(connection: apsw.Connection, keys: Iterable[str]) -> list[NodeKey]:
+    """Return the keys of the nodes that come from no file, without decoding any row."""
+    return _keys_where(connection, keys, f"({_HAS_ORIGIN}) IS NOT TRUE")
+
+
+def _keys_where(
+    connection: apsw.Connection, keys: Iterable[str], condition: str
+) -> list[NodeKey]:
+    rows = connection.execute(
+        "SELECT node.key FROM json_each(?) AS asked"
+        f" CROSS JOIN node ON node.key = asked.value WHERE {condition}",
+        (msgspec.json.encode([*keys]).decode(),),
+    )
+    return [key for (key,) in rows]
 
 
 def note_keys(connection: apsw.Connection, limit: int = -1) -> list[NodeKey]:

@@ -10,6 +10,7 @@ Rules of this file:
 """
 
 import hashlib
+from collections.abc import Iterable
 from typing import Final, NamedTuple
 
 import apsw
@@ -273,6 +274,14 @@ def body_hash(connection: apsw.Connection, number: int) -> bytes:
         "SELECT text_hash FROM body WHERE node = ?", (number,)
     ).fetchone()
     return b"" if row is None else bytes(row[0])
+
+
+def body_hashes(
+    connection: apsw.Connection, numbers: Iterable[int]
+) -> dict[int, bytes]:
+    """Return the `body_hash` of each of these node rows that has a body."""
+    query = "SELECT node, text_hash FROM json_each(?) CROSS JOIN body ON node = value"
+    return dict(connection.execute(query, (msgspec.json.encode([*numbers]).decode(),)))
 
 
 def holds_body(connection: apsw.Connection, number: int, update: bytes) -> bool:

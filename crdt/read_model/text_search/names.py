@@ -1,5 +1,7 @@
 """Finds the nodes that links may mean by a name, and those that wait for one."""
 
+from collections.abc import Iterable
+from itertools import chain
 from typing import Final
 
 import apsw
@@ -55,8 +57,15 @@ def mentioning(
 
     Nodes whose bodies wait to be indexed are among them, as they may have the words.
     """
-    terms = " ".join(term for word in typed_words(name) for term in word)
-    if not terms:
+    return mentioning_any(connection, [name], limit)
+
+
+def mentioning_any(
+    connection: apsw.Connection, names: Iterable[str], limit: int = -1
+) -> list[NodeKey]:
+    """Return the nodes that are `mentioning` at least one of several names."""
+    terms = {" ".join(chain.from_iterable(typed_words(name))) for name in names}
+    if not (phrases := " OR ".join(f'"{each}"' for each in terms if each)):
         return []
     rows = connection.execute(
         "SELECT node.key FROM node_text JOIN node ON node.id = node_text.rowid"
@@ -65,7 +74,7 @@ def mentioning(
         " AND (node.has_body OR node.id NOT IN (SELECT node FROM file_text))"
         " AND node.id NOT IN text_queue UNION ALL SELECT key FROM text_queue"
         " CROSS JOIN node ON node.id = text_queue.node WHERE state = 1 LIMIT ?",
-        (f'{{body properties}} : "{terms}"', limit),
+        (f"{{body properties}} : ({phrases})", limit),
     )
     return [NodeKey(str(key)) for (key,) in rows]
 

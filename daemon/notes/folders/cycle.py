@@ -252,7 +252,7 @@ class FolderCycle:
                 self._sync_folders([])
             if not self._touched:
                 self._transfers.release(lambda job: job.path in self._files)
-            self._graph.intake.remarks.update(self._baseline)
+            self._graph.intake.remarks.update(self._baseline, self._nodes.visible)
             if not self._files.seen:
                 self._graph.intake.stale_saves.expire()
             is_complete = True

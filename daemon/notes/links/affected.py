@@ -15,8 +15,8 @@ from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.origins import is_changed_here
-from crdt.read_model.text_search.names import labels_with_links, mentioning
+from crdt.read_model.origins import changed_here
+from crdt.read_model.text_search.names import labels_with_links, mentioning_any
 from daemon.formats.markdown import links, logseq, notes, properties
 from daemon.formats.markdown.attachments import FILE_TYPE
 from daemon.formats.markdown.edges import tag_key
@@ -193,14 +193,14 @@ class AffectedTexts:
         if sought < len(candidates) and sought <= _MOST_SOUGHT:
             names = names or {e for key in keys for e in known.files[key].last_names()}
             names |= {form for name in names for form in _encoded(name)}
-            reads = (partial(mentioning, name=name) for name in names)
-            candidates = {key for e in reads for key in self._graph.read_store(e)}
+            candidates = self._graph.read_store(partial(mentioning_any, names=names))
+        if not is_local:
+            candidates = self._graph.read_store(partial(changed_here, keys=candidates))
         candidates = [
             key
             for key in candidates
             if key in known.files and known.files[key].note is not None
             if key not in self._current and key not in self.found
-            if is_local or self._is_written_here(key)
         ]
         for node in filter(None, map(self._names.node, candidates)):
             path = scope_of(node).path
@@ -210,10 +210,6 @@ class AffectedTexts:
             }
             if (resolved & keys) - linked - {node.key}:
                 self.found.setdefault(node.key, False)
-
-    def _is_written_here(self, key: NodeKey) -> bool:
-        number = self._graph.index.keys.number(key)
-        return self._graph.read_store(partial(is_changed_here, number=number))
 
     def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:
         """Yield all that looks like a link: that is much faster than parsing."""

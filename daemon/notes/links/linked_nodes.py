@@ -1,11 +1,12 @@
 """Finds, by name, the nodes to which one text has edges already."""
 
-from functools import cached_property
+from functools import cached_property, partial
 
-from crdt.graph.origin import is_unused, origin_of
+from crdt.graph.origin import is_unused
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, any_node, visible_node
+from crdt.read_model.origins import without_origin
 from daemon.formats.markdown.note_names import folded, last_name
 from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
 from daemon.formats.markdown.properties import aliases
@@ -33,9 +34,10 @@ class LinkedNodes:
     def _former_notes(self) -> dict[str, Node]:
         """The thoughts by each end of their keys and aliases, read as paths."""
         found: dict[str, Node] = {}
-        for key in sorted(self.keys):
+        read = partial(without_origin, keys=self.keys)
+        for key in sorted(self._graph.read_store(read)):
             node = visible_node(self._graph, key)
-            if node and node.type != PLACEHOLDER_TYPE and origin_of(node) is None:
+            if node and node.type != PLACEHOLDER_TYPE:
                 for path in (node.key, *aliases(node.metadata)):
                     parts = folded(path.strip()).split("/")
                     for first in range(len(parts)):

@@ -12,7 +12,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, body_text
 from crdt.read_model.origins import read_source_nodes
-from crdt.read_model.text_search.names import mentioning
+from crdt.read_model.text_search.names import mentioning_any
 from daemon.formats.markdown import logseq, notes
 from daemon.formats.markdown.note_index import NoteIndex
 from daemon.formats.markdown.note_names import last_name
@@ -57,11 +57,8 @@ class SourceNames:
         self._by_name = defaultdict[str, set[NodeKey]](set)
         self._index: NoteIndex | None = None
         # Aliases are in the text if the front matter is no valid YAML.
-        with_aliases = {
-            key
-            for word in ("alias", "aliases")
-            for key in graph.read_store(partial(mentioning, name=word))
-        }
+        read = partial(mentioning_any, names=("alias", "aliases"))
+        with_aliases = {*graph.read_store(read)}
         for node in graph.read_store(partial(read_source_nodes, source=source)):
             self._put(node.key, self._file_of(node, node.key in with_aliases))
 

@@ -32,6 +32,8 @@ class Subfolders:
         """Folders that stay without a file."""
         self.empty: set[str] = set()
         """Those that the last scan found empty."""
+        self._last_entry = "", ""
+        """The folder that `prune` last found not empty, and the path of an entry."""
 
     def is_gone(self, path: str) -> bool:
         """Whether a folder is certainly not there, or only under another case."""
@@ -65,11 +67,16 @@ class Subfolders:
 
     def prune(self, path: str) -> None:
         """Remove a folder and those around it, while they are empty and not kept."""
+        # Listing a large folder for each file that leaves it would be slow.
+        if self._last_entry[0] == path and os.path.lexists(self._last_entry[1]):
+            return
         with suppress(OSError):
             while path and item_at(path) not in self.kept and self._is_direct(path):
                 whole, spare = self._root / path, list[str]()
                 with os.scandir(whole) as entries:
                     for each in entries:
+                        if not is_folder_view(each.name):
+                            self._last_entry = path, each.path
                         if not self._is_spare(path, each):
                             return
                         spare.append(each.name)

@@ -7,6 +7,7 @@ itself.
 """
 
 from collections.abc import Callable, Container, Iterator, Sequence
+from contextlib import contextmanager
 from functools import partial
 from typing import Final, TypeAlias
 
@@ -47,6 +48,7 @@ from daemon.notes.folders.graph.remarks import Remarks
 from daemon.notes.folders.graph.stale_saves import StaleSaves
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at, marked_path
+from daemon.notes.folders.reconcile.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
 
@@ -163,6 +165,16 @@ class FileIntake:
 
         return self._in_owner(take)
 
+    @contextmanager
+    def deferring_links(self) -> Iterator[None]:
+        """Let other notes follow changed names once after the block, not per group."""
+        readings = self._in_owner(self._source.linker).readings
+        readings.add(self)
+        try:
+            yield
+        finally:
+            readings.discard(self)
+
     def take_many(
         self, read: Iterator[ReadNote], name: str, paired: Container[NodeKey]
     ) -> tuple[dict[str, RefusedError], set[str]]:
@@ -200,7 +212,11 @@ class FileIntake:
 
         def agree(replica: Replica) -> list[BaselineEntry]:
             found = {k: e for e in read if (k := self._taken_by(replica, e, paired))}
-            agreed = [self._agreed(replica, each, key) for key, each in found.items()]
+            states = self._source.shown.states(replica, found)
+            agreed = [
+                self._agreed(replica, each, key, states.get(key))
+                for key, each in found.items()
+            ]
             contents = [(key, each.content) for key, each in found.items()]
             self._source.write(replica, agreed, contents)
             return agreed
@@ -278,14 +294,19 @@ class FileIntake:
             first = self._commit(replica, files[:half])
             return first | self._commit(replica, files[half:])
         self._source.notes(replica).follow([each.agreed.node for each in files])
-        return {each.read.path: self._after_commit(replica, each) for each in files}
+        states = self._source.shown.states(replica, [e.agreed.node for e in files])
+        return {
+            e.read.path: self._after_commit(replica, e, states.get(e.agreed.node))
+            for e in files
+        }
 
-    def _after_commit(self, replica: Replica, staged: _Staged) -> BaselineEntry:
+    def _after_commit(
+        self, replica: Replica, staged: _Staged, now: NodeNow | None
+    ) -> BaselineEntry:
         """Return the baseline entry, with the node's state if the file matches it."""
         found, content = staged.agreed, staged.read.content
         if is_as_read(replica, self._source.name, found.item):
             self._source.linker(replica).note_derived([found.node])
-        now = self._source.shown.now(replica, found.node)
         if now and (
             staged.is_alone or self._source.shown.content(replica, now.key) == content
         ):
@@ -345,9 +366,10 @@ class FileIntake:
         now = self._source.shown.now(replica, agreed.node)
         return now is not None and now.state == agreed.state
 
-    def _agreed(self, replica: Replica, read: ReadNote, key: NodeKey) -> BaselineEntry:
+    def _agreed(
+        self, replica: Replica, read: ReadNote, key: NodeKey, now: NodeNow | None
+    ) -> BaselineEntry:
         """Return the baseline entry for a file that was just imported."""
-        now = self._source.shown.now(replica, key)
         item, digest = item_at(read.path), content_digest(read.content)
         is_same = now is not None and is_as_read(replica, self._source.name, item)
         state = now.state if now is not None and is_same else b""

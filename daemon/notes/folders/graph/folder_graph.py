@@ -7,6 +7,7 @@ devices know it, and "agreed" refers to a file's baseline entry.
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
+from itertools import filterfalse
 from typing import Final, TypeVar
 
 from msgspec.structs import replace
@@ -281,8 +282,11 @@ class FolderGraph:
                 return None
             if not replica.is_read_only and (again := needed_again(replica, keys)):
                 replica.apply(again, now_ms)
+            notes = self._source.shown.states(replica, filterfalse(is_editor_key, keys))
             found: dict[NodeKey, NodeNow | Absence] = {
-                key: now for key in keys if (now := self._now(replica, key))
+                key: now
+                for key in keys
+                if (now := notes.get(key) or self._file_now(replica, key))
             }
             others = [key for key in keys if key not in found]
             first_meetings.set_apart(replica, self._source.name, others, now_ms)
@@ -352,9 +356,8 @@ class FolderGraph:
                 replica.apply(files, self.wall_ms())
                 shown.forget_names()
             notes: list[RenderedFile] = []
-            for key in keys:
-                now, node = shown.now(replica, key), visible_node(replica, key)
-                if now and node and (note := current(key)):
+            for key, now in shown.states(replica, keys).items():
+                if (node := visible_node(replica, key)) and (note := current(key)):
                     content = shown.render(replica, now, note)
                     digest = content_digest(content)
                     time_ms = file_time(node, digest)
@@ -518,9 +521,12 @@ class FolderGraph:
         return self._in_owner(lambda replica: replica.is_read_only)
 
     def _now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
-        if is_editor_key(key):
-            return self._editor.now(replica, key)
-        return self._source.shown.now(replica, key) or self._files.now(replica, key)
+        is_node = not is_editor_key(key)
+        note = self._source.shown.now(replica, key) if is_node else None
+        return note or self._file_now(replica, key)
+
+    def _file_now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        return (self._editor if is_editor_key(key) else self._files).now(replica, key)
 
     def _absence(self, replica: Replica, entry: BaselineEntry) -> Absence:
         node, is_text = any_node(replica, entry.node), is_note(entry.path)

@@ -21,6 +21,7 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import portable_path
+from daemon.notes.folders.reconcile.states import NodeNow
 from fractality_client.messages import Message, join_messages
 
 
@@ -33,15 +34,17 @@ class Remarks:
         self._faults: dict[NodeKey, str] = {}
         self.by_path: Mapping[str, str] = {}
 
-    def update(self, baseline: Baseline) -> None:
+    def update(self, baseline: Baseline, nodes: Mapping[NodeKey, NodeNow]) -> None:
         """Check the notes whose bytes or paths have changed. Blocks."""
         agreed, keys, baseline.rewritten = baseline.entries, baseline.rewritten, set()
         changed = [e for e in map(agreed.get, keys) if e and is_note(e.path)]
-        for group in in_groups(changed):
+        self._faults |= {each.node: _other_name(each) for each in changed}
+        doubtful = [e for e in changed if not _has_properties(e, nodes.get(e.node))]
+        for group in in_groups(doubtful):
             contents = self._in_owner(partial(self._without_metadata, group))
             for each in group:
                 fault = _fault(each, contents.get(each.node, b""))
-                self._faults[each.node] = _other_name(each) or fault
+                self._faults[each.node] = self._faults[each.node] or fault
         self._faults = {k: e for k, e in self._faults.items() if e and k in agreed}
         self.by_path = {
             agreed[key].path: each
@@ -59,6 +62,10 @@ class Remarks:
             if (node := visible_node(replica, each.node)) is None
             or not shown_metadata(node.metadata)
         }
+
+
+def _has_properties(entry: BaselineEntry, node: NodeNow | None) -> bool:
+    return node is not None and node.has_properties and node.state == entry.state
 
 
 def _other_name(note: BaselineEntry) -> str:

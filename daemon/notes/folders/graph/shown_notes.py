@@ -25,7 +25,7 @@ from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import explicit_among, read_origins
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
-from crdt.store.bodies import body_hash
+from crdt.store.bodies import body_hashes
 from daemon.formats.markdown.note_bytes import written_note
 from daemon.formats.markdown.note_names import NoteNames, folded
 from daemon.formats.markdown.note_paths import (
@@ -57,33 +57,27 @@ class ShownNotes:
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
         """Return a node, None if it is not visible or of another source."""
-        node = visible_node(replica, key)
-        origin = self._learn_item(replica, key, node)
-        if node is None or origin is None or not is_note(origin.item):
-            return None
-        number, is_new = replica.index.keys.number(key), origin_of(node) is None
-        text = replica.read_store(partial(body_hash, number=number))
-        edges = _edges_beside_text(replica, number)
-        # If the path says it, the note needs no `title`.
-        is_named = basename(origin.item) == f"{node.label}{SUFFIX}"
-        shown = (
-            node.label,
-            shown_metadata(node.metadata),
-            (origin.front, origin.form),
-            text.hex(),
-            edges or [],
-            is_named,
-        )
-        digest = hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES]
-        return NodeNow(
-            key,
-            origin.item,
-            digest,
-            is_new=is_new,
-            is_born_as_file=is_made_in(node),
-            may_name_others=edges is not None or is_new,
-            mode=shared_mode(node.metadata),
-        )
+        return self.states(replica, [key]).get(key)
+
+    def states(
+        self, replica: Replica, keys: Iterable[NodeKey]
+    ) -> dict[NodeKey, NodeNow]:
+        """Return the state of each of these nodes that has a note in this source."""
+        notes: dict[int, tuple[Node, Origin]] = {}
+        for key in keys:
+            node = visible_node(replica, key)
+            origin = self._learn_item(replica, key, node)
+            if node and origin and is_note(origin.item):
+                notes[replica.index.keys.number(key)] = node, origin
+        if not notes:
+            return {}
+        hashes = replica.read_store(partial(body_hashes, numbers=notes))
+        unusual = _unusual_edges(replica, notes).items()
+        edges = {at: _edges_beside_text(replica, found) for at, found in unusual}
+        return {
+            node.key: _state(node, origin, hashes.get(at, b""), edges.get(at))
+            for at, (node, origin) in notes.items()
+        }
 
     def _learn_item(
         self, replica: Replica, key: NodeKey, node: Node | None
@@ -196,6 +190,27 @@ def file_text(replica: Replica, node: Node) -> str | None:
     return shown.content(replica, node.key).decode() if is_shown else None
 
 
+def _state(
+    node: Node, origin: Origin, text_hash: bytes, edges: list[tuple[str, str]] | None
+) -> NodeNow:
+    """Return a note's state, with a digest of everything that its file shows."""
+    properties, is_new = shown_metadata(node.metadata), origin_of(node) is None
+    # If the path says it, the note needs no `title`.
+    is_named = origin.item.rpartition("/")[2] == f"{node.label}{SUFFIX}"
+    form = origin.front, origin.form
+    shown = node.label, properties, form, text_hash.hex(), edges or [], is_named
+    return NodeNow(
+        node.key,
+        origin.item,
+        hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES],
+        is_new=is_new,
+        is_born_as_file=is_made_in(node),
+        may_name_others=edges is not None or is_new,
+        mode=shared_mode(node.metadata),
+        has_properties=bool(properties),
+    )
+
+
 def _shows_no_links(edges: Iterable[Edge]) -> bool:
     """Whether all edges follow from the text or lead to tags."""
     return all(
@@ -214,13 +229,13 @@ def _without_topics(replica: Replica, edges: Iterable[Edge]) -> list[Edge]:
     return [each for each in edges if not is_left_out(each)]
 
 
-def _edges_beside_text(replica: Replica, number: int) -> list[tuple[str, str]] | None:
+def _edges_beside_text(
+    replica: Replica, numbers: Iterable[int]
+) -> list[tuple[str, str]] | None:
     """Return a node's explicit edges as (type, target), and removed tags as ("", tag).
 
     None means that all its edges follow from its text.
     """
-    if not (numbers := _unusual_edges(replica, number)):
-        return None
     unusual, removed = _edges(replica, numbers)
     explicit = [each for each in unusual if not is_derived(each)]
     edges = [(e.type, str(e.target)) for e in _without_topics(replica, explicit)]
@@ -228,17 +243,16 @@ def _edges_beside_text(replica: Replica, number: int) -> list[tuple[str, str]] |
     return sorted(edges) if explicit or removed else None
 
 
-def _unusual_edges(replica: Replica, number: int) -> list[int]:
-    """Return the edges from a node, but for derived ones that lead to visible nodes."""
-    index = replica.index
-    if not (numbers := index.edges.outgoing(number)):
-        return []
+def _unusual_edges(replica: Replica, nodes: Iterable[int]) -> dict[int, list[int]]:
+    """Return by node the outgoing edges that are explicit or have no visible target."""
+    edges, states = replica.index.edges, replica.index.states
+    numbers = [at for node in nodes for at in edges.outgoing(node)]
     explicit = replica.read_store(partial(explicit_among, numbers=numbers))
-    return [
-        at
-        for at in numbers
-        if at in explicit or index.states[index.edges.targets[at]] != VISIBLE
-    ]
+    found: dict[int, list[int]] = {}
+    for at in numbers:
+        if at in explicit or states[edges.targets[at]] != VISIBLE:
+            found.setdefault(edges.sources[at], []).append(at)
+    return found
 
 
 def _edges(replica: Replica, numbers: Iterable[int]) -> tuple[list[Edge], set[str]]:

@@ -1,6 +1,7 @@
 """Syncs Markdown notes, which are read whole and merged as text in the graph."""
 
 from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import nullcontext
 from typing import Final
 
 from crdt.errors import InvalidError
@@ -56,14 +57,16 @@ class NoteHandler:
         if len(new) > _SINGLE:
             skipped = yield from self._take_many([*new.values()], failed)
             files = [e for e in files if e.path not in new or e.path in skipped]
-        for group in in_groups(files):
-            notes = [*self._notes(group, failed)]
-            taken = self._graph.intake.take(notes, self._baseline.entries)
-            for note, found in zip(notes, taken, strict=True):
-                if isinstance(found, BaselineEntry):
-                    yield note.path, TakenFile(found, is_stored=not found.state)
-                else:
-                    yield note.path, found
+        groups, intake = [*in_groups(files)], self._graph.intake
+        with intake.deferring_links() if len(groups) > 1 else nullcontext():
+            for group in groups:
+                notes = [*self._notes(group, failed)]
+                taken = intake.take(notes, self._baseline.entries)
+                for note, found in zip(notes, taken, strict=True):
+                    if isinstance(found, BaselineEntry):
+                        yield note.path, TakenFile(found, is_stored=not found.state)
+                    else:
+                        yield note.path, found
         self._held, self._room = {}, _HELD_BYTES
         yield from failed.items()
 

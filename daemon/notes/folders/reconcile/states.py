@@ -39,6 +39,7 @@ class NodeNow(msgspec.Struct, frozen=True):
     """For an attachment, the description of its file."""
     time_ms: int = 0
     """When that file got its present content."""
+    has_properties: bool = False
 
     def has_new_name(self, before: "NodeNow | None") -> bool:
         """Whether its file was renamed, or an existing node got its first file."""
