@@ -269,7 +269,7 @@ class CheckpointInstaller:
             # This device knows its own editors. A liar could call others so.
             if device != OWN_DEVICE:
                 claim_editors(self._connection, content.clients, device)
-                self._writer.bodies.drop_documents()  # they cache the owners of ids
+                self._writer.bodies.clear_cache()  # it has the owners of ids
             _write(self._connection, following)
         self._begun = following
         self._writer.report()

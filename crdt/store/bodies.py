@@ -147,10 +147,8 @@ class Bodies:
             self._evict()
         return hashes
 
-    def drop_documents(self) -> None:
-        """Let each body be loaded again."""
-        for reading in self._readings.values():
-            reading.document = None
+    def clear_cache(self) -> None:
+        self._readings.clear()
 
     def _evict(self) -> None:
         if len(self._readings) > _READINGS:

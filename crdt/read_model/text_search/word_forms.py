@@ -118,6 +118,10 @@ def _shortest_first(words: set[str]) -> list[str]:
     return sorted(words, key=lambda word: (len(word), word))
 
 
+def clear_stem_cache() -> None:
+    _stem.cache_clear()
+
+
 @lru_cache(maxsize=8_192)
 def _stem(language: str, word: str) -> str:
     """Return the stem of a spelling, without its accents."""

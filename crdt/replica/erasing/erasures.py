@@ -23,6 +23,7 @@ from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import count_restorable, expired_nodes
 from crdt.read_model.rows import read_node
+from crdt.read_model.text_search.word_forms import clear_stem_cache
 from crdt.replica.commands.bringing_back import cancel_erasure
 from crdt.replica.erasing.earlier_erasures import search_shards
 from crdt.replica.erasing.erasure_commit import stage_erasure, stage_new_bases
@@ -302,6 +303,8 @@ class Erasures:
         writer, store = self._writer, self._connection
         writer.seal()
         writer.freeze()
+        writer.bodies.clear_cache()
+        clear_stem_cache()
         index, changed, scrubbed = writer.index, set[int](), list[PendingErasure]()
         with writer.transaction():
             for number in numbers:
