@@ -24,9 +24,9 @@ OTHER_VERSION = "other-version"
 DEFAULT_EDGE_TYPE = "child"
 MINOR_TYPES: Final = ("placeholder", "file", "tag")
 """The types of nodes that come with notes, and in which nobody writes."""
-LAND_KEY: Final = NodeKey(".fractality/land")
+SHARED_STATE_KEY: Final = NodeKey(".fractality/land")
 """The key of the node with the plan of the land, and with the pins."""
-UNLISTED: Final = {LAND_KEY: "land.changed"}
+UNLISTED: Final = {SHARED_STATE_KEY: "land.changed"}
 """Nodes in which the program keeps data for all devices of the person, and the events
 that tell of their changes. No list, search, export, count or history has them."""
 MAX_NESTING: Final = 64

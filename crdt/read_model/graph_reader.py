@@ -17,7 +17,7 @@ import apsw
 from crdt.errors import NotFoundError
 from crdt.graph.origin import is_unused
 from crdt.graph.pins import Pins, decode_pins
-from crdt.graph.records import LAND_KEY, UNLISTED, Edge, Metadata, Node
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED, Edge, Metadata, Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
@@ -248,12 +248,14 @@ class GraphReader(StoreReader):
 
     def pins(self) -> Pins:
         """Return which nodes the person has pinned, and the template of a day."""
-        return decode_pins(self.land_fields())
+        return decode_pins(self.shared_state())
 
-    def land_fields(self) -> Metadata:
+    def shared_state(self) -> Metadata:
         """Return the metadata of the land's node."""
         with store_errors():
-            node = read_node(self._connection, self._index.keys.number(LAND_KEY))
+            node = read_node(
+                self._connection, self._index.keys.number(SHARED_STATE_KEY)
+            )
         return {} if node is None else node.metadata
 
     def energies_at(self, time_ms: int, limit: int) -> list[tuple[int, float]]:

@@ -6,7 +6,7 @@ from types import TracebackType
 from typing import Any, Final, Self, TypeAlias, cast
 
 from crdt.graph.derived import is_derived
-from crdt.graph.records import LAND_KEY, Edge, Metadata, Node
+from crdt.graph.records import SHARED_STATE_KEY, Edge, Metadata, Node
 from crdt.graph.sibling_order import with_ordered_children
 from crdt.ids import DeviceId, NodeKey
 from crdt.index.adjacency import PRESENT, REMOVED
@@ -113,7 +113,9 @@ class GraphSnapshot:
     def land(self) -> Metadata:
         """Return the metadata of the node with the plan of the land and the pins."""
         with store_errors():
-            node = read_node(self._connection, self._index.keys.number(LAND_KEY))
+            node = read_node(
+                self._connection, self._index.keys.number(SHARED_STATE_KEY)
+            )
         return {} if node is None else node.metadata
 
     def count_trash(self, now_ms: int) -> int:

@@ -9,7 +9,7 @@ import msgspec
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
 from crdt.graph.origin import MOVED, SAVED_MS, Origin, moved_to, origin_of
-from crdt.graph.records import LAND_KEY, MINOR_TYPES, Node
+from crdt.graph.records import MINOR_TYPES, SHARED_STATE_KEY, Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED
 from crdt.read_model.rows import NODE_COLUMNS, to_node
@@ -219,7 +219,7 @@ def read_empty_folders(connection: apsw.Connection) -> list[str]:
     These are the notes folders of this device, and those that a person has made.
     """
     rows = connection.execute(
-        f"SELECT {NODE_COLUMNS} FROM main.node WHERE key = ?", (LAND_KEY,)
+        f"SELECT {NODE_COLUMNS} FROM main.node WHERE key = ?", (SHARED_STATE_KEY,)
     )
     made = [
         e for land in map(to_node, rows) for e in decode_empty_folders(land.metadata)

@@ -23,7 +23,7 @@ import msgspec
 
 from crdt.errors import RefusedError, StoreError
 from crdt.graph.commands import AddNode, DeleteNode, Executable, PutEdge
-from crdt.graph.records import LAND_KEY, UNLISTED, Node
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED, Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import KEY_BYTES, Randomness
 from crdt.read_model.graph_reader import GraphReader
@@ -165,8 +165,8 @@ class Attachments(RunningPart):
         for event in committed.events:
             if event.type in {"node.changed", "node.deleted"}:
                 self._changed[event.key] = None
-            elif event.type == UNLISTED[LAND_KEY]:
-                self._changed[LAND_KEY] = None
+            elif event.type == UNLISTED[SHARED_STATE_KEY]:
+                self._changed[SHARED_STATE_KEY] = None
         if self._changed:
             self._is_followed.clear()
             self._is_changed.set()

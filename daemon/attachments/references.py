@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from typing import Final
 
 from crdt.errors import NotFoundError
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.attachments.described import DescribedFile, described_file, hash_of
@@ -24,7 +24,7 @@ def read_files(
     reader: GraphReader, deleted_since_ms: int | None = None
 ) -> Iterator[tuple[NodeKey, DescribedFile]]:
     """Yield all described files with their keys: present ones, or deleted ones."""
-    for each in decode_editor_files(reader.land_fields()):
+    for each in decode_editor_files(reader.shared_state()):
         if deleted_since_ms is None:
             is_wanted = each.deleted_ms is None
         else:
@@ -56,7 +56,9 @@ def read_changed(
             found[NodeKey(key)] = described_file(reader.node(key))
         except NotFoundError:
             found[NodeKey(key)] = None
-    for each in decode_editor_files(reader.land_fields()) if LAND_KEY in keys else ():
+    for each in (
+        decode_editor_files(reader.shared_state()) if SHARED_STATE_KEY in keys else ()
+    ):
         found[each.key] = each.file if each.deleted_ms is None else None
     files = dict[NodeKey, DescribedFile | None]()
     for key, file in found.items():

@@ -21,7 +21,7 @@ from consensus.rule.keywords import keywords
 from crdt.errors import FractalityError, NotFoundError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.events import Event
-from crdt.graph.records import LAND_KEY, UNLISTED
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED
 from crdt.graph_layout.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
 from crdt.graph_layout.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
@@ -146,7 +146,7 @@ class Land(RunningPart):
             )
             raise NotFoundError(message)
         await self._owner.write(
-            PutUnlisted(key=LAND_KEY, metadata=encode_name(region, name))
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_name(region, name))
         )
 
     async def place_of(self, question: EmbeddedQuestion) -> Spot | None:
@@ -192,12 +192,12 @@ class Land(RunningPart):
         if self._reader.plan.beacons != former.beacons:
             return  # the plan of another device has arrived
         if not self._owner.replica.is_read_only:
-            command = PutUnlisted(key=LAND_KEY, metadata=encode_plan(plan))
+            command = PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_plan(plan))
             await self._owner.write(command)
             return
         # It may be that nobody who can write ever looks.
         await self._in_thread(lambda reader: reader.use_unshared(plan))
-        events = [Event(UNLISTED[LAND_KEY], "")]
+        events = [Event(UNLISTED[SHARED_STATE_KEY], "")]
         await self._owner.run(
             lambda replica: replica.write_store(lambda _: None, events)
         )

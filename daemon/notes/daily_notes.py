@@ -13,7 +13,7 @@ import msgspec
 from crdt.graph.commands import Executable
 from crdt.graph.origin import Origin, former_items, item_tag, origin_of, with_origin
 from crdt.graph.pins import decode_pins
-from crdt.graph.records import LAND_KEY, Node
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.days import read_last_note, read_likely_template, read_note_of
@@ -76,7 +76,7 @@ def daily_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
 
     Outside a vault, a note that is called like such a template counts.
     """
-    land, keys = any_node(graph, LAND_KEY), graph.index.keys
+    land, keys = any_node(graph, SHARED_STATE_KEY), graph.index.keys
     hashed = decode_pins(land.metadata).template if land else None
     for number in () if hashed is None else keys.numbers(hashed):
         if chosen := visible_node(graph, keys.key(number)):

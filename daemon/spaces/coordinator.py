@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, Final
 
 from crdt.errors import FractalityError, StoreError
-from crdt.graph.records import LAND_KEY, UNLISTED
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED
 from crdt.replica.results import Committed
 from crdt.store.space_state import read_local_spaces
 from daemon.core.faults import logged
@@ -86,7 +86,7 @@ class SpaceCoordinator(MeshListener):
     def committed(self, committed: Committed) -> None:
         """Note a commit of the personal space."""
         self._commits += bool(committed.events)
-        if any(each.type == UNLISTED[LAND_KEY] for each in committed.events):
+        if any(each.type == UNLISTED[SHARED_STATE_KEY] for each in committed.events):
             self.check_now()
 
     async def run(self) -> None:

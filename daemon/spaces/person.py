@@ -7,7 +7,7 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from crdt.graph.commands import PutUnlisted
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import DeviceId
 from crdt.roster.roster import Roster
 from crdt.store.sources.note_rules import is_upgraded
@@ -49,7 +49,7 @@ class PersonSpaces:
 
     def read(self) -> None:
         """Read the records again."""
-        land = self.personal.reader.land_fields()
+        land = self.personal.reader.shared_state()
         self.records = decode_device_records(land, self.roster)
         self.folders = decode_folder_records(land)
         self.unshared = decode_unshare_records(land)
@@ -68,7 +68,9 @@ class PersonSpaces:
 
     async def write(self, fields: Metadata) -> None:
         """Change or delete records."""
-        await self.personal.owner.write(PutUnlisted(key=LAND_KEY, metadata=fields))
+        await self.personal.owner.write(
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=fields)
+        )
         self.read()
 
     async def publish(self, space: str, record: DeviceRecord) -> None:

@@ -20,7 +20,7 @@ from pathlib import Path
 import msgspec
 
 from crdt.errors import FractalityError
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
@@ -337,7 +337,7 @@ class VaultFolders:
 
         def clear(replica: Replica, keys: Sequence[NodeKey]) -> None:
             # The record may have arrived with these notes, after this step began.
-            land = any_node(replica, LAND_KEY)
+            land = any_node(replica, SHARED_STATE_KEY)
             done = self._person.state.of(place.space).unshared
             if not any(
                 (each.space, each.vault) == (place.space, place.vault)

@@ -11,7 +11,12 @@ from collections.abc import Iterator, Sequence
 from hashlib import blake2b
 from typing import Final
 
-from crdt.graph.records import DEFAULT_NODE_TYPE, LAND_KEY, MINOR_TYPES, Metadata
+from crdt.graph.records import (
+    DEFAULT_NODE_TYPE,
+    MINOR_TYPES,
+    SHARED_STATE_KEY,
+    Metadata,
+)
 from crdt.graph_layout.land_table import LandTable
 from crdt.graph_layout.linked_places import places_by_links
 from crdt.graph_layout.plan import (
@@ -266,7 +271,7 @@ class LandReader(StoreReader):
     def _read_plan(self) -> None:
         row: tuple[bytes, int] | None = self._connection.execute(
             "SELECT metadata, version FROM node WHERE key = ? AND state > 0",
-            (LAND_KEY,),
+            (SHARED_STATE_KEY,),
         ).fetchone()
         if row != self._plan_row:
             self._plan_row = row

@@ -11,8 +11,8 @@ from crdt.graph.editor_fields import EDITOR_FIELD, editor_name
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import (
     DEFAULT_NODE_TYPE,
-    LAND_KEY,
     OTHER_VERSION,
+    SHARED_STATE_KEY,
     Metadata,
     Node,
 )
@@ -81,7 +81,7 @@ def _resolve_editor_copy(batch: WriteBatch, number: int, copy: Node, keep: str) 
     source, item = (origin.source, origin.item) if origin else ("", "")
     original = original_name(item) or ""
     own, target = (EDITOR_FIELD + editor_name(source, e) for e in (item, original))
-    land_number = batch.index.keys.number(LAND_KEY)
+    land_number = batch.index.keys.number(SHARED_STATE_KEY)
     land = batch.node(land_number)
     fields = {} if land is None else dict(land.metadata)
     match keep, fields.get(own), fields.get(target):

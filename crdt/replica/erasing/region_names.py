@@ -6,7 +6,7 @@ import apsw
 from msgspec.structs import replace
 
 from crdt.graph.commands import PutUnlisted
-from crdt.graph.records import LAND_KEY, Node
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.graph_layout.plan import decode_plan, encode_plan
 from crdt.read_model.rows import read_node
 from crdt.read_model.text_search.terms import index_text
@@ -22,7 +22,7 @@ def drop_unused_words(writer: GraphWriter, now_ms: int) -> Node | None:
 
     Returns the node of the land if it has changed.
     """
-    store, number = writer.connection, writer.index.keys.number(LAND_KEY)
+    store, number = writer.connection, writer.index.keys.number(SHARED_STATE_KEY)
     land = read_node(store, number)
     # Without the names that the person gave.
     plan = decode_plan({"plan": land and land.metadata.get("plan")})
@@ -34,7 +34,7 @@ def drop_unused_words(writer: GraphWriter, now_ms: int) -> Node | None:
         return None
     metadata = encode_plan(replace(plan, regions=regions))
     with writer.batch(OWN_DEVICE, now_ms) as batch:
-        put_unlisted(batch, PutUnlisted(key=LAND_KEY, metadata=metadata))
+        put_unlisted(batch, PutUnlisted(key=SHARED_STATE_KEY, metadata=metadata))
     return read_node(store, number)
 
 

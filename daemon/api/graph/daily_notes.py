@@ -16,7 +16,7 @@ from crdt.graph.commands import PutUnlisted
 from crdt.graph.limits import check_metadata
 from crdt.graph.origin import shown_metadata
 from crdt.graph.pins import encode_template
-from crdt.graph.records import LAND_KEY, Node
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.ids import MAX_BODY_BYTES, NodeKey
 from crdt.properties.property_lines import shown_fields, with_fields
 from crdt.read_model.graph_view import body_text
@@ -212,7 +212,7 @@ async def put_template(call: Call, body: DailyTemplate) -> web.Response:
     if body.key is not None:
         call.service.reader.node(body.key)
     change = encode_template(body.key)
-    await call.service.owner.write(PutUnlisted(key=LAND_KEY, metadata=change))
+    await call.service.owner.write(PutUnlisted(key=SHARED_STATE_KEY, metadata=change))
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

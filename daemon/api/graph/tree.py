@@ -9,7 +9,7 @@ from aiohttp import web
 from crdt.errors import ConflictError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.pins import MAX_PINS, encode_pin
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import key_hash
 from crdt.read_model.tree import TreeKind, TreePlace
 from daemon.api import shapes
@@ -94,7 +94,9 @@ async def put_pin(call: Call) -> web.Response:
         change = encode_pin(hashed, call.service.wall_ms())
         if len(pinned) >= MAX_PINS:
             change |= _room(call, pinned)
-        await call.service.owner.write(PutUnlisted(key=LAND_KEY, metadata=change))
+        await call.service.owner.write(
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=change)
+        )
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
@@ -119,5 +121,7 @@ async def delete_pin(call: Call) -> web.Response:
     hashed = key_hash(reader.node(call.path["key"]).key)
     if hashed in reader.pins().pinned:
         change = encode_pin(hashed, None)
-        await call.service.owner.write(PutUnlisted(key=LAND_KEY, metadata=change))
+        await call.service.owner.write(
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=change)
+        )
     return web.Response(status=HTTPStatus.NO_CONTENT)

@@ -32,7 +32,7 @@ from consensus.records.whole_note import check_whole_note_text
 from consensus.rule.parameters import QUOTA, Preset
 from crdt.errors import ConflictError, InvalidError, RefusedError
 from crdt.graph.commands import AddNode, DeleteNode, PutUnlisted
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import NodeKey
 from daemon.circles.publishing.edited_excerpts import (
     digest_of,
@@ -156,7 +156,7 @@ class NotePosting:
         published = await self._ledger.own(records)
         ids = [each.contribution.id for each in published]
         excerpts, whole = await records.excerpts(ids), await records.whole_notes(ids)
-        fields = await self._graph.read(lambda reader: reader.land_fields())
+        fields = await self._graph.read(lambda reader: reader.shared_state())
 
         def answer(names: "GraphNames") -> Answer:
             notes = NoteReading(names)
@@ -296,10 +296,10 @@ class NotePosting:
         await self._put_fields(fields)
 
     async def _put_fields(self, wanted: Metadata) -> None:
-        present = await self._graph.read(lambda reader: reader.land_fields())
+        present = await self._graph.read(lambda reader: reader.shared_state())
         fields = {name: e for name, e in wanted.items() if present.get(name) != e}
         if fields:
-            await self._graph.write(PutUnlisted(key=LAND_KEY, metadata=fields))
+            await self._graph.write(PutUnlisted(key=SHARED_STATE_KEY, metadata=fields))
 
 
 def _post(

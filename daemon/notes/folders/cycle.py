@@ -21,7 +21,7 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.markdown.notes import is_note
@@ -429,7 +429,7 @@ class FolderCycle:
         """Return the files and the nodes that are ready to be planned."""
         self._expect()
         touched, self._touched = self._touched, set()
-        if LAND_KEY in touched:
+        if SHARED_STATE_KEY in touched:
             touched.update(self._graph.changed_editor_keys())
             self._are_folders_due = True
         gone, renamed = self._learn(touched)

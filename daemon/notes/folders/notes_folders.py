@@ -22,7 +22,7 @@ from crdt.errors import (
     NotFoundError,
     StoreError,
 )
-from crdt.graph.records import LAND_KEY, UNLISTED
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED
 from crdt.ids import NodeKey, has_control_characters
 from crdt.read_model.origins import has_notes
 from crdt.replica.replica import Replica
@@ -565,9 +565,9 @@ async def _remove_status_note(folder: NotesFolder) -> None:
 def changed_keys(committed: Committed) -> set[NodeKey]:
     """Return the nodes of a commit that may concern a folder."""
     return {
-        NodeKey(each.source or each.key or LAND_KEY)
+        NodeKey(each.source or each.key or SHARED_STATE_KEY)
         for each in committed.events
-        if each.type.startswith(("node.", "edge.", UNLISTED[LAND_KEY]))
+        if each.type.startswith(("node.", "edge.", UNLISTED[SHARED_STATE_KEY]))
     }
 
 

@@ -35,7 +35,7 @@ from crdt.graph.origin import (
     shown_metadata,
 )
 from crdt.graph.pins import MAX_PINS, decode_pins, encode_pin, encode_template
-from crdt.graph.records import LAND_KEY, Metadata, Node
+from crdt.graph.records import SHARED_STATE_KEY, Metadata, Node
 from crdt.ids import NodeKey, edge_id, key_hash
 from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys, source_names
@@ -118,7 +118,7 @@ class ExportedNodes:
         commands = [e for each in extras for e in self._removing(replica, each)]
         pins, refusals = _pinning(replica, extras)
         if pins:
-            commands.append(PutUnlisted(key=LAND_KEY, metadata=pins))
+            commands.append(PutUnlisted(key=SHARED_STATE_KEY, metadata=pins))
         if commands:
             replica.apply(commands, now_ms, request)
         return refusals
@@ -281,7 +281,7 @@ def _pinning(
     replica: Replica, extras: Sequence[NodeExtras]
 ) -> tuple[Metadata, list[ItemRefusal]]:
     """Return the entries for new pins and a first template, and pins without room."""
-    land = any_node(replica, LAND_KEY)
+    land = any_node(replica, SHARED_STATE_KEY)
     pins = decode_pins({} if land is None else land.metadata)
     entries: Metadata = {}
     refusals: list[ItemRefusal] = []

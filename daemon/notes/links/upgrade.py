@@ -12,7 +12,7 @@ from typing import Final, Literal
 import msgspec
 
 from crdt.graph.commands import PutUnlisted
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import DeviceId
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import has_notes
@@ -71,7 +71,7 @@ def update_rules(
     new = ({own} | readers) - listed if with_notes and is_shared else set()
     if (new or older) and replica.may_write and replica.installation is None:
         entries = {_name(key): key in new or None for key in new | older}
-        replica.apply([PutUnlisted(key=LAND_KEY, metadata=entries)], now_ms)
+        replica.apply([PutUnlisted(key=SHARED_STATE_KEY, metadata=entries)], now_ms)
     rules = msgspec.structs.replace(
         rules,
         seen=known,
@@ -101,7 +101,7 @@ def note_applied(replica: Replica, begun: NoteRules) -> None:
 
 def _listed(replica: Replica, devices: Iterable[DeviceId]) -> set[DeviceId]:
     """Return those of some devices of which the graph says that they are upgraded."""
-    number = replica.index.keys.number(LAND_KEY)
+    number = replica.index.keys.number(SHARED_STATE_KEY)
     node = replica.read_store(partial(read_node, number=number))
     return {each for each in devices if node and _name(each) in node.metadata}
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Final
 
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, any_node
 from crdt.read_model.origins import read_files
@@ -20,7 +20,7 @@ _MAX_VERDICTS: Final = 200_000
 
 def has_filters(graph: GraphView) -> bool:
     """Whether any vault excludes files, without a look at the notes."""
-    land = any_node(graph, LAND_KEY)
+    land = any_node(graph, SHARED_STATE_KEY)
     return land is not None and any(e.endswith(".excluded") for e in land.metadata)
 
 

@@ -12,7 +12,7 @@ from posixpath import dirname, splitext
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.empty_folders import MAX_EMPTY_FOLDERS, encode_empty_folder
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView, visible_node
@@ -137,7 +137,7 @@ class FolderTree:
         for path in made:
             change |= encode_empty_folder(path, exists=True)
         change |= more or {}
-        return [PutUnlisted(key=LAND_KEY, metadata=change)] if change else []
+        return [PutUnlisted(key=SHARED_STATE_KEY, metadata=change)] if change else []
 
     def emptied(
         self, paths: Mapping[NodeKey, str], follow: Callable[[str], str]

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutUnlisted
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import key_hash
 from crdt.read_model.graph_view import GraphView, any_node
 from crdt.read_model.origins import note_sources
@@ -42,7 +42,7 @@ class NewFilePlaces:
     """The choices and settings as they are now. Another device may write anything."""
 
     def __init__(self, graph: GraphView) -> None:
-        land = any_node(graph, LAND_KEY)
+        land = any_node(graph, SHARED_STATE_KEY)
         self._fields = {} if land is None else land.metadata
 
     def chosen(self, kind: PlaceKind) -> str | None:
@@ -120,7 +120,7 @@ def choosing(graph: GraphView, kind: PlaceKind, folder: str | None) -> PutUnlist
             raise InvalidError("folder", detail)
         parts = filter(None, folder.removeprefix(BESIDE).split("/"))
         folder = BESIDE + "/".join(checked_name(each, "folder") for each in parts)
-    return PutUnlisted(key=LAND_KEY, metadata=encode_choice(kind, folder))
+    return PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_choice(kind, folder))
 
 
 def encode_choice(kind: PlaceKind, folder: str | None) -> Metadata:
@@ -139,7 +139,9 @@ def share_settings(
     if replica.may_write and shared != settings:
         fields = msgspec.json.decode(msgspec.json.encode(settings))
         newer = {f"{name}.{each}": fields.pop(each, None) for each in _SINCE_0_9}
-        change = PutUnlisted(key=LAND_KEY, metadata={name: fields or None} | newer)
+        change = PutUnlisted(
+            key=SHARED_STATE_KEY, metadata={name: fields or None} | newer
+        )
         replica.apply([change], now_ms)
 
 

@@ -12,7 +12,7 @@ from typing import TypeVar
 import msgspec
 
 from crdt.errors import ConflictError
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import DeviceId, format_id
 from crdt.keys.device_names import open_name
 from crdt.replica.replica import Replica
@@ -159,7 +159,7 @@ def check_replaceable(replica: Replica) -> None:
     has_others = sum(not member.is_removed for member in members) > 1
     keys = replica.index.keys
     # The land's node alone may have records of shared spaces, which are written again.
-    has_nodes = len(keys) > bool(keys.number(LAND_KEY))
+    has_nodes = len(keys) > bool(keys.number(SHARED_STATE_KEY))
     if not (replica.totals.journal and has_nodes) and not has_others:
         return
     held = (

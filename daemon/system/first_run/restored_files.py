@@ -14,7 +14,7 @@ from typing import IO, Final
 import msgspec
 
 from crdt.errors import DamagedError
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.keys.crypto import KEY_BYTES
 from crdt.read_model.rows import NODE_COLUMNS, to_node
@@ -91,7 +91,7 @@ def _described(database: Database) -> dict[FileHash, str | None]:
     query = f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND type = ?"
     with store_errors():
         land = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ?"
-        for node in map(to_node, database.writer.execute(land, (LAND_KEY,))):
+        for node in map(to_node, database.writer.execute(land, (SHARED_STATE_KEY,))):
             for each in decode_editor_files(node.metadata):
                 files[hash_of(each.file.hash)] = None if each.deleted_ms else each.item
         for state in (TRASHED, VISIBLE):

@@ -11,7 +11,7 @@ from crdt.errors import ConflictError, FractalityError, RefusedError
 from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.conflict_copies import copy_path, original_name
 from crdt.graph.origin import is_erased
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.graph.replaced_files import first_version, with_replaced
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
@@ -334,8 +334,12 @@ def _combined(commands: Iterable[Executable]) -> list[Executable]:
     fields: Metadata = {}
     others = []
     for command in commands:
-        if isinstance(command, PutUnlisted) and command.key == LAND_KEY:
+        if isinstance(command, PutUnlisted) and command.key == SHARED_STATE_KEY:
             fields |= command.metadata
         else:
             others.append(command)
-    return [PutUnlisted(key=LAND_KEY, metadata=fields), *others] if fields else others
+    return (
+        [PutUnlisted(key=SHARED_STATE_KEY, metadata=fields), *others]
+        if fields
+        else others
+    )

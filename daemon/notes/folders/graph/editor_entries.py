@@ -12,7 +12,7 @@ from crdt.graph.conflict_copies import CAUSE, KEPT_COPY, cause_of, copy_mark
 from crdt.graph.editor_fields import editor_name
 from crdt.graph.file_modes import READABLE, SHARED
 from crdt.graph.origin import Origin, origin_of
-from crdt.graph.records import LAND_KEY, OTHER_VERSION, Metadata
+from crdt.graph.records import OTHER_VERSION, SHARED_STATE_KEY, Metadata
 from crdt.ids import NodeKey, is_key
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
@@ -92,7 +92,9 @@ class EditorEntries:
             agreed = stored.entry.modes if stored.entry else None
             mode = before.mode & ~self._modes.lost(stored.mode, agreed)
         if last is not None and last.mode != mode:
-            yield PutUnlisted(key=LAND_KEY, metadata=encode_editor_mode(key, mode))
+            yield PutUnlisted(
+                key=SHARED_STATE_KEY, metadata=encode_editor_mode(key, mode)
+            )
         file, time_ms = (
             replace(stored.file, before=()),
             stored.mark.time_ns // 1_000_000,
@@ -150,10 +152,10 @@ class EditorEntries:
         """Return the fields of all files; they are decoded once for many files."""
         changes = replica.read_store(lambda store: store.total_changes())
         if changes != self._read_at:
-            land = any_node(replica, LAND_KEY)
+            land = any_node(replica, SHARED_STATE_KEY)
             self._fields, self._read_at = {} if land is None else land.metadata, changes
         return self._fields
 
 
 def _putting(file: EditorFile) -> PutUnlisted:
-    return PutUnlisted(key=LAND_KEY, metadata=encode_editor_file(file))
+    return PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_editor_file(file))

@@ -14,7 +14,7 @@ from crdt.graph.commands import (
     TakeItem,
     TrashMoved,
 )
-from crdt.graph.records import LAND_KEY, Metadata
+from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import NodeKey
 from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas
 from crdt.merging.settings_merge import MAX_SETTINGS_BYTES
@@ -93,7 +93,7 @@ class FolderSource:
         Raises a `RefusedError` and writes nothing if a note cannot be taken: else its
         file would count as agreed on, and the node would be written over it.
         """
-        asked = _with_one_land_change(commands)
+        asked = _with_one_state_change(commands)
 
         def agree(store: Any, outcomes: Sequence[Outcome | RefusedError] = ()) -> None:
             for command, outcome in zip(asked, outcomes, strict=True):
@@ -137,14 +137,14 @@ class FolderSource:
             keep_replaced(store, self.folder, entry, now_ms)
 
 
-def _with_one_land_change(commands: Iterable[Executable]) -> list[Executable]:
+def _with_one_state_change(commands: Iterable[Executable]) -> list[Executable]:
     """Join the changes of the land's node: each costs as much as the whole node."""
     fields: Metadata = {}
     joined: list[Executable] = []
     for each in commands:
-        if isinstance(each, PutUnlisted) and each.key == LAND_KEY:
+        if isinstance(each, PutUnlisted) and each.key == SHARED_STATE_KEY:
             if not fields:
-                joined.append(PutUnlisted(key=LAND_KEY, metadata=fields))
+                joined.append(PutUnlisted(key=SHARED_STATE_KEY, metadata=fields))
             fields.update(each.metadata)
         else:
             joined.append(each)

@@ -8,7 +8,7 @@ from crdt.errors import RefusedError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.empty_folders import encode_empty_folder
 from crdt.graph.origin import became, is_erased, is_mixture
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import is_changed_here, read_empty_folders
@@ -52,7 +52,9 @@ class ListedFolders:
             for field in encode_empty_folder(self._prefix + path, exists=exists).items()
         ]
         groups = in_groups(fields, _AT_ONCE)
-        commands = [PutUnlisted(key=LAND_KEY, metadata=dict(each)) for each in groups]
+        commands = [
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=dict(each)) for each in groups
+        ]
 
         def agree(store: Connection, outcomes: Sequence[object] = ()) -> None:
             if not any(isinstance(each, RefusedError) for each in outcomes):

@@ -16,7 +16,7 @@ from crdt.errors import RefusedError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.file_modes import READABLE, SHARED, as_mode, shared_mode
 from crdt.graph.origin import is_made_in, origin_of
-from crdt.graph.records import LAND_KEY, Metadata, Node
+from crdt.graph.records import SHARED_STATE_KEY, Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
@@ -98,7 +98,7 @@ class NodeModes:
     ) -> dict[NodeKey, tuple[int, int]]:
         """Do the same for the editor's files, which are fields of one node."""
         keys = [*filter(is_editor_key, files)]
-        if not keys or (land := any_node(replica, LAND_KEY)) is None:
+        if not keys or (land := any_node(replica, SHARED_STATE_KEY)) is None:
             return {}
         merged: dict[NodeKey, tuple[int, int]] = {}
         fields: Metadata = {}
@@ -111,7 +111,7 @@ class NodeModes:
             if merged[key][1] != shared:
                 fields |= encode_editor_mode(key, merged[key][1])
         if fields:
-            command = PutUnlisted(key=LAND_KEY, metadata=fields)
+            command = PutUnlisted(key=SHARED_STATE_KEY, metadata=fields)
             if isinstance(replica.apply([command], self._wall_ms())[0], RefusedError):
                 return {}
         return merged

@@ -40,7 +40,7 @@ NOT_SCOPED: Final = {
     "has_queued_bodies",
     "load_some_words",
     "is_english",
-    "land_fields",
+    "shared_state",
     "own_topics",
     "pending_erasures",
     "minor_nodes",

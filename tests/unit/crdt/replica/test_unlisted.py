@@ -15,7 +15,7 @@ from crdt.graph.commands import (
     PutUnlisted,
     RenameNode,
 )
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import shard_of
 from crdt.read_model.graph_reader import GraphReader
 from crdt.yjs.profile import NODES
@@ -39,14 +39,16 @@ from tests.support.replicas.replicas import (
 
 def put(device: Device, **metadata: object) -> None:
     device.now_ms += 10
-    command = PutUnlisted(key=LAND_KEY, metadata=metadata)
+    command = PutUnlisted(key=SHARED_STATE_KEY, metadata=metadata)
     (outcome,) = device.replica.apply([command], device.now_ms)
     assert not isinstance(outcome, Exception)
 
 
 def held(device: Device) -> object:
     rows = device.database.writer.execute
-    return rows("SELECT metadata FROM node WHERE key = ?", (LAND_KEY,)).fetchall()
+    return rows(
+        "SELECT metadata FROM node WHERE key = ?", (SHARED_STATE_KEY,)
+    ).fetchall()
 
 
 def test_devices_that_write_at_the_same_time_hold_the_same() -> None:
@@ -65,11 +67,11 @@ def test_devices_that_write_at_the_same_time_hold_the_same() -> None:
 
 def test_a_deleted_one_does_not_count() -> None:
     """No program deletes it, but a device can: also a new read model leaves it out."""
-    made = f"{LAND_KEY}\x1f@1", '[5,"land"]'
-    deleted = f"{LAND_KEY}\x1f!", "[9,2,true]"
+    made = f"{SHARED_STATE_KEY}\x1f@1", '[5,"land"]'
+    deleted = f"{SHARED_STATE_KEY}\x1f!", "[9,2,true]"
     entries = [(NODES, *made), (NODES, *deleted)]
     update = encode_creations(identity(1).client_id, 0, entries)
-    change = ShardChange(shard_of(SPACE_KEYS.shard_secret, LAND_KEY), update)
+    change = ShardChange(shard_of(SPACE_KEYS.shard_secret, SHARED_STATE_KEY), update)
     with running(1) as (device,):
         envelope = first(identity(1), change)
         assert device.replica.receive_envelopes([envelope], device.now_ms) == []
@@ -109,13 +111,13 @@ def test_nobody_meets_it() -> None:
 @pytest.mark.parametrize(
     "command",
     [
-        PutNode(LAND_KEY, "mine"),
-        AddNode(LAND_KEY, "mine"),
-        PatchNode(LAND_KEY, "mine"),
-        DeleteNode(LAND_KEY),
-        Pulse(LAND_KEY),
-        PutEdge("mill", LAND_KEY),
-        RenameNode("mill", LAND_KEY),
+        PutNode(SHARED_STATE_KEY, "mine"),
+        AddNode(SHARED_STATE_KEY, "mine"),
+        PatchNode(SHARED_STATE_KEY, "mine"),
+        DeleteNode(SHARED_STATE_KEY),
+        Pulse(SHARED_STATE_KEY),
+        PutEdge("mill", SHARED_STATE_KEY),
+        RenameNode("mill", SHARED_STATE_KEY),
     ],
     ids=lambda command: type(command).__name__,
 )

@@ -6,7 +6,7 @@ import struct
 import msgspec
 
 from crdt.graph.commands import PutEdge, PutNode, PutUnlisted
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.graph_layout.plan import Beacon, encode_plan
 from crdt.ids import key_hash
 from tests.support.replicas.replicas import START_MS
@@ -58,7 +58,9 @@ def test_a_plan_with_attachments_is_replaced_once():
         land.regions()
         beacons = [*land.plan.beacons, Beacon(key_hash("p1"), (9, 9))]
         old = encode_plan(msgspec.structs.replace(land.plan, beacons=beacons))
-        device.replica.apply([PutUnlisted(key=LAND_KEY, metadata=old)], device.now_ms)
+        device.replica.apply(
+            [PutUnlisted(key=SHARED_STATE_KEY, metadata=old)], device.now_ms
+        )
 
         lay_out(device, land)
 

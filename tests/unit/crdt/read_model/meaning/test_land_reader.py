@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from functools import partial
 
 from crdt.graph.commands import PatchNode, PutEdge, PutNode, PutUnlisted
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.graph_layout.plan import Spot, encode_name, encode_plan
 from crdt.graph_layout.planning import draw_plan
 from crdt.ids import key_hash
@@ -45,7 +45,7 @@ def lay_out(device: Device, land: LandReader) -> None:
     found = land.thoughts_to_plan(START_MS)
     assert found is not None
     laid = draw_plan(found[0], found[1], [region for region, _ in land.regions()])
-    command = PutUnlisted(key=LAND_KEY, metadata=encode_plan(laid.plan))
+    command = PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_plan(laid.plan))
     device.replica.apply([command], device.now_ms)
 
 
@@ -54,7 +54,7 @@ def places(device: Device, land: LandReader) -> dict[str, Spot | None]:
     keys = device.replica.index.keys
     numbers = range(1, len(keys) + 1)
     found = zip(keys.keys(numbers), land.places(numbers), strict=True)
-    return {str(key): place for key, place in found if key != LAND_KEY}
+    return {str(key): place for key, place in found if key != SHARED_STATE_KEY}
 
 
 @contextmanager
@@ -140,7 +140,9 @@ def test_a_name_given_by_a_person_stays() -> None:
     with lands(1) as ((device, land),):
         lay_out(device, land)
         (region, size), *_ = land.regions()
-        name = PutUnlisted(key=LAND_KEY, metadata=encode_name(region.id, "The oven"))
+        name = PutUnlisted(
+            key=SHARED_STATE_KEY, metadata=encode_name(region.id, "The oven")
+        )
         device.replica.apply([name], device.now_ms)
         write(device, [f"{text} again" for text in TEXTS], 60)
         embed(device, land)
@@ -178,7 +180,7 @@ def test_nonsense_by_another_device_counts_as_no_plan() -> None:
     """Whatever stands in the plan's place, each thought has a place."""
     with lands(1) as ((device, land),):
         for plan in (1, {}, {"thoughts": 1, "beacons": "AAA=", "regions": []}):
-            command = PutUnlisted(key=LAND_KEY, metadata={"plan": plan})
+            command = PutUnlisted(key=SHARED_STATE_KEY, metadata={"plan": plan})
             device.replica.apply([command], device.now_ms)
             assert None not in places(device, land).values()
 

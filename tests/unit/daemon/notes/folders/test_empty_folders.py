@@ -6,7 +6,7 @@ import pytest
 
 from crdt.graph.commands import DeleteNode, PutUnlisted
 from crdt.graph.empty_folders import encode_empty_folder
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from tests.support.replicas.mirrored import exchange
 
 
@@ -64,7 +64,7 @@ def test_no_hidden_ignored_or_outer_folder_is_made(two):
     laptop.write(".fractalityignore", "drafts/\n")
     for path in ("../out", ".git/hooks", "drafts", "fine"):
         fields = encode_empty_folder(f"notes/{path}", exists=True)
-        laptop.do(PutUnlisted(key=LAND_KEY, metadata=fields))
+        laptop.do(PutUnlisted(key=SHARED_STATE_KEY, metadata=fields))
     laptop.settle()
     assert laptop.folders() == {"fine"}
     assert not laptop.folder.with_name("out").exists()

@@ -6,7 +6,7 @@ import pytest
 
 from crdt.graph.commands import DeleteEdge, PutEdge, PutNode, PutUnlisted
 from crdt.graph.pins import decode_pins, encode_pin, encode_template
-from crdt.graph.records import LAND_KEY
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import edge_id, key_hash
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from daemon.formats.formats import FORMATS
@@ -27,7 +27,7 @@ def _shown(it):
     """Return the graph with files in place of keys, which depend on the order."""
     names = {key: it.item(key) or key for key in it.labels()}
     assert len({*names.values()}) == len(names)
-    pins = decode_pins(it.node(LAND_KEY).metadata)
+    pins = decode_pins(it.node(SHARED_STATE_KEY).metadata)
     return {
         name: (
             it.text(key),
@@ -57,7 +57,7 @@ def test_an_export_and_its_folders_make_no_twins(name, seed) -> None:
             PutEdge(rng.choice(keys), "idea", "needs"),
             PutEdge("idea", keys[0], "link"),
             DeleteEdge(edge_id("idea", "link", keys[0])),
-            PutUnlisted(key=LAND_KEY, metadata=pins),
+            PutUnlisted(key=SHARED_STATE_KEY, metadata=pins),
         )
         replica = it.replica
         own = replica.identity.device
