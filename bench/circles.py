@@ -25,7 +25,8 @@ from crdt.roster.circle_roster import (
     invite,
 )
 from crdt.store.circles.circles import read_circles
-from crdt.store.database import Connection, Database, store_errors
+from crdt.store.database import Connection, Database
+from crdt.store.sqlite_errors import store_errors
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from daemon.core.clocks import Clocks

@@ -5,7 +5,7 @@ the only writer, and `read_model` answers queries. Changes travel to other devic
 `envelopes`, which `keys` and `roster` protect. The modules at this level are used by
 all subpackages: errors, ids, decoding and version vectors.
 
-A subpackage imports only lower layers, as listed in `pyproject.toml`. No code here is
+A subpackage imports only lower layers (`import-contracts.toml`). No code here is
 asynchronous, uses the network or logs.
 
 Read first: `graph.records`, then `replica.replica`.

@@ -18,13 +18,13 @@ from typing import Final
 import msgspec
 
 from crdt.errors import FractalityError
-from crdt.store.database import store_errors
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
     has_store_key,
     key_source_choices,
 )
+from crdt.store.sqlite_errors import store_errors
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.attention_sources import sync_attention
 from daemon.api.page import missing_page

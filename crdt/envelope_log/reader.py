@@ -6,9 +6,10 @@ see `crdt.store.newcomers`.
 """
 
 from crdt.ids import DeviceId
-from crdt.store.database import Database, StoreReader, store_errors
+from crdt.store.database import Database, StoreReader
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.newcomers import read_withheld
+from crdt.store.sqlite_errors import store_errors
 
 
 class EnvelopeReader(StoreReader):

@@ -1,4 +1,4 @@
-"""Reads a graph: runs each query of this room with a connection and the index.
+"""Reads a graph: runs each query of this package with a connection and the index.
 
 The queries themselves are in the files beside it, and meaning has a reader of its own.
 A reader has a connection of its own and sees only committed states. Give each thread a
@@ -6,32 +6,25 @@ reader of its own. A thread that must not wait, such as an event loop, should on
 by key.
 """
 
-import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
+from collections.abc import Iterable, Iterator
 from itertools import islice
-from typing import Final
-
-import apsw
 
 from crdt.errors import NotFoundError
-from crdt.graph.origin import is_unused
 from crdt.graph.pins import Pins, decode_pins
-from crdt.graph.records import SHARED_STATE_KEY, UNLISTED, Edge, Metadata, Node
+from crdt.graph.records import SHARED_STATE_KEY, Edge, Metadata, Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
-from crdt.index.adjacency import PRESENT
-from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
+from crdt.index.graph_index import VISIBLE
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
 from crdt.read_model import tree
 from crdt.read_model.conflicts import OpenConflict, read_conflicts
+from crdt.read_model.history_reader import HistoryReader
 from crdt.read_model.map_topics import is_subtopic, own_topics
 from crdt.read_model.mind_map import MAX_TOPICS, MindMap, read_mind_map
 from crdt.read_model.networks import (
     Network,
     check_network,
-    network_filter,
     read_days,
     read_networks,
 )
@@ -41,7 +34,6 @@ from crdt.read_model.node_figures import (
     read_figures,
 )
 from crdt.read_model.node_lists import (
-    ChosenNodes,
     RecentQuery,
     TimePlace,
     count_of_type,
@@ -50,93 +42,25 @@ from crdt.read_model.node_lists import (
     read_recent,
 )
 from crdt.read_model.origins import count_minor
-from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest, plan_erasure
-from crdt.read_model.past.history import (
-    HistoryEntry,
-    NodeVersion,
-    derived_changes,
-    read_entries,
-    read_trashed,
-    read_version,
-)
-from crdt.read_model.past.node_past import FieldsBefore
-from crdt.read_model.past.trash import trash_start_ms
-from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_redo, plan_undo
+from crdt.read_model.past.undo_plan import StoredGraph
 from crdt.read_model.past_energy import ActiveDay, active_days, energies_at
 from crdt.read_model.rows import (
-    NODE_COLUMNS,
-    absent_node,
     read_edge,
     read_node,
     read_weight,
-    to_node,
 )
+from crdt.read_model.search_reader import SearchReader
 from crdt.read_model.stream_history import Trend, read_history, read_trends
 from crdt.read_model.streams import Bucket, Point, mean_points
-from crdt.read_model.text_search.file_texts import (
-    FileText,
-    read_file_text,
-    unread_files,
-)
-from crdt.read_model.text_search.filters import Filter
-from crdt.read_model.text_search.hits import Hit, Search, Similarity
-from crdt.read_model.text_search.languages import are_english, sampled_bodies
-from crdt.read_model.text_search.names import labelled_like
-from crdt.read_model.text_search.operators import ParsedQuery, SearchCondition
-from crdt.read_model.text_search.text_index import (
-    has_queued_bodies,
-    load_some_vocabulary,
-)
-from crdt.read_model.text_search.text_search import TextSearch
-from crdt.read_model.text_search.titles import keys_called, similar_titles
 from crdt.store.bodies import body_updates_since, load_text
-from crdt.store.database import Database, StoreReader, store_errors
-from crdt.store.erasures import ErasureKind, all_pending
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.unconfirmed_phrase import read_unconfirmed_phrase
 from crdt.vectors import VersionVector
 from fractality_client.messages import Message
 
-_BY_KEY: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = 1"
 
-
-SHOWN_CHANGES: Final = 20
-"""So many nodes are named before an undo."""
-
-
-class GraphReader(StoreReader):
+class GraphReader(HistoryReader, SearchReader):
     """Reads one graph; each method sees one committed state."""
-
-    _has_indexes = True
-    """Whether `node` is the table itself, not a view."""
-
-    def __init__(self, database: Database, index: GraphIndex) -> None:
-        super().__init__(database)
-        self._home = database.home
-        self._index = index
-
-    def node(self, key: str) -> Node:
-        """Return a visible node, or raise `NotFoundError`."""
-        try:
-            row = self._connection.execute(_BY_KEY, (key,)).fetchone()
-        except UnicodeEncodeError:
-            row = None
-        except apsw.Error:
-            with store_errors():  # only here: around the read it would cost 10 %
-                raise
-        if row is None:
-            raise self._absent(key)
-        return to_node(row)
-
-    def numbered(
-        self, keys: Sequence[str], numbers: Sequence[int], hashes: Sequence[int] = ()
-    ) -> list[tuple[int, Node]]:
-        """Return those of some nodes that are visible, each with its number."""
-        wanted = [*(self._index.keys.number(key) for key in keys), *numbers]
-        wanted += [n for each in hashes for n in self._index.keys.numbers(each)]
-        found: list[tuple[int, Node]] = []
-        for number in dict.fromkeys(wanted):
-            found += [(number, node) for node in self._present([number])]
-        return found
 
     def figures(self, keys: Iterable[str], now_ms: int) -> list[NodeFigures]:
         """Return the figures of nodes, which can be in the trash, in order."""
@@ -214,19 +138,6 @@ class GraphReader(StoreReader):
         with store_errors():
             return tree.read_folders(self._connection)
 
-    def called(self, key: str, name: str, limit: int) -> tuple[list[str], list[str]]:
-        """Return the node with a key, or those with a title or path, and near misses.
-
-        The near misses are titles; there are some only if no node is found.
-        """
-        with store_errors():
-            node = read_node(self._connection, self._index.keys.number(key))
-            if node is not None and not is_unused(node):
-                return [node.key], []
-            if keys := keys_called(self._connection, [name])[0]:
-                return [*keys[:limit]], []
-            return [], similar_titles(self._connection, name, limit)
-
     def mind_map(self, key: str, limit: int | None = MAX_TOPICS) -> MindMap:
         """Return the tree below a visible node, or raise `NotFoundError`."""
         with store_errors(), self._connection:
@@ -251,7 +162,7 @@ class GraphReader(StoreReader):
         return decode_pins(self.shared_state())
 
     def shared_state(self) -> Metadata:
-        """Return the metadata of the land's node."""
+        """Return the metadata of the shared state node."""
         with store_errors():
             node = read_node(
                 self._connection, self._index.keys.number(SHARED_STATE_KEY)
@@ -270,57 +181,10 @@ class GraphReader(StoreReader):
         with store_errors():
             return active_days(self._connection, since_ms, until_ms, by_node=by_node)
 
-    def history(
-        self,
-        key: str,
-        *,
-        limit: int,
-        before: int = sys.maxsize,
-        with_derived: bool = True,
-    ) -> list[HistoryEntry]:
-        """Return what happened to a node, the latest first, or raise `NotFoundError`.
-
-        The node can be in the trash. The ids of the changes are below `before`.
-        Edges that follow from its text count as changes only `with_derived`.
-        """
-        with store_errors():
-            number = self._known(key)
-            return read_entries(
-                self._connection,
-                number,
-                ignored_edges=frozenset()
-                if with_derived
-                else derived_changes(self._connection, self._index, number),
-                before=before,
-                limit=limit,
-                may_read=self._may_read,
-            )
-
-    def version(self, key: str, change: int) -> NodeVersion:
-        """Return a node as it was before a change, or raise `NotFoundError`."""
-        with store_errors():
-            number = self._known(key)
-            return read_version(self._connection, self._index, number, change)
-
-    def trashed(self, key: str) -> tuple[Node, str]:
-        """Return a node in the trash and its text, or raise `NotFoundError`."""
-        with store_errors():
-            return read_trashed(self._connection, self._known(key))
-
     def unconfirmed_phrase(self) -> str | None:
         """Return the recovery phrase, None once the person has confirmed it."""
         with store_errors():
             return read_unconfirmed_phrase(self._connection)
-
-    def erasure_plan(self, request: ErasureRequest) -> list[ErasedNode]:
-        """Return the nodes that an erasure concerns, or raise `NotFoundError`."""
-        with store_errors():
-            return plan_erasure(self._connection, self._index, request)
-
-    def trash_start_ms(self) -> int | None:
-        """Return the time before which no node counts as deleted."""
-        with store_errors():
-            return trash_start_ms(self._connection)
 
     def conflicts(
         self, *, limit: int, key: str | None = None, after: tuple[str, str] = ("", "")
@@ -333,47 +197,6 @@ class GraphReader(StoreReader):
         """Return how many visible nodes are tags, placeholders and attachments."""
         with store_errors():
             return count_minor(self._connection)
-
-    def pending_erasures(self) -> int:
-        """Return how many erasures by other devices are in their grace period."""
-        with store_errors():
-            return sum(
-                not each.is_confirmed
-                and each.kind is not ErasureKind.EXPIRED
-                and self._index.keys.key(number) not in UNLISTED
-                for number, each in all_pending(self._connection).items()
-            )
-
-    def undo_plan(
-        self, redo: int = 0, chosen: int | None = None
-    ) -> tuple[UndoPlan, Mapping[int, Node]] | None:
-        """Return what an undo would do, with the first of its nodes by number.
-
-        If `redo` is an undo that can be taken back, it is the plan for that. Returns
-        None if there is nothing to undo.
-        """
-        with store_errors():
-            graph = StoredGraph(self._connection, self._index)
-            plan = plan_redo(graph, redo) or plan_undo(graph, chosen)
-            if plan is None:
-                return None
-            found = {
-                number: read_node(self._connection, number)
-                for number in islice(plan.effects, SHOWN_CHANGES)
-            }
-        return plan, {n: node for n, node in found.items() if node is not None}
-
-    def _may_read(self, _: FieldsBefore) -> bool:
-        """Whether a node could be read when it had these fields."""
-        return True
-
-    def _known(self, key: str) -> int:
-        """Return the number of a node that is visible or in the trash."""
-        number = self._index.keys.number(key)
-        if self._index.states[number] not in (VISIBLE, TRASHED):
-            message = Message("node.not_found", "There is no note '{key}'.", key=key)
-            raise NotFoundError(message)
-        return number
 
     def edge(self, identity: EdgeId) -> Edge:
         """Return a visible edge, or raise `NotFoundError`."""
@@ -538,113 +361,11 @@ class GraphReader(StoreReader):
         )
         return None if found is None else (self._present(found[0]), found[1])
 
-    def search(
-        self,
-        query: str | ParsedQuery,
-        *,
-        limit: int,
-        now_ms: int,
-        node_type: str | None = None,
-        network: str | None = None,
-        among: Sequence[int] | None = None,
-        all_words: bool = False,
-        scopes: Sequence[NodeScope] = (),
-        skip: int = 0,
-        excerpts: bool = True,
-        similarity: Similarity | None = None,
-    ) -> list[Hit]:
-        """Return nodes that have the words of `query`, best first, after `skip` others.
-
-        With `all_words` a node must have every word. Of equally relevant nodes, the one
-        with more energy comes first. `scopes` must have what the query's operators are
-        `matching`.
-        """
-        chosen = [] if among is None else [ChosenNodes(numbers=among)]
-        with store_errors():
-            search = Search(
-                self._texts,
-                self._index,
-                ParsedQuery(query) if isinstance(query, str) else query,
-                [NodeScope.of(node_type, network), *chosen, *scopes],
-                all_words=all_words,
-                similarity=similarity or Similarity(),
-            )
-            return search.hits(range(skip, skip + limit), now_ms, excerpts=excerpts)
-
-    def matching(self, condition: SearchCondition) -> NodeScope:
-        """Return the nodes that the operators of a query allow."""
-        with store_errors():
-            return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
-                condition
-            )
-
-    def load_some_words(self) -> bool:
-        """Load some of the vocabulary for searches; return whether more is left."""
-        with store_errors():
-            return load_some_vocabulary(self._connection, self._index.vocabulary)
-
-    def has_queued_bodies(self) -> bool:
-        """Whether a search could miss the last edits."""
-        with store_errors():
-            return has_queued_bodies(self._connection)
-
-    def has_title(self, title: str) -> bool:
-        """Whether a note or a file has exactly this title, whatever its case."""
-        with store_errors():
-            nodes = labelled_like(self._connection, title, with_files=True)
-        return any(node.label.casefold() == title.strip().casefold() for node in nodes)
-
-    def unread_files(self) -> list[tuple[int, str, object, object]]:
-        """Return the attachments whose text is not extracted; see `unread_files`."""
-        with store_errors():
-            return unread_files(self._connection)
-
-    def is_english(self) -> bool | None:
-        """Whether the notes are in English; None if there is too little to tell."""
-        with store_errors():
-            return are_english(sampled_bodies(self._connection))
-
-    @cached_property
-    def _texts(self) -> TextSearch:
-        return TextSearch(self._connection, is_scoped=not self._has_indexes)
-
-    def tagged(self, tag: str) -> list[int]:
-        """Return the numbers of the nodes with a tag or one below it, and no tags."""
-        index, edges, is_shown = self._index, self._index.edges, self._shown(None)
-        kind = index.edge_type_number("tagged")
-        waiting, seen = [index.keys.number(f"tag:{tag}")], set[int]()
-        found: dict[int, None] = {}
-        while waiting:
-            number = waiting.pop()
-            if index.states[number] != VISIBLE:
-                continue
-            if not index.keys.key(number).startswith("tag:"):
-                if is_shown is None or is_shown(number):
-                    found[number] = None
-            elif number not in seen and self._may_follow_tag(number):
-                seen.add(number)
-                waiting += [
-                    edges.sources[each]
-                    for each in edges.incoming(number)
-                    if edges.states[each] == PRESENT and edges.types[each] == kind
-                ]
-        return [*found]
-
-    def _may_follow_tag(self, _: int) -> bool:
-        """Whether a search may use the tag with this number."""
-        return True
-
     def body(self, key: str) -> str:
         """Return the long text of a visible node, empty if it has none."""
         number = self._visible(key)
         with store_errors():
             return load_text(self._connection, number)
-
-    def file_text(self, key: str) -> FileText | None:
-        """Return the text of a visible node's file, None if none was extracted."""
-        number = self._visible(key)
-        with store_errors():
-            return read_file_text(self._connection, number)
 
     def body_updates_since(self, key: str, state_vector: bytes) -> tuple[bytes, bytes]:
         """Return the update that a Yjs document lacks of a node's body, and its state.
@@ -675,26 +396,6 @@ class GraphReader(StoreReader):
         """Return the nodes that rise, fall or burst, and how many tests were made."""
         with store_errors():
             return read_trends(self._connection, self._index, window_ms, now_ms)
-
-    def _shown(self, network: str | None) -> Callable[[int], bool] | None:
-        """Return which nodes a walk may use, by number; None for all."""
-        return None if network is None else network_filter(self._connection, network)
-
-    def _visible(self, key: str) -> int:
-        number = self._index.keys.number(key)
-        if self._index.states[number] != VISIBLE:
-            raise self._absent(key)
-        return number
-
-    def _absent(self, key: str) -> NotFoundError:
-        """Return the error for a node that is not visible."""
-        with store_errors():
-            return absent_node(self._connection, self._index, key)
-
-    def _present(self, numbers: list[int]) -> list[Node]:
-        with store_errors():
-            nodes = [read_node(self._connection, number) for number in numbers]
-        return [node for node in nodes if node is not None and node.deleted_ms is None]
 
     def _edge_numbers(self, ends: tuple[int | None, ...], after: int) -> Iterator[int]:
         source, target = ends

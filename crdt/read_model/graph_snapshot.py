@@ -16,8 +16,9 @@ from crdt.read_model.past.past_blocks import rows_of_steps
 from crdt.read_model.rows import EDGE_COLUMNS, NODE_COLUMNS, read_node, to_edge, to_node
 from crdt.store.bodies import load_text
 from crdt.store.circles.circles import CircleMembershipState, read_circles
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE, device_ids
+from crdt.store.sqlite_errors import store_errors
 
 Accumulators: TypeAlias = dict[tuple[DeviceId, int], float]
 """Landmark by device and half-life."""

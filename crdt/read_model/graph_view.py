@@ -9,7 +9,8 @@ from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.rows import node_state, read_node
 from crdt.store.bodies import load_text
-from crdt.store.database import Connection, Database, StoreReader, store_errors
+from crdt.store.database import Connection, Database, StoreReader
+from crdt.store.sqlite_errors import store_errors
 
 Found = TypeVar("Found")
 

@@ -26,7 +26,8 @@ from crdt.read_model.origins import PATH
 from crdt.read_model.past.history import NodeVersion
 from crdt.read_model.past.node_past import FieldsBefore
 from crdt.read_model.rows import NODE_COLUMNS, to_node
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
+from crdt.store.sqlite_errors import store_errors
 from fractality_client.messages import Message
 
 _ANYWHERE: Final = (

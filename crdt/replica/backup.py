@@ -28,14 +28,9 @@ from crdt.errors import (
 )
 from crdt.keys.identity import Enrolment, Identity
 from crdt.read_model import stream_archive
-from crdt.store.database import (
-    Connection,
-    Database,
-    connect,
-    integrity_faults,
-    store_errors,
-    write_copy,
-)
+from crdt.store.database import Connection, Database, connect, write_copy
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import integrity_faults
 from fractality_client import platform
 from fractality_client.messages import Message
 

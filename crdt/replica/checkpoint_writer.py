@@ -48,11 +48,12 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.roster import Roster
 from crdt.store.bodies import stored_updates
-from crdt.store.database import Connection, store_errors
+from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.editors import editors_by_device
 from crdt.store.journal import Totals, read_totals
 from crdt.store.shards import Shards, without_deleted
+from crdt.store.sqlite_errors import store_errors
 from crdt.vectors import ChainHead
 from crdt.yjs.document import merge
 from crdt.yjs.profile import BODY, SHARD, Profile

@@ -24,9 +24,9 @@ from crdt.replica.inbox import Inbox
 from crdt.replica.merging_versions import merge_versions
 from crdt.replica.staging.joined_texts import separations
 from crdt.replica.staging.write_batch import WriteBatch
-from crdt.store.database import store_errors
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import read_lost
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.text_versions import unmerged_nodes
 from crdt.store.unchecked_trees import forget_unchecked, read_unchecked
 

@@ -37,13 +37,15 @@ from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
 from crdt.store import journal
 from crdt.store.bodies import Bodies
 from crdt.store.change_feed import begin_timeline
-from crdt.store.database import Database, commit_number, store_errors
+from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.early_changes import EarlyEdges
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.preemption import preemptible
 from crdt.store.settings import read_folders
 from crdt.store.shards import Entry, EntryKey, Shards
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import commit_number
 from crdt.store.text_versions import TextVersions
 
 _KEY_CHARACTERS: Final = 600

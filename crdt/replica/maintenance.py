@@ -24,8 +24,9 @@ from crdt.read_model.text_search.text_index import (
 )
 from crdt.replica.graph_writer import GraphWriter
 from crdt.store.circles.remains import forget_remains, has_remains
-from crdt.store.database import Database, pages_in, release_free_pages, store_errors
+from crdt.store.database import Database, pages_in, release_free_pages
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.sqlite_errors import store_errors
 
 SAVE_INDEX_ROWS: Final = 100_000
 """The index is saved again when a start would have to read so many rows."""

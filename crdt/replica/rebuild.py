@@ -40,9 +40,11 @@ from crdt.read_model.text_search.text_index import ALL_INDEXED, replace_texts
 from crdt.store import journal
 from crdt.store.bodies import load_body
 from crdt.store.change_feed import FeedStamps, reset_feed
-from crdt.store.database import Database, commit_number, store_errors
+from crdt.store.database import Database
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.shards import Shards
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import commit_number
 
 _EMPTY_THE_READ_MODEL: Final = f"""
     {EMPTY_NODES};

@@ -45,11 +45,12 @@ from crdt.replica.results import Committed, ReplicaState
 from crdt.roster.member_names import member_names
 from crdt.roster.membership import Membership, OwnStatement, RosterChange
 from crdt.roster.roster import Role, Roster
-from crdt.store.database import Connection, Database, store_errors
+from crdt.store.database import Connection, Database
 from crdt.store.devices import OWN_DEVICE, write_former
 from crdt.store.journal import Totals
 from crdt.store.newcomers import WithheldEnvelopes, read_withheld, write_withheld
 from crdt.store.settings import ALL_CARRIED, read_carried
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import read_statements, write_keys, write_statements
 from crdt.vectors import EMPTY_VECTOR, ChainHead, VersionVector, covers
 

@@ -24,15 +24,7 @@ from crdt.read_model.past.past_blocks import unpack_all
 from crdt.replica.backup import forget_access, read_record
 from crdt.roster.membership import Membership
 from crdt.store.change_feed import reset_feed
-from crdt.store.database import (
-    DATABASE_NAME,
-    Connection,
-    Database,
-    commit_number,
-    store_errors,
-    write_copy,
-    write_key_check,
-)
+from crdt.store.database import Connection, Database, write_copy
 from crdt.store.devices import OWN_DEVICE, device_number
 from crdt.store.journal import read_totals, write_totals
 from crdt.store.settings import (
@@ -47,7 +39,9 @@ from crdt.store.sources.notes_folders import (
     read_notes_folders,
     write_notes_folder,
 )
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_keys, write_statements
+from crdt.store.store_files import DATABASE_NAME, commit_number, write_key_check
 from crdt.vectors import EMPTY_CHAIN
 
 _NAMING_DEVICES: Final = (

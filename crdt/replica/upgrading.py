@@ -30,22 +30,15 @@ from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merging_bodies import merge_body
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.change_feed import reset_feed
-from crdt.store.database import (
-    DATABASE_NAME,
-    Connection,
-    Database,
-    connect,
-    integrity_faults,
-    store_errors,
-    write_copy,
-    write_key_check,
-)
+from crdt.store.database import Connection, Database, connect, write_copy
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.journal import read_totals
 from crdt.store.legacy_store import LegacyStore
 from crdt.store.settings import write_left_behind
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_keys
+from crdt.store.store_files import DATABASE_NAME, integrity_faults, write_key_check
 from crdt.yjs.document import BodyDocument, merge
 
 _Item = TypeVar("_Item")

@@ -1,22 +1,13 @@
-"""Opens, migrates and checks the encrypted SQLite file.
+"""Opens the encrypted SQLite file, and manages its connections, log and free pages.
 
-Rules of this file: only this file and code that gets a connection from it use apsw.
-Every apsw error becomes a `StoreError` that says what a person can do.
-
-Each page is encrypted with AEGIS-256 under the store key, so a changed byte is an
-error, never a wrong answer. Two small unencrypted files lie beside the database:
-`store.check` tells a wrong key from a damaged file, and `store.mark` holds the number
-of the last acknowledged commit. SQLite silently ends a write-ahead log at the first
-frame that does not verify; the mark makes this loss visible.
+Only code that gets a connection from this module uses apsw. Each page is encrypted with
+AEGIS-256 under the store key, so a changed byte is an error, never a wrong answer.
 """
 
-import hmac
 import os
 import shutil
-import struct
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
-from functools import cache
 from pathlib import Path, PurePath
 from types import TracebackType
 from typing import Final, Self, TypeAlias, TypeVar
@@ -24,15 +15,24 @@ from typing import Final, Self, TypeAlias, TypeVar
 import apsw
 
 from crdt.errors import (
-    DamagedError,
     DiskFullError,
-    KeyUnavailableError,
-    NewerStoreError,
-    OlderStoreError,
     StoreError,
-    WrongKeyError,
 )
-from crdt.store.private_files import NO_ROOM, is_disk_full, write_private
+from crdt.store.private_files import NO_ROOM, is_disk_full
+from crdt.store.schema_versions import is_legacy, migrate, newest_schema
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import (
+    DATABASE_NAME,
+    MARK_FORMAT,
+    MARK_NAME,
+    PAGE_BYTES,
+    marked_commit,
+    verify_commits,
+    verify_length,
+    verify_no_store,
+    verify_store,
+    write_key_check,
+)
 from fractality_client import platform
 from fractality_client.messages import Message
 
@@ -40,12 +40,7 @@ Connection: TypeAlias = apsw.Connection
 """An open SQLite file."""
 _Found = TypeVar("_Found")
 
-DATABASE_NAME: Final = "store.db"
-CHECK_NAME: Final = "store.check"
-MARK_NAME: Final = "store.mark"
 CIPHER: Final = "AEGIS-256"
-_MARK: Final = struct.Struct(">Q")
-_CHECK_LABEL: Final = b"fractality store key check 1"
 _WRITER_CACHE_KIB: Final = 32 * 1024
 _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
@@ -56,11 +51,6 @@ _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
 _IDLE_LOG_BYTES: Final = 512 * 1024
-_PAGE_BYTES: Final = 1024
-"""Of a new store: an edit changes a few bytes in each of about 20 pages.
-
-A store and its copies keep their page size. Up to 0.5.0 it was 4096.
-"""
 _FREED_BYTES: Final = 4 * 1024 * 1024
 _VACUUM_BYTES: Final = 32 * 1024 * 1024
 """`VACUUM` takes about 0.3 s for so much, and as much memory."""
@@ -68,47 +58,6 @@ _REWRITE: Final = "rewrite due"
 _COPY_NAME: Final = f"{DATABASE_NAME}.new"
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
 _SHORTEN: Final = apsw.SQLITE_CHECKPOINT_TRUNCATE
-DAMAGE_ADVICE: Final = Message(
-    "store.damaged.fix",
-    "Nothing was changed. Restore a backup with 'fractality restore FILE' into a new"
-    " home, or keep this folder and ask for help.",
-)
-
-
-class store_errors:  # noqa: N801  # a class, as each read enters it and generators are slow
-    """Turns errors of SQLite into errors that say what a person can do.
-
-    Who opens or writes a file names its `folder`. SQLite reports a full disk as such
-    only when it appends: not when it makes a file, and not at a quota.
-    """
-
-    def __init__(self, folder: Path | None = None) -> None:
-        self._folder = folder
-
-    def __enter__(self) -> None:
-        pass
-
-    def __exit__(self, _: object, error: BaseException | None, __: object) -> None:
-        if error is None:
-            return
-        if isinstance(error, apsw.FullError):
-            raise DiskFullError(NO_ROOM) from error
-        if isinstance(error, apsw.CorruptError | apsw.NotADBError):
-            message = Message(
-                "store.damaged",
-                "The store's file is damaged: a part of it fails its check. {advice}",
-                advice=DAMAGE_ADVICE,
-            )
-            raise DamagedError(message) from error
-        if isinstance(error, apsw.IOError | apsw.CantOpenError):
-            if self._folder is not None and is_disk_full(self._folder):
-                raise DiskFullError(NO_ROOM) from error
-            message = Message(
-                "store.io_error",
-                "The store's file cannot be read or written. Check that its disk is"
-                " connected and that you may write to the folder, then try again.",
-            )
-            raise StoreError(message) from error
 
 
 class Database:
@@ -140,7 +89,7 @@ class Database:
                 # those commits: a checkpoint on close would delete it.
                 self.writer.config(apsw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1)
                 if not is_new:
-                    _verify_length(path, self.writer.pragma("page_size"))
+                    verify_length(path, self.writer.pragma("page_size"))
                     verify_commits(self.writer, marked_commit(self.home))
                 self._prepare(is_new=is_new)
                 platform.make_private(path)
@@ -296,7 +245,7 @@ class Database:
         # The commit is durable even if this write fails: an older mark only detects
         # fewer lost commits.
         with suppress(OSError):
-            platform.write_at(self._mark, _MARK.pack(commit), 0)
+            platform.write_at(self._mark, MARK_FORMAT.pack(commit), 0)
 
     def _has_much_room(self) -> bool:
         """Whether nobody will miss a few megabytes on the disk."""
@@ -307,7 +256,7 @@ class Database:
 
     def _prepare(self, *, is_new: bool) -> None:
         if is_new:
-            self.writer.pragma("page_size", _PAGE_BYTES)
+            self.writer.pragma("page_size", PAGE_BYTES)
             self.writer.pragma("auto_vacuum", 2)
         self.writer.pragma("journal_mode", "wal")
         self.writer.pragma("synchronous", "full")
@@ -384,45 +333,10 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
             raise StoreError(message) from None
 
 
-def migrate(connection: Connection) -> None:
-    """Bring the schema to the newest version, one transaction per step.
-
-    Raises `NewerStoreError` if the store is ahead of this program, and
-    `OlderStoreError` for a legacy store.
-    """
-    scripts = _migrations()
-    version, newest = connection.pragma("user_version"), max(scripts)
-    if version > newest:
-        message = (
-            f"The store has version {version}, but this program knows only {newest}."
-            " Nothing was changed: install the newer program again."
-        )
-        raise NewerStoreError(message)
-    if is_legacy(connection):
-        message = (
-            "This home is of an older Fractality. Nothing was changed. Upgrade it"
-            " first: fractality run"
-        )
-        raise OlderStoreError(message)
-    for number in sorted(each for each in scripts if each > version):
-        with connection:
-            connection.execute(scripts[number].read_text("utf-8"))
-            connection.pragma("user_version", number)
-
-
 def is_rewrite_due(connection: Connection) -> bool:
     """Whether the file is written anew when it is opened next."""
     query = "SELECT 1 FROM setting WHERE name = ?"
     return bool(connection.execute(query, (_REWRITE,)).get)
-
-
-def is_legacy(connection: Connection) -> bool:
-    """Whether a store is one for `crdt.store.legacy_store`.
-
-    Its number does not tell: the first migration was changed after it.
-    """
-    query = "SELECT 1 FROM sqlite_schema WHERE name = 'renamed'"
-    return connection.pragma("user_version") > 0 and not connection.execute(query).get
 
 
 def is_outdated(home: Path, key: bytes) -> bool:
@@ -437,122 +351,6 @@ def is_outdated(home: Path, key: bytes) -> bool:
     ):
         version: int = connection.pragma("user_version")
         return 0 < version < newest_schema() or is_legacy(connection)
-
-
-def commit_number(connection: Connection) -> int:
-    """Return how many commits the store has made, as the store itself counts."""
-    with store_errors():
-        if connection.pragma("user_version") == 0:
-            return 0  # a store without its log may not even have tables
-        row = connection.execute(
-            "SELECT value FROM setting WHERE name = 'commits'"
-        ).fetchone()
-    return 0 if row is None else int(row[0])
-
-
-def integrity_faults(connection: Connection) -> list[str]:
-    """Read every page and return what SQLite finds wrong with them."""
-    with store_errors():
-        rows = connection.execute("PRAGMA integrity_check(20)").fetchall()
-    return [str(row[0]) for row in rows if row[0] != "ok"]
-
-
-def newest_schema() -> int:
-    """Return the version of the schema to which this program migrates stores."""
-    return max(_migrations())
-
-
-def write_key_check(home: Path, key: bytes) -> None:
-    """Write `store.check`, which tells a wrong key from a damaged file."""
-    write_private(home / CHECK_NAME, _key_check(key).encode())
-
-
-def verify_store(home: Path, key: bytes) -> None:
-    """Raise a `StoreError` if the key is wrong or the file was cut inside a page."""
-    _verify_key(home / CHECK_NAME, key)
-    # No store has smaller pages. `Database` checks again with the store's own size.
-    _verify_length(home / DATABASE_NAME, _PAGE_BYTES)
-
-
-def verify_no_store(home: Path) -> None:
-    """Raise `DamagedError` if a home without a database once had one."""
-    if marked_commit(home) or (home / f"{DATABASE_NAME}-wal").exists():
-        message = Message(
-            "store.file_missing",
-            "The file {name} is missing from the home. {advice}",
-            name=DATABASE_NAME,
-            advice=DAMAGE_ADVICE,
-        )
-        raise DamagedError(message)
-
-
-def marked_commit(home: Path) -> int:
-    """Return the number of the last commit that was acknowledged, 0 if none was."""
-    try:
-        content = (home / MARK_NAME).read_bytes()
-    except FileNotFoundError:
-        return 0
-    return int(_MARK.unpack(content)[0]) if len(content) == _MARK.size else 0
-
-
-def verify_commits(connection: Connection, marked: int) -> None:
-    """Raise `DamagedError` if the store lacks commits up to number `marked`."""
-    missing = marked - commit_number(connection)
-    if missing > 0:
-        message = Message(
-            "store.writes_missing",
-            "The last {count} acknowledged writes are missing from the store: its file"
-            " or its log was changed, cut short or replaced by an older copy. {advice}",
-            count=missing,
-            advice=DAMAGE_ADVICE,
-        )
-        raise DamagedError(message)
-
-
-@cache
-def _migrations() -> Mapping[int, Path]:
-    """Return the migrations of the schema, by the version to which each leads.
-
-    The first one makes the whole schema in an empty file; each other one changes the
-    version before it.
-    """
-    found = Path(__file__).with_name("migrations").glob("*.sql")
-    return {int(path.name.partition("_")[0]): path for path in found}
-
-
-def _key_check(key: bytes) -> str:
-    return hmac.digest(key, _CHECK_LABEL, "sha256").hex()
-
-
-def _verify_key(path: Path, key: bytes) -> None:
-    try:
-        expected = path.read_bytes()
-    except OSError as error:
-        message = Message(
-            "store.file_missing",
-            "The file {name} is missing from the home. {advice}",
-            name=path.name,
-            advice=DAMAGE_ADVICE,
-        )
-        raise KeyUnavailableError(message) from error
-    if not hmac.compare_digest(expected, _key_check(key).encode()):
-        message = Message(
-            "store.wrong_key",
-            "The key does not open this store: it is the key or passphrase of another"
-            " store. Nothing was changed.",
-        )
-        raise WrongKeyError(message)
-
-
-def _verify_length(path: Path, page_bytes: int) -> None:
-    """Refuse a file that was cut inside a page; SQLite itself finds missing pages."""
-    if path.stat().st_size % page_bytes:
-        message = Message(
-            "store.truncated",
-            "The store's file was cut short. {advice}",
-            advice=DAMAGE_ADVICE,
-        )
-        raise DamagedError(message)
 
 
 class StoreReader:

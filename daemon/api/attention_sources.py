@@ -8,7 +8,8 @@ from daemon.api.access.program_folders import lost_folders
 from daemon.api.service import ScopedService
 from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
-from daemon.sync.devices.status import Removed, SyncPaused, explain
+from daemon.sync.devices.status import Removed, SyncPaused
+from daemon.sync.devices.status_messages import explain
 from daemon.sync.transfer_folders.report import ABSENT
 from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from daemon.system.backups.backups import OLD_DAYS, backup_age

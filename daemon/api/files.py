@@ -16,8 +16,8 @@ from crdt.graph.records import Node
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.conditions import begin_stream, etag_header
+from daemon.api.cursors import decode_number, encode_cursor
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import decode_number, encode_cursor
 from daemon.api.paging import page_of
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route

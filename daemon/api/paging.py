@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
-from daemon.api.graph.nodes import decode_cursor, encode_cursor
+from daemon.api.cursors import decode_cursor, encode_cursor
 
 Entry = TypeVar("Entry")
 

@@ -16,8 +16,8 @@ from crdt.keys.identity import Identity
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.read_model.graph_view import GraphView
-from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
+from crdt.store.store_files import DATABASE_NAME
 from daemon.access.access import Access
 from daemon.access.phone_server.server import PhoneServer
 from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWriter

@@ -17,7 +17,8 @@ from crdt.roster.escrow import SpaceAccess
 from crdt.roster.membership import Membership
 from crdt.roster.statement import decode_statement
 from crdt.roster.statement_kinds import Role
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
+from crdt.store.sqlite_errors import store_errors
 from daemon.core.home.home import locked
 from daemon.core.home.home_exchange import NewDevice, write_contacts, write_device
 from daemon.core.home.setup import Secrets, load_secrets

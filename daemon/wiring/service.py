@@ -14,7 +14,7 @@ from crdt.ids import format_id
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.read_model.graph_view import CommittedView
-from crdt.store.database import store_errors
+from crdt.store.sqlite_errors import store_errors
 from daemon.access.token_requests import TokenRequests
 from daemon.api.openapi import openapi_document
 from daemon.api.routes import ROUTES

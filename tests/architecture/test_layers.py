@@ -1,4 +1,4 @@
-"""The import contracts of pyproject.toml. This is where `make test` checks them."""
+"""The import contracts. This is where `make test` checks them."""
 
 import re
 import subprocess
@@ -10,15 +10,16 @@ from typing import Any, Final
 import pytest
 
 REPOSITORY: Final = Path(__file__).parents[2]
+CONTRACTS: Final = REPOSITORY / "import-contracts.toml"
 MOST_LAYERS: Final = 9
 
 
 def test_the_contracts_are_kept() -> None:
-    """Every import-linter contract of pyproject.toml holds."""
+    """Every import-linter contract holds."""
     lint = Path(sys.prefix, "bin", "lint-imports")
 
     checked = subprocess.run(
-        [lint, "--no-logo"],
+        [lint, "--no-logo", "--config", CONTRACTS],
         cwd=REPOSITORY,
         capture_output=True,
         text=True,
@@ -34,9 +35,9 @@ def test_the_contracts_are_kept() -> None:
 )
 def test_every_subpackage_is_in_a_layer(package: str) -> None:
     """A package's contract puts each of its subpackages in one of a few layers."""
-    settings = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())
+    settings = tomllib.loads(CONTRACTS.read_text())
     contracts: list[dict[str, Any]] = settings["tool"]["importlinter"]["contracts"]
-    contract = next(each for each in contracts if each["id"] == f"{package}-rooms")
+    contract = next(each for each in contracts if each["id"] == f"{package}-layers")
     inner = {each.parent.name for each in (REPOSITORY / package).glob("*/__init__.py")}
 
     assert set(re.findall(r"\w+", " ".join(contract["layers"]))) >= inner

@@ -6,7 +6,8 @@ from contextlib import closing
 from pathlib import Path
 
 from crdt.index.graph_index import TRASHED
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.setup import open_key
 
 FIXTURES = Path(__file__).parents[1] / "vectors" / "releases"

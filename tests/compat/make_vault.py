@@ -8,7 +8,8 @@ import json
 import shutil
 from contextlib import closing
 
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.setup import open_key
 from tests.compat.fixtures import NOT_COPIED
 from tests.compat.programs import WITH_MODEL, ask, read, write

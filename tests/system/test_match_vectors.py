@@ -5,7 +5,8 @@ from contextlib import closing
 import pytest
 
 from crdt.read_model.meaning.model_input import digest, text_hash
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
+from crdt.store.store_files import DATABASE_NAME
 from daemon.circles.publishing.note_excerpts import compared_text
 from daemon.core.home.setup import open_key
 from tests.support.daemons.circle import circle_of

@@ -8,9 +8,10 @@ import pytest
 
 from crdt.errors import WrongKeyError
 from crdt.replica.backup import verify_seal
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
 from crdt.store.settings import write_addresses
 from crdt.store.space_state import read_local_spaces, read_sponsor
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.backup_archive import open_archive
 from daemon.core.home.setup import open_key
 from fractality_client import open_graph

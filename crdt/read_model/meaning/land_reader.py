@@ -35,7 +35,8 @@ from crdt.ids import key_hash
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.meaning import embeddings
 from crdt.read_model.node_lists import IS_WRITTEN
-from crdt.store.database import Connection, Database, StoreReader, store_errors
+from crdt.store.database import Connection, Database, StoreReader
+from crdt.store.sqlite_errors import store_errors
 
 LEAST_THOUGHTS: Final = 8
 """With fewer thoughts nothing is laid out: each is an island."""

@@ -43,7 +43,8 @@ from crdt.read_model.meaning.ranking import (
     rank_nodes,
 )
 from crdt.read_model.rows import absent_node, read_node
-from crdt.store.database import Database, StoreReader, store_errors
+from crdt.store.database import Database, StoreReader
+from crdt.store.sqlite_errors import store_errors
 
 MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""

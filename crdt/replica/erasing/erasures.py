@@ -32,7 +32,7 @@ from crdt.replica.erasing.region_names import drop_unused_words
 from crdt.replica.erasing.store_scrub import StoreScrub
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.staging.mass_deletions import AT_LEAST, SHARE
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.erasures import (
     ErasedRange,
@@ -49,6 +49,7 @@ from crdt.store.erasures import (
     write_pending,
     write_progress,
 )
+from crdt.store.sqlite_errors import store_errors
 from crdt.vectors import VersionVector, merged
 from fractality_client.messages import Message
 

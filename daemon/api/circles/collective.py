@@ -14,7 +14,7 @@ from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.limits import check_label
 from crdt.replica.replica import Replica
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import document
+from daemon.api.graph.node_documents import document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import NodeDocument, Request
 from daemon.circles.publishing import asking_map

@@ -18,7 +18,7 @@ from crdt.ids import AuthorKey, NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.api.circles import consensus_shapes as shapes
 from daemon.api.circles.circles import circle_of
-from daemon.api.graph.nodes import document, documents
+from daemon.api.graph.node_documents import document, documents
 from daemon.api.paging import page_of
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import NodeDocument

@@ -19,7 +19,7 @@ from crdt.replica.replica import Replica
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import document
+from daemon.api.graph.node_documents import document
 from daemon.api.graph.vaults import foreign_files, keeping_links
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.attachments.attachments import Attachments

@@ -11,7 +11,7 @@ from crdt.properties.front_matter import may_have_front
 from crdt.read_model.text_search.text_index import file_name
 from daemon.api import shapes
 from daemon.api.conditions import etag_header, matched_tags, only_creates
-from daemon.api.graph.nodes import write
+from daemon.api.graph.writes import write
 from daemon.api.problems import ProblemError
 from daemon.api.request_texts import read_text
 from daemon.api.routing import Call, ScopedCall, route

@@ -8,7 +8,7 @@ from aiohttp import web
 from crdt.read_model.changes import PositionTooOldError, read_changes
 from crdt.store.programs import Program
 from daemon.api import shapes
-from daemon.api.graph.nodes import documents
+from daemon.api.graph.node_documents import documents
 from daemon.api.problems import ProblemError
 from daemon.api.routing import ScopedCall, json_response, route
 from fractality_client.changes import ChangedNode, ChangeList

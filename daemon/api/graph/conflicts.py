@@ -19,8 +19,8 @@ from crdt.read_model.conflicts import COPY_ID, OpenConflict, read_conflicts
 from crdt.read_model.copy_authors import THIS_DEVICE
 from crdt.replica.replica import Replica
 from daemon.api import shapes
+from daemon.api.cursors import decode_cursor, encode_cursor
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import decode_cursor, encode_cursor
 from daemon.api.routing import Call, json_response, route
 from daemon.formats.timestamps import format_time
 from daemon.sync.devices.space_view import SpaceView

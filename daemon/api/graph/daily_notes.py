@@ -24,7 +24,7 @@ from crdt.replica.replica import Replica
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import document
+from daemon.api.graph.node_documents import document
 from daemon.api.program_calls import check_right
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.core.home.config import system_language

@@ -7,7 +7,8 @@ from aiohttp import web
 from crdt.graph.commands import DeleteEdge, PutEdge
 from crdt.ids import EdgeId
 from daemon.api import shapes
-from daemon.api.graph.nodes import decode_number, encode_cursor, write
+from daemon.api.cursors import decode_number, encode_cursor
+from daemon.api.graph.writes import write
 from daemon.api.routing import ScopedCall, json_response, route
 
 

@@ -14,7 +14,7 @@ from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
 from crdt.store.programs import Program
 from daemon.api.conditions import etag_header, matched_tags
-from daemon.api.graph.nodes import write
+from daemon.api.graph.writes import write
 from daemon.api.program_calls import check_right
 from daemon.api.routing import ScopedCall, route
 from daemon.api.shapes import Request

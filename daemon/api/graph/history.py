@@ -18,7 +18,7 @@ from crdt.read_model.past.history import HistoryEntry, TextExcerpt
 from crdt.replica.replica import Replica
 from crdt.store.phones import Phone
 from daemon.api import shapes
-from daemon.api.graph.nodes import document
+from daemon.api.graph.node_documents import document
 from daemon.api.graph.vaults import keeping_links
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route

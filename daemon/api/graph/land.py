@@ -18,8 +18,8 @@ from crdt.vectors import covers
 from daemon.api.conditions import etag_header, listed_tags
 from daemon.api.devices.devices import device_of
 from daemon.api.graph import land_shapes as shapes
-from daemon.api.graph.nodes import bounds
 from daemon.api.graph.thoughts import check_text
+from daemon.api.graph.time_series import bounds
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import source_of
 from daemon.embeddings.meaning import EmbeddedQuestion

@@ -17,8 +17,9 @@ from crdt.ids import NodeKey, check_key
 from crdt.read_model.graph_reader import GraphReader
 from crdt.store.programs import Program
 from daemon.api import shapes
+from daemon.api.cursors import decode_cursor, encode_cursor
 from daemon.api.excluded_nodes import excluded_nodes, ranking_groups
-from daemon.api.graph.nodes import decode_cursor, documents, encode_cursor
+from daemon.api.graph.node_documents import documents
 from daemon.api.graph.vaults import (
     foreign_files,
     keeping_links,

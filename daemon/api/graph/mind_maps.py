@@ -12,7 +12,7 @@ from crdt.graph.tree_edits import MAX_EDITS, TreeEdit
 from crdt.read_model.graph_reader import GraphReader
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import write
+from daemon.api.graph.writes import write
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.streaming import send_chunks
 from daemon.formats.map_export import MAP_FORMATS, MapConversion, MapFormatName

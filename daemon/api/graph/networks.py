@@ -12,7 +12,7 @@ from crdt.graph.energy import HALF_LIFE_NAME, MAX_HALF_LIFE, SETTINGS_TYPE, sett
 from crdt.graph.limits import check_name
 from crdt.read_model.networks import Network
 from daemon.api import shapes
-from daemon.api.graph.nodes import bounds, stream_document
+from daemon.api.graph.time_series import bounds, stream_document
 from daemon.api.routing import Call, json_response, route
 
 

@@ -5,28 +5,19 @@ change is durable before the response is sent. A single node is read on the even
 and lists are read in a reader thread (`service.read`).
 """
 
-import base64
-import binascii
-import hashlib
-import re
 import zlib
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 from itertools import islice
-from typing import Final, TypeAlias
 
 import msgspec
 from aiohttp import web
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import (
-    AnyCommand,
     CreateNode,
     DeleteExpected,
     DeleteNode,
-    EditText,
-    EditTree,
-    Once,
     PatchExpected,
     PatchNode,
     Pulse,
@@ -35,137 +26,27 @@ from crdt.graph.commands import (
     RestoreNode,
     node_tag,
 )
-from crdt.graph.limits import check_asked
-from crdt.graph.origin import moved_to
-from crdt.graph.records import Node, pack_record
-from crdt.graph.schema import MAX_TIME_MS
-from crdt.ids import NodeKey, check_key, format_id
+from crdt.graph.records import Node
+from crdt.ids import NodeKey, check_key
 from crdt.index.nearness import NearbyQuery
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
-from crdt.read_model.streams import Point
 from crdt.replica.commands.outcome import Outcome
-from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.conditions import etag_header, listed_tags, matched_tags, only_creates
-from daemon.api.graph.vaults import reached_spaces
+from daemon.api.cursors import (
+    decode_cursor,
+    decode_time_position,
+    encode_cursor,
+)
+from daemon.api.graph.node_documents import document, documents
+from daemon.api.graph.time_series import bounds, stream_document
+from daemon.api.graph.writes import write
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route
-from daemon.formats.timestamps import format_time, parse_time
+from daemon.formats.timestamps import parse_time
 from fractality_client.messages import Message
-
-_IDEMPOTENCY_KEY: Final = "Idempotency-Key"
-_MAX_IDEMPOTENCY_KEY: Final = 255
-_WRONG_CURSOR: Final = Message(
-    "request.invalid_cursor", "must be the 'next' value of an earlier answer"
-)
-_MAX_DIGITS: Final = 10
-"""The most digits in a numeric cursor, which is the number of an edge."""
-_MOMENT: Final = re.compile(r"([0-9]{1,15}) ([0-9]{1,15})", re.ASCII)
-_Asked: TypeAlias = AnyCommand | EditTree | EditText
-
-
-async def write(call: ScopedCall, command: _Asked) -> Outcome:
-    """Execute a command durably, at most once for each idempotency key."""
-    return await call.service.owner.write(asked(call, command))
-
-
-def asked(call: ScopedCall, command: _Asked) -> _Asked | Once:
-    """Validate a command, and wrap it in `Once` if the request has an idempotency key.
-
-    Keys are namespaced by program, so one program cannot use up the keys of another.
-    """
-    check_asked(command)
-    key = call.request.headers.get(_IDEMPOTENCY_KEY)
-    if key is None:
-        return command
-    if not 0 < len(key) <= _MAX_IDEMPOTENCY_KEY:
-        raise ProblemError(
-            HTTPStatus.BAD_REQUEST,
-            Message(
-                "request.invalid_idempotency_key",
-                "An Idempotency-Key must have 1 to {limit} characters.",
-                limit=_MAX_IDEMPOTENCY_KEY,
-            ),
-        )
-    if isinstance(call.holder, Program):
-        key = f"{call.holder.id}\0{key}"
-    return Once(
-        receipt=hashlib.sha256(key.encode(errors="replace")).digest(),
-        request=hashlib.sha256(pack_record(command)).digest(),
-        command=command,
-    )
-
-
-def document(call: ScopedCall, node: Node) -> shapes.NodeDocument:
-    """Return the API representation of a node, with its current energy."""
-    return documents(call, [node])[0]
-
-
-def documents(call: ScopedCall, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
-    """Return the API representations of nodes, with energy and replication status."""
-    service = call.service
-    keys = [node.key for node in nodes]
-    call.shown.update(keys)
-    figures = service.reader.figures(keys, service.wall_ms())
-    envelopes = [each.envelope for each in figures]
-    copies = service.devices.safe_on(envelopes)
-    at_relays = service.devices.at_relays(envelopes)
-    found = [
-        shapes.node_document(
-            node,
-            each.atp,
-            format_id(each.author) if isinstance(each.author, bytes) else each.author,
-            _replication(held, relays, service.file_copies(node)),
-            service.placement.of(node.key),
-        )
-        for node, each, held, relays in zip(
-            nodes, figures, copies, at_relays, strict=True
-        )
-    ]
-    for at, node in enumerate(nodes):
-        if node.deleted_ms is not None and not service.is_shared:
-            space = moved_to(node)
-            if space and space in reached_spaces(call):
-                found[at] = msgspec.structs.replace(found[at], moved_to=space)
-    return found
-
-
-def _replication(
-    node: tuple[int, bool], relays: int, file: tuple[int, bool] | None
-) -> shapes.Replication:
-    """Return how many devices have a node; an attachment needs its file, too."""
-    count, is_pending = node
-    if file is not None:
-        count, is_pending = min(count, file[0]), is_pending or file[1]
-        relays = max(0, count - (node[0] - relays))
-    return shapes.Replication(count, is_pending, relays or msgspec.UNSET)
-
-
-def encode_cursor(place: str) -> str:
-    """Encode a position in a list as an opaque cursor."""
-    return base64.urlsafe_b64encode(place.encode()).decode().rstrip("=")
-
-
-def decode_cursor(cursor: str | None) -> str:
-    """Return the position in a cursor, or an empty string for the first page."""
-    if cursor is None:
-        return ""
-    try:
-        return base64.b64decode(
-            cursor + "=" * (-len(cursor) % 4), altchars=b"-_", validate=True
-        ).decode()
-    except (binascii.Error, UnicodeError, ValueError):
-        raise InvalidError("cursor", _WRONG_CURSOR) from None
-
-
-def decode_number(cursor: str | None) -> int:
-    """Return the number in a cursor, or 0 for the first page."""
-    place = decode_cursor(cursor) or "0"
-    if not place.isascii() or not place.isdigit() or len(place) > _MAX_DIGITS:
-        raise InvalidError("cursor", _WRONG_CURSOR)
-    return int(place)
 
 
 @route(
@@ -351,7 +232,7 @@ async def _recent(
         deleted_since_ms=call.service.wall_ms() - TRASH_MS,
         is_written=query.written,
     )
-    after = _decode_moment(query.cursor)
+    after = decode_time_position(query.cursor)
 
     def listed(reader: GraphReader) -> Iterator[tuple[TimePlace, Node]]:
         place = after
@@ -371,16 +252,6 @@ async def _recent(
     return json_response(
         shapes.NodeList(documents(call, [node for _, node in page]), following)
     )
-
-
-def _decode_moment(cursor: str | None) -> TimePlace | None:
-    """Return the position in a cursor of a list by time; None for the first page."""
-    if cursor is None:
-        return None
-    found = _MOMENT.fullmatch(decode_cursor(cursor))
-    if found is None:
-        raise InvalidError("cursor", _WRONG_CURSOR)
-    return int(found[1]), int(found[2])
 
 
 @route(
@@ -499,30 +370,6 @@ async def get_stream(call: ScopedCall, query: shapes.StreamQuery) -> web.Respons
         )
     )
     return json_response(stream_document(points))
-
-
-def bounds(since: str | None, until: str | None) -> tuple[int, int]:
-    """Parse a requested time range into ms; a missing bound is unlimited."""
-    return (
-        0 if since is None else parse_time(since, "since"),
-        MAX_TIME_MS if until is None else parse_time(until, "until"),
-    )
-
-
-def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
-    """Return the API representation of an energy history."""
-    return shapes.StreamDocument(
-        [
-            shapes.StreamPoint(
-                format_time(point.time_ms),
-                point.atp,
-                point.attention,
-                point.type,
-                point.count,
-            )
-            for point in points
-        ]
-    )
 
 
 def _written(call: ScopedCall, outcome: Outcome) -> web.Response:

@@ -26,8 +26,10 @@ from crdt.read_model.text_search.relevance import meaning_weight
 from crdt.store.programs import Program
 from crdt.unicode_forms import normalized
 from daemon.api import shapes
+from daemon.api.cursors import decode_number, encode_cursor
 from daemon.api.excluded_nodes import ranking_groups
-from daemon.api.graph.nodes import bounds, decode_number, documents, encode_cursor
+from daemon.api.graph.node_documents import documents
+from daemon.api.graph.time_series import bounds
 from daemon.api.post_documents import note_matches
 from daemon.api.program_calls import check_right
 from daemon.api.routing import Call, ScopedCall, json_response, route

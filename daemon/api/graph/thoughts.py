@@ -24,7 +24,8 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.nodes import asked, document
+from daemon.api.graph.node_documents import document
+from daemon.api.graph.writes import asked
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration

@@ -11,7 +11,7 @@ import msgspec
 from aiohttp import web
 
 from crdt.errors import FractalityError, NotFoundError, StoreError
-from crdt.store.database import DATABASE_NAME
+from crdt.store.store_files import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
 from daemon.api.graph.packed_notes import GZIP, ZIP, read_zip, tar_chunks
 from daemon.api.problems import Problem, problem_of

@@ -13,7 +13,8 @@ from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import key_hash
 from crdt.read_model.tree import TreeKind, TreePlace
 from daemon.api import shapes
-from daemon.api.graph.nodes import decode_number, documents, encode_cursor
+from daemon.api.cursors import decode_number, encode_cursor
+from daemon.api.graph.node_documents import documents
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from fractality_client.messages import Message
 

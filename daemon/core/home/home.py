@@ -40,8 +40,8 @@ from typing import Final
 import msgspec
 
 from crdt.errors import InvalidError, KeyUnavailableError, StoreInUseError
-from crdt.store.database import DATABASE_NAME
 from crdt.store.private_files import read_small, write_private
+from crdt.store.store_files import DATABASE_NAME
 from fractality_client import platform
 from fractality_client.messages import Message
 

@@ -22,14 +22,7 @@ from crdt.confidential import Confidential
 from crdt.ids import DeviceId, format_id, parse_id
 from crdt.keys.identity import Identity
 from crdt.roster.statement import Statement
-from crdt.store.database import (
-    CHECK_NAME,
-    DATABASE_NAME,
-    MARK_NAME,
-    Connection,
-    Database,
-    store_errors,
-)
+from crdt.store.database import Connection, Database
 from crdt.store.newcomers import write_awaits_member
 from crdt.store.private_files import write_private
 from crdt.store.settings import (
@@ -41,7 +34,9 @@ from crdt.store.settings import (
 )
 from crdt.store.sources.note_rules import write_version
 from crdt.store.space_state import LocalSpaces, write_local_spaces, write_sponsor
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_statements
+from crdt.store.store_files import CHECK_NAME, DATABASE_NAME, MARK_NAME
 from daemon.core.home.device_setup import DeviceSetup, write_setup
 from daemon.core.home.home import (
     BEFORE_UPGRADE_NAME,

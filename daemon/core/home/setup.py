@@ -38,14 +38,7 @@ from crdt.keys.space_keys import (
 )
 from crdt.read_model.stream_archive import unpack_backup
 from crdt.replica.backup import open_backup, read_record
-from crdt.store.database import (
-    DATABASE_NAME,
-    Connection,
-    Database,
-    is_legacy,
-    is_outdated,
-    store_errors,
-)
+from crdt.store.database import Connection, Database, is_outdated
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
@@ -54,8 +47,11 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
+from crdt.store.schema_versions import is_legacy
 from crdt.store.settings import is_of_shared_space, read_folders, read_schedule
 from crdt.store.sources.notes_folders import read_notes_folders
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import DATABASE_NAME
 from crdt.store.unconfirmed_phrase import write_unconfirmed_phrase
 from daemon.core.home.config import speaks_english, write_model
 from daemon.core.home.home import (

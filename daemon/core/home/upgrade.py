@@ -13,17 +13,11 @@ from typing import Final
 
 from crdt.errors import ConflictError, DiskFullError
 from crdt.roster.roster import Roster
-from crdt.store.database import (
-    DATABASE_NAME,
-    Connection,
-    connect,
-    is_legacy,
-    is_outdated,
-    marked_commit,
-    store_errors,
-    verify_commits,
-)
+from crdt.store.database import Connection, connect, is_outdated
+from crdt.store.schema_versions import is_legacy
 from crdt.store.settings import LeftBehind
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import DATABASE_NAME, marked_commit, verify_commits
 from daemon.core.home.home import BEFORE_UPGRADE_NAME, unfinished_folder
 from daemon.core.home.home_exchange import install_joined_device, mark_upgraded
 from daemon.core.home.setup import write_converted

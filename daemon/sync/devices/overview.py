@@ -29,13 +29,8 @@ from daemon.sync.devices.report import (
     unenrolled_report,
 )
 from daemon.sync.devices.roster_upkeep import found_roster, remove_device, rename_device
-from daemon.sync.devices.status import (
-    PeerStatus,
-    SpaceState,
-    Unlinked,
-    explain,
-    space_state,
-)
+from daemon.sync.devices.status import PeerStatus, SpaceState, Unlinked, space_state
+from daemon.sync.devices.status_messages import explain
 from fractality_client.messages import Message, join_messages
 from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
 from transport.discovery.local_addresses import is_any_nearby

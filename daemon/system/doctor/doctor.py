@@ -17,8 +17,9 @@ from typing import TYPE_CHECKING, Final
 
 from consensus.embedding.model_folder import find_model
 from crdt.errors import ConflictError, NotFoundError, StoreInUseError
-from crdt.store.database import Database, verify_store
+from crdt.store.database import Database
 from crdt.store.key_sources import AskPassphrase, StoreKey
+from crdt.store.store_files import verify_store
 from daemon.client import DaemonAbsentError, connect
 from daemon.core.home.config import Config, load_config
 from daemon.core.home.home import (

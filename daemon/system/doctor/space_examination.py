@@ -8,13 +8,9 @@ from typing import Final
 from msgspec.structs import replace
 
 from crdt.errors import FractalityError, StoreError
-from crdt.store.database import (
-    DAMAGE_ADVICE,
-    DATABASE_NAME,
-    connect,
-    store_errors,
-    verify_store,
-)
+from crdt.store.database import connect
+from crdt.store.sqlite_errors import DAMAGE_ADVICE, store_errors
+from crdt.store.store_files import DATABASE_NAME, verify_store
 from daemon.core.home.home import has_store
 from daemon.core.home.setup import load_secrets
 from daemon.core.home.space_commands import with_space

@@ -11,21 +11,19 @@ from typing import Final
 from crdt.errors import DamagedError, DiskFullError, NotAskableError, StoreError
 from crdt.read_model.stream_archive import archive_files, read_streams
 from crdt.read_model.text_search.file_texts import file_problems
-from crdt.store.database import (
+from crdt.store.database import Connection, connect
+from crdt.store.key_sources import KEY_FILE_NAME, KeySource, StoreKey
+from crdt.store.schema_versions import is_legacy, newest_schema
+from crdt.store.settings import read_carried
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import (
     DATABASE_NAME,
-    Connection,
     commit_number,
-    connect,
     integrity_faults,
-    is_legacy,
     marked_commit,
-    newest_schema,
-    store_errors,
     verify_commits,
     verify_store,
 )
-from crdt.store.key_sources import KEY_FILE_NAME, KeySource, StoreKey
-from crdt.store.settings import read_carried
 from daemon.core.home.home import has_store
 from daemon.core.home.home_exchange import former_stores, waiting_stores
 from daemon.core.home.setup import load_secrets

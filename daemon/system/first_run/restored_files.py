@@ -18,8 +18,9 @@ from crdt.graph.records import SHARED_STATE_KEY
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.keys.crypto import KEY_BYTES
 from crdt.read_model.rows import NODE_COLUMNS, to_node
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
 from crdt.store.settings import read_files_key
+from crdt.store.sqlite_errors import store_errors
 from daemon.attachments.described import described_file, hash_of
 from daemon.attachments.editor_files import decode_editor_files
 from daemon.attachments.file_store import FileStore

@@ -21,8 +21,10 @@ from crdt.keys.crypto import person_keys
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES, Identity
 from crdt.replica.backup import NOT_A_BACKUP, WRONG_PHRASE, open_backup
 from crdt.roster.member_requests import sibling_identity
-from crdt.store.database import Connection, integrity_faults, store_errors
+from crdt.store.database import Connection
 from crdt.store.space_state import write_sponsor
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import integrity_faults
 from daemon.core.home import setup
 from daemon.core.home.backup_archive import BackupArchive
 from daemon.core.home.home import BACKUP_NAME, make_private

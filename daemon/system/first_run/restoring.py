@@ -13,13 +13,15 @@ from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.phrase import parse_phrase
 from crdt.replica.backup import open_backup, verify_seal
 from crdt.roster.member_names import check_member, name_of_device
-from crdt.store.database import Database, store_errors, verify_store
+from crdt.store.database import Database
 from crdt.store.key_sources import KeySource
 from crdt.store.settings import (
     StoredSchedule,
     read_schedule,
     write_schedule,
 )
+from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import verify_store
 from daemon.attachments.file_store import disk_errors
 from daemon.core.home import setup
 from daemon.core.home.backup_archive import ArchiveContents, BackupArchive, open_archive

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Final
 
 from crdt.errors import InvalidError, KeyUnavailableError, WrongKeyError
-from crdt.store.database import verify_store
 from crdt.store.key_sources import StoreKey
+from crdt.store.store_files import verify_store
 from daemon.core.home.setup import open_key
 from daemon.system.first_run.first_run import SetupState, SetupStatus
 from fractality_client.messages import Message

@@ -26,7 +26,8 @@ from crdt.ids import NodeKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.roster.circle_keys import CircleIdentity, circle_identity
 from crdt.store.circles.circles import read_circles
-from crdt.store.database import Connection, Database, store_errors
+from crdt.store.database import Connection, Database
+from crdt.store.sqlite_errors import store_errors
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from tests.support.circles.clocks import clocks_of

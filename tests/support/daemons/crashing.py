@@ -17,8 +17,9 @@ from crdt.ids import NodeKey, edge_id
 from crdt.read_model.rows import NODE_COLUMNS, read_edge, to_node
 from crdt.read_model.saved_index import load_index
 from crdt.store.bodies import load_body
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
 from crdt.store.key_sources import find_store_key
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.setup import load_secrets
 from daemon.formats.timestamps import parse_time
 from tests.support.daemons.daemons import Api, Daemon, wait_until

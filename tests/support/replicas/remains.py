@@ -9,7 +9,8 @@ from crdt.envelopes.checkpoint_part import decode_part, open_part
 from crdt.envelopes.envelope import decode, open_payload
 from crdt.errors import PeerError
 from crdt.store.base_texts import DELTA, decompress
-from crdt.store.database import DATABASE_NAME, connect
+from crdt.store.database import connect
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.setup import load_secrets, open_key
 from fractality_client.spaces import folder_of_space
 from transport.folder_sync.sealed_file import (

@@ -32,9 +32,10 @@ from crdt.roster.authoring import enrol, found_space
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, decode_statement
 from crdt.store.bodies import load_body
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.journal import read_totals
+from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import read_statements, write_statements
 from crdt.vectors import EMPTY_CHAIN
 

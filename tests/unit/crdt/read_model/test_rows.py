@@ -5,7 +5,7 @@ import struct
 import pytest
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutNode
-from crdt.store.database import integrity_faults
+from crdt.store.store_files import integrity_faults
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 _LOG_HEADER, _FRAME_HEADER = 32, 24

@@ -23,6 +23,7 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery
 from crdt.read_model.scoped_reader import ScopedReader
 from crdt.read_model.tree import TreePlace
+from crdt.store.database import StoreReader
 from tests.support.replicas.replicas import Device, scratch_folder
 
 LATE: Final = 10**15
@@ -154,7 +155,8 @@ def test_every_reading_is_tried() -> None:
     """A new method of the reader is tried here, or no program may use it."""
     methods = {
         name
-        for name, each in vars(GraphReader).items()
+        for reader in set(GraphReader.__mro__) - set(StoreReader.__mro__)
+        for name, each in vars(reader).items()
         if callable(each) and not name.startswith("_")
     }
     by_key = {"figures", "atp", "is_subtopic"}  # facts of a node already read

@@ -27,10 +27,11 @@ from crdt.replica.backup import TRAILER_BYTES, open_backup, read_record
 from crdt.replica.restore import create_store_from_backup
 from crdt.roster.authoring import remove
 from crdt.store.browsers import BrowserSession, write_browsers
-from crdt.store.database import Connection, Database, commit_number, marked_commit
+from crdt.store.database import Connection, Database
 from crdt.store.devices import OWN_DEVICE, device_number
 from crdt.store.phones import Phone, read_phones, write_phones
 from crdt.store.programs import Program, ProgramUse, add_uses, write_programs
+from crdt.store.store_files import commit_number, marked_commit
 from crdt.yjs.profile import SHARD
 from crdt.yjs.update import parse
 from fractality_client import platform
@@ -85,7 +86,7 @@ def test_a_store_keeps_its_page_size(folder, monkeypatch, page_bytes):
     """Whatever its page size, a store opens, is written, backed up and restored."""
     device = Device(folder / "home")
     with monkeypatch.context() as patch:
-        patch.setattr("crdt.store.database._PAGE_BYTES", page_bytes)
+        patch.setattr("crdt.store.database.PAGE_BYTES", page_bytes)
         device.home.mkdir()
         with Database(device.home, STORE_KEY):
             pass

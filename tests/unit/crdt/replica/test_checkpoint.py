@@ -42,7 +42,7 @@ from crdt.keys.space_keys import epoch_key
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.checkpoint_reader import InstalledPart
 from crdt.replica.checkpoint_writer import PIECE_BYTES
-from crdt.store.database import MARK_NAME
+from crdt.store.store_files import MARK_NAME
 from crdt.yjs.update import encode_creations
 from tests.support.replicas.exchanging import (
     check_equal,

@@ -29,7 +29,7 @@ from crdt.read_model.past.erasure_plan import ErasureRequest
 from crdt.read_model.past.node_past import DAY_MS, TRASH_MS
 from crdt.read_model.past.trash import set_emptying
 from crdt.replica.erasing.erasures import ScrubState
-from crdt.store import database
+from crdt.store import database, store_files
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import ErasureKind
 from tests.support.replicas.exchanging import (
@@ -536,5 +536,5 @@ def test_a_scrub_goes_on_after_a_kill_at_every_step(is_large, monkeypatch):
             assert (steps > 6, rewrites) == (True, is_large)
             assert in_device(laptop, *MARKERS) == set()
             assert laptop.replica.digest == digest
-            assert database.integrity_faults(laptop.database.writer) == []
+            assert store_files.integrity_faults(laptop.database.writer) == []
             check_rebuilt(laptop)

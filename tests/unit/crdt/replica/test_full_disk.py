@@ -18,7 +18,7 @@ from crdt.graph.commands import (
 )
 from crdt.replica.replica import Replica
 from crdt.roster.authoring import rename
-from crdt.store.database import DATABASE_NAME
+from crdt.store.store_files import DATABASE_NAME
 from tests.support.replicas.exchanging import checkpoint_of
 from tests.support.replicas.replicas import (
     START_MS,

@@ -21,11 +21,11 @@ from crdt.keys.identity import encode_identity
 from crdt.keys.space_keys import encode_space_keys
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.replica import Replica
-from crdt.store.database import (
+from crdt.store.database import Database
+from crdt.store.store_files import (
     CHECK_NAME,
     DATABASE_NAME,
     MARK_NAME,
-    Database,
     commit_number,
     integrity_faults,
 )
@@ -169,7 +169,7 @@ def test_a_file_cut_anywhere_is_damaged(homes: dict[str, Path]) -> None:
 def test_a_file_cut_within_a_larger_page_is_damaged(tmp_path, monkeypatch):
     """The length of a file is checked against its own page size."""
     with monkeypatch.context() as patch:
-        patch.setattr("crdt.store.database._PAGE_BYTES", 4096)
+        patch.setattr("crdt.store.database.PAGE_BYTES", 4096)
         with Database(tmp_path, STORE_KEY) as database:
             database.writer.execute("CREATE TABLE last AS SELECT zeroblob(9000)")
     path = tmp_path / DATABASE_NAME

@@ -9,7 +9,8 @@ from typing import Any
 
 from crdt.graph.commands import PutBody, PutNode
 from crdt.read_model.graph_reader import GraphReader
-from crdt.store.database import Database, newest_schema
+from crdt.store.database import Database
+from crdt.store.schema_versions import newest_schema
 from tests.support.replicas.replicas import STORE_KEY, Device
 
 FROZEN = Path(__file__).parents[3] / "vectors" / "store-0.1" / "home"

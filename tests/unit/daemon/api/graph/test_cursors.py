@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.errors import InvalidError
-from daemon.api.graph.nodes import decode_cursor, encode_cursor
+from daemon.api.cursors import decode_cursor, encode_cursor
 
 
 @given(st.text(st.characters(exclude_categories=["Cs"])))

@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from crdt.store.database import DATABASE_NAME, Database
+from crdt.store.database import Database
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.home import JOINED_NAME, unfinished_folder
 from daemon.core.home.home_exchange import (
     install_joined_device,

@@ -8,7 +8,7 @@ import pytest
 from crdt.errors import InvalidError
 from crdt.graph import limits
 from crdt.graph.commands import PutEdge
-from crdt.store.database import commit_number
+from crdt.store.store_files import commit_number
 from daemon.formats.markdown import links
 from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.notes.folders.notes_disk import NotesDisk

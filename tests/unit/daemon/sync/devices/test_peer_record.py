@@ -21,9 +21,9 @@ from daemon.sync.devices.status import (
     SpaceState,
     Stopped,
     Unlinked,
-    explain,
     space_state,
 )
+from daemon.sync.devices.status_messages import explain
 from transport.dialing.reasons import (
     DialFailed,
     Dialling,

@@ -26,10 +26,10 @@ from daemon.sync.devices.status import (
     SyncPaused,
     Trouble,
     Unlinked,
-    explain,
     foremost,
     space_state,
 )
+from daemon.sync.devices.status_messages import explain
 from transport.dialing.reasons import ClockSkew, Dialling, NeverSeen, NoRoute
 from transport.space_sync.actions import EndCause, StallCause
 

@@ -12,7 +12,8 @@ from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId, format_id, parse_id
 from crdt.keys.device_names import open_name
 from crdt.replica.carrying_over import FormerDevice
-from crdt.store.database import DATABASE_NAME, Database
+from crdt.store.database import Database
+from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.home import JOINED_NAME, locked
 from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.setup import load_secrets, open_key

@@ -1,0 +1,56 @@
+"""Turns each apsw error into a `StoreError` that says what the user can do."""
+
+from pathlib import Path
+from typing import Final
+
+import apsw
+
+from crdt.errors import (
+    DamagedError,
+    DiskFullError,
+    StoreError,
+)
+from crdt.store.private_files import NO_ROOM, is_disk_full
+from fractality_client.messages import Message
+
+DAMAGE_ADVICE: Final = Message(
+    "store.damaged.fix",
+    "Nothing was changed. Restore a backup with 'fractality restore FILE' into a new"
+    " home, or keep this folder and ask for help.",
+)
+
+
+class store_errors:  # noqa: N801  # a class, as each read enters it and generators are slow
+    """Turns errors of SQLite into errors that say what a person can do.
+
+    Who opens or writes a file names its `folder`. SQLite reports a full disk as such
+    only when it appends: not when it makes a file, and not at a quota.
+    """
+
+    def __init__(self, folder: Path | None = None) -> None:
+        self._folder = folder
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, _: object, error: BaseException | None, __: object) -> None:
+        if error is None:
+            return
+        if isinstance(error, apsw.FullError):
+            raise DiskFullError(NO_ROOM) from error
+        if isinstance(error, apsw.CorruptError | apsw.NotADBError):
+            message = Message(
+                "store.damaged",
+                "The store's file is damaged: a part of it fails its check. {advice}",
+                advice=DAMAGE_ADVICE,
+            )
+            raise DamagedError(message) from error
+        if isinstance(error, apsw.IOError | apsw.CantOpenError):
+            if self._folder is not None and is_disk_full(self._folder):
+                raise DiskFullError(NO_ROOM) from error
+            message = Message(
+                "store.io_error",
+                "The store's file cannot be read or written. Check that its disk is"
+                " connected and that you may write to the folder, then try again.",
+            )
+            raise StoreError(message) from error

@@ -1,0 +1,312 @@
+"""Gives the cause and the remedy, in plain words, for each `Trouble` of a device."""
+
+from collections.abc import Mapping
+from typing import Final, assert_never
+
+from daemon.sync.devices.obstacles import Apart, explain_apart
+from daemon.sync.devices.status import (
+    AtRelay,
+    BrokenOff,
+    Carried,
+    DigestsDiffer,
+    DiskFull,
+    Forked,
+    HeldBack,
+    KeyMissing,
+    MassDeletion,
+    Misbehaved,
+    NewerVersion,
+    NotBrought,
+    OldRelay,
+    Removed,
+    Stopped,
+    Stuck,
+    SyncPaused,
+    Trouble,
+    UnknownRelay,
+    Unlinked,
+)
+from fractality_client import platform
+from fractality_client.messages import Message
+from transport.dialing.reasons import explained
+from transport.space_sync.actions import StallCause
+
+
+def explain(trouble: Trouble) -> tuple[str, str | None]:
+    """Return the cause in plain words, and what a person can do about it."""
+    match trouble:
+        case Unlinked(reason):
+            words = explained(reason)
+            return words.text, words.fix
+        case Apart():
+            return explain_apart(trouble)
+        case Stopped():
+            return Message("sync.stopped_there", "it was stopped"), Message(
+                "sync.stopped_there.fix", "Start Fractality there; nothing is lost."
+            )
+        case Carried(folder):
+            return Message(
+                "sync.through_folder",
+                "changes are on their way through the transfer folder {folder}",
+                folder=folder,
+            ), _CARRIED
+        case AtRelay() | OldRelay() | NotBrought() | UnknownRelay():
+            return _of_relay(trouble)
+        case Stuck(cause):
+            fix = _WITHHELD if cause is StallCause.WITHHELD else _STUCK
+            return Message("sync.stalled", "stalled: {reason}", reason=cause), fix
+        case BrokenOff(cause):
+            return (
+                Message("sync.failed", "sync failed: {reason}", reason=cause),
+                Message(
+                    "sync.failed.fix",
+                    "It is retried automatically. If this persists, update both"
+                    " devices to the newest version; 'fractality doctor' looks for"
+                    " faults.",
+                ),
+            )
+        case Misbehaved() | MassDeletion() | HeldBack() | DigestsDiffer():
+            return _of_strange_changes(trouble)
+        case NewerVersion():
+            return (
+                Message("sync.other_version", "it runs another version of Fractality"),
+                Message(
+                    "sync.other_version.fix", "Update both devices to the same version."
+                ),
+            )
+        case Removed() | KeyMissing() | SyncPaused() | DiskFull() | Forked():
+            return _of_one_side(trouble)
+        case _:
+            assert_never(trouble)
+
+
+def _of_relay(
+    trouble: AtRelay | OldRelay | NotBrought | UnknownRelay,
+) -> tuple[str, str]:
+    match trouble:
+        case AtRelay(relay, has_confirmed):
+            fix = _AT_RELAY if has_confirmed else _NEVER_CONFIRMED
+            return Message(
+                "sync.at_relay",
+                "not connected; the relay {relay} has everything for it",
+                relay=relay,
+            ), fix
+        case OldRelay(relay):
+            return (
+                Message(
+                    "sync.at_old_relay",
+                    "not connected; the relay {relay} has everything for it, but is"
+                    " too old to tell what has arrived",
+                    relay=relay,
+                ),
+                Message(
+                    "sync.at_old_relay.fix",
+                    "Nothing is lost. Ask the relay's operator to update Fractality"
+                    " there.",
+                ),
+            )
+        case NotBrought(relay):
+            return (
+                Message(
+                    "sync.not_relayed_yet",
+                    "it has changes that the relay {relay} has not delivered yet",
+                    relay=relay,
+                ),
+                Message(
+                    "sync.not_relayed_yet.fix",
+                    "If this persists, run 'fractality sync' on that device.",
+                ),
+            )
+        case UnknownRelay(relay):
+            return (
+                Message(
+                    "sync.relay_unknown_there",
+                    "it has not said yet that it knows the relay {relay}",
+                    relay=relay,
+                ),
+                Message(
+                    "sync.relay_unknown_there.fix",
+                    "It learns of it at the next connection. If it is away, run there:"
+                    " fractality relay add {relay}",
+                    relay=platform.quote(relay),
+                ),
+            )
+
+
+def _of_strange_changes(
+    trouble: Misbehaved | MassDeletion | HeldBack | DigestsDiffer,
+) -> tuple[str, str]:
+    match trouble:
+        case Misbehaved():
+            return (
+                Message(
+                    "sync.invalid_changes",
+                    "it sent changes that build on more than they declare; they are"
+                    " refused",
+                ),
+                Message(
+                    "sync.invalid_changes.fix",
+                    "An interrupted first sync can cause this. It ends when both"
+                    " devices are connected to each other. If not, somebody else may"
+                    " control it: 'fractality revoke' removes it.",
+                ),
+            )
+        case MassDeletion(nodes=nodes, all_nodes=all_nodes):
+            return (
+                Message(
+                    "sync.mass_deletion",
+                    "it deleted {count:,} of {total:,} notes at once; here they stay",
+                    count=nodes,
+                    total=all_nodes,
+                ),
+                Message(
+                    "sync.mass_deletion.fix",
+                    "Confirm or reject the deletion: fractality deletions",
+                ),
+            )
+        case HeldBack():
+            return (
+                Message(
+                    "sync.held_back",
+                    "it holds back the changes of this device, as after a mass"
+                    " deletion",
+                ),
+                Message(
+                    "sync.held_back.fix",
+                    "Nothing is lost. Answer the question there: fractality deletions",
+                ),
+            )
+        case DigestsDiffer():
+            return (
+                Message(
+                    "sync.digests_differ",
+                    "both hold the same changes and show different graphs",
+                ),
+                Message(
+                    "sync.digests_differ.fix",
+                    "Nothing is lost. If one of them is still receiving the graph from"
+                    " a third device, let it finish."
+                    " If one of them joined through a device that you"
+                    " have since removed, let it join again: fractality join CODE"
+                    " --again. Otherwise this is a bug: report it.",
+                ),
+            )
+
+
+def _of_one_side(
+    trouble: Removed | KeyMissing | SyncPaused | DiskFull | Forked,
+) -> tuple[str, str]:
+    here, there = _SIDES[type(trouble)]
+    return here if trouble.is_here else there
+
+
+_STUCK: Final = Message(
+    "sync.stalled.fix",
+    "'fractality sync' reconnects; 'fractality doctor' looks for faults.",
+)
+_WITHHELD: Final = Message(
+    "sync.withheld.fix",
+    "'fractality sync' reconnects. If the device joined through one that you have"
+    " since removed, let it join again: fractality join CODE --again",
+)
+_CARRIED: Final = Message(
+    "sync.through_folder.fix",
+    "Nothing to do, if the folder is synced or moved there and the other device is on.",
+)
+_AT_RELAY: Final = Message(
+    "sync.at_relay.fix", "Nothing to do: it gets its changes there as soon as it is on."
+)
+_NEVER_CONFIRMED: Final = Message(
+    "sync.at_relay_unconfirmed.fix",
+    "It gets its changes there as soon as it is on. If this persists after it was on,"
+    " update Fractality on it: older versions do not say what has arrived.",
+)
+_SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
+    Removed: (
+        (
+            Message("sync.removed_here", "this device was removed from the space"),
+            Message(
+                "sync.removed_here.fix",
+                "Its notes are still here. To take part again with it: fractality"
+                " join CODE --again",
+            ),
+        ),
+        (
+            Message("sync.removed_there", "revoked"),
+            Message(
+                "sync.removed_there.fix", "Nothing to do: it gets no more changes."
+            ),
+        ),
+    ),
+    KeyMissing: (
+        (
+            Message(
+                "sync.key_missing_here", "an encryption key is missing on this device"
+            ),
+            Message(
+                "sync.key_missing_here.fix",
+                "Connect this device to one that has the key; it then receives it.",
+            ),
+        ),
+        (
+            Message("sync.key_missing_there", "an encryption key is missing there"),
+            Message(
+                "sync.key_missing_there.fix",
+                "It receives the key as soon as it connects to an admin device.",
+            ),
+        ),
+    ),
+    SyncPaused: (
+        (
+            Message("sync.paused_here", "paused on this device"),
+            Message("sync.paused_here.fix", "To resume: 'fractality sync --resume'."),
+        ),
+        (
+            Message("sync.paused_there", "paused there"),
+            Message(
+                "sync.paused_there.fix",
+                "To resume, run 'fractality sync --resume' on that device.",
+            ),
+        ),
+    ),
+    DiskFull: (
+        (
+            Message("sync.disk_full_here", "disk full on this device"),
+            Message(
+                "sync.disk_full_here.fix",
+                "Free some space here; syncing then continues.",
+            ),
+        ),
+        (
+            Message("sync.disk_full_there", "disk full there"),
+            Message(
+                "sync.disk_full_there.fix",
+                "Free some space on that device; syncing then continues.",
+            ),
+        ),
+    ),
+    Forked: (
+        (
+            Message(
+                "sync.copied_here",
+                "this home was copied: two devices use its identity",
+            ),
+            Message(
+                "sync.copied_here.fix",
+                "Stop one of them. It can join again and keep its notes:"
+                " fractality join CODE --again",
+            ),
+        ),
+        (
+            Message(
+                "sync.copied_there",
+                "its home was copied: two devices use its identity",
+            ),
+            Message(
+                "sync.copied_there.fix",
+                "'fractality revoke' it. Then both can join again and keep their"
+                " notes: fractality join CODE --again",
+            ),
+        ),
+    ),
+}
