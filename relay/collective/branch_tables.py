@@ -1,6 +1,6 @@
 """Stores the branches of the trees of centres.
 
-Rule: whoever changes a branch has locked its row, and a parent before its child.
+Lock a branch's row before changing it, and lock a parent before its child.
 """
 
 import secrets
@@ -27,13 +27,13 @@ class StoredBranch(msgspec.Struct, frozen=True):
     is_split: bool
     edition: int
     children: dict[int, bytes]
-    """Their centres, by id."""
+    """The centre of each child, by its id."""
 
 
 async def read_editions(
     connection: PostgresConnection, ids: Collection[int]
 ) -> dict[int, int]:
-    """Return the editions of those of some branches that exist."""
+    """Return the edition (version tag) of each branch in `ids` that exists."""
     rows = await connection.fetch(
         "SELECT branch_id, edition FROM branch WHERE branch_id = ANY($1::integer[])",
         ids,
@@ -44,7 +44,7 @@ async def read_editions(
 async def read_branches(
     connection: PostgresConnection, ids: Collection[int]
 ) -> list[StoredBranch]:
-    """Return those of some branches that exist, by id."""
+    """Return the branches in `ids` that exist, ordered by id."""
     rows = await connection.fetch(
         f"SELECT {_COLUMNS} FROM branch WHERE branch_id = ANY($1::integer[])"
         " ORDER BY branch_id",
@@ -80,7 +80,7 @@ async def add_part(
     centre: bytes,
     children: dict[int, bytes],
 ) -> StoredBranch:
-    """Add a branch that takes over some children of another one."""
+    """Add a branch under `parent` that takes over `children` from `whole`."""
     for branch in possible_ids(centre):
         part = msgspec.structs.replace(
             whole, branch_id=branch, parent_id=parent, children=children
@@ -92,7 +92,7 @@ async def add_part(
 
 
 async def adopt(connection: PostgresConnection, branch: StoredBranch) -> None:
-    """Let the children of a branch name it as their parent."""
+    """Set `branch` as the parent in the rows of its children."""
     await connection.execute(
         "UPDATE cell SET branch_id = $2 WHERE cell_id = ANY($1::integer[])"
         if branch.height == 1
@@ -122,7 +122,7 @@ async def replace_child(
     child: int,
     successors: Mapping[int, bytes],
 ) -> None:
-    """Put the parts of a cell or branch in its place."""
+    """Replace a split cell or branch by its successors among a branch's children."""
     kept = {each: centre for each, centre in branch.children.items() if each != child}
     await set_children(
         connection, branch.branch_id, branch.height, {**kept, **successors}

@@ -1,6 +1,6 @@
-"""Grows the tree of centres as a B-tree grows: a full branch is split, upwards.
+"""Grows the tree of centres like a B-tree: full branches are split bottom-up.
 
-Rule: a split locks one branch and its parent. Nobody who searches or places waits.
+A split locks one branch and its parent. It blocks neither searching nor placing.
 """
 
 import asyncio
@@ -19,7 +19,7 @@ from relay.open_circles.work import WorkKind, ask_for
 async def add_root(
     connection: PostgresConnection, model: bytes, cells: Mapping[int, bytes]
 ) -> bool:
-    """Begin the tree of a model, in a transaction; return False if it has one."""
+    """Create a model's tree, in a transaction; return False if it exists."""
     root = StoredBranch(root_of(model), None, model, 1, False, 0, {**cells})  # noqa: FBT003  # a row
     if not await branch_tables.try_adding(connection, root):
         return False
@@ -31,7 +31,7 @@ async def add_root(
 async def add_first_cell(
     connection: PostgresConnection, model: bytes, centre: bytes
 ) -> None:
-    """Begin the tree of a model with one cell, unless it has a tree."""
+    """Create a model's tree with one cell, unless the tree exists."""
     async with connection.transaction():
         # The root first: of two workers, the second waits here and adds no cell.
         if await add_root(connection, model, {}):
@@ -41,7 +41,7 @@ async def add_first_cell(
 
 
 async def lock_branch_of(connection: PostgresConnection, cell: int) -> StoredBranch:
-    """Return the branch that has a present cell, locked until the transaction ends."""
+    """Return the branch of an unsplit cell, locked until the transaction ends."""
     while True:
         branch_id = (await cell_tables.read_cells(connection, [cell]))[cell].branch_id
         branch = await branch_tables.lock_branch(connection, branch_id or 0)
@@ -87,7 +87,9 @@ async def _split(
     above: StoredBranch,
     max_children: int,
 ) -> None:
-    """Replace a branch by several in `above`. A root is its own, and gains a level."""
+    """Replace a branch by several under its parent `above`. For a root, `above` is the
+    root itself, which gains a level.
+    """
     ids, centres = zip(*branch.children.items(), strict=True)
     parts = {}
     for centre, places in await asyncio.to_thread(grouped, centres, max_children):

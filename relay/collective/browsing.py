@@ -15,16 +15,16 @@ from relay.database.connecting import PostgresConnection
 
 LISTED: Final = 5
 FEW_TOPICS: Final = 16
-"""Fewer make a poor drawing, so a page shows what is in them."""
+"""Fewer topics make a poor drawing, so a page expands them into their children."""
 FEW_NODES: Final = 300
-"""So many nodes of several cells are shown on one page."""
+"""An area of several cells is shown as nodes if it has at most this many."""
 
 
 class MapOverview(msgspec.Struct, frozen=True):
-    """What is said of the whole map."""
+    """Summary data of the whole map."""
 
     roots: Sequence[reading.CollectiveTopics]
-    """Of the models that have nodes, the largest first."""
+    """The root of each model that has nodes, the largest first."""
     strongest: Sequence[CellNode]
     rising: Sequence[CellNode]
     takedowns: Takedowns
@@ -36,13 +36,13 @@ class MapArea(msgspec.Struct, frozen=True):
     parent: int | None
     """The branch to which one zooms out; None at a root."""
     topics: Sequence[reading.CollectiveTopic] = ()
-    """Those that have nodes, the largest first."""
+    """Only topics that have nodes, the largest first."""
     nodes: Sequence[CollectiveNode] = ()
     """The strongest first."""
 
 
 async def read_overview(connection: PostgresConnection) -> MapOverview:
-    """Return the roots and highlights of the map, and what was taken off it."""
+    """Return the map's roots, highlights and takedown counts."""
     roots = [await reading.read_topics(connection, root_of(x)) for x in MAP_PRESETS]
     return MapOverview(
         roots=sorted((x for x in roots if x and x.nodes), key=lambda x: -x.nodes),
@@ -59,7 +59,7 @@ async def read_branch_area(
     found = await reading.read_topics(connection, branch)
     if found is None:
         return None
-    topics = await _opened(connection, _filled(found.children))
+    topics = await _expand_topics(connection, _filled(found.children))
     is_small = len(topics) < FEW_TOPICS and sum(x.nodes for x in topics) <= FEW_NODES
     if all(each.is_cell for each in topics) and (is_small or len(topics) == 1):
         nodes = await _read_nodes(connection, [x.id for x in topics])
@@ -67,7 +67,7 @@ async def read_branch_area(
     return MapArea(found.parent, topics=topics)
 
 
-async def _opened(
+async def _expand_topics(
     connection: PostgresConnection, topics: list[reading.CollectiveTopic]
 ) -> list[reading.CollectiveTopic]:
     """Replace the largest branches by their children, until there are enough topics."""
@@ -104,6 +104,6 @@ async def _read_nodes(
         for cell in cells
         for node in await reading.read_whole_cell(connection, cell)
     ]
-    # Of two cells with the same node, that which has more of it gives it.
+    # If two cells have the same node, use the copy with more circles.
     distinct = {each.id: each for each in sorted(found, key=lambda x: x.circles)}
     return sorted(distinct.values(), key=lambda each: (-each.strength, each.id))

@@ -1,4 +1,4 @@
-"""Stores the cells of the map. One that was split stays, and names its successors."""
+"""Stores the map's cells. A split cell keeps its row, which lists its successors."""
 
 import hashlib
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -13,7 +13,7 @@ _COLUMNS: Final = (
     "cell_id, model, centre, branch_id, is_split, is_emptied, is_filling, successors"
 )
 _RESERVED_IDS: Final = 16
-"""For the roots of the trees."""
+"""Ids that are reserved for the roots of the trees."""
 
 
 class MapCell(msgspec.Struct, frozen=True):
@@ -40,7 +40,7 @@ class MapCell(msgspec.Struct, frozen=True):
 async def read_cells(
     connection: PostgresConnection, ids: Collection[int]
 ) -> dict[int, MapCell]:
-    """Return those of some cells that exist."""
+    """Return the cells in `ids` that exist."""
     rows = await connection.fetch(
         f"SELECT {_COLUMNS} FROM cell WHERE cell_id = ANY($1::integer[])", ids
     )
@@ -50,7 +50,7 @@ async def read_cells(
 async def read_cell_page(
     connection: PostgresConnection, model: bytes, after: int, limit: int
 ) -> list[tuple[int, bytes]]:
-    """Return ids and centres of present cells, by id. This asks every machine."""
+    """Return a page of (id, centre) of unsplit cells, by id. Queries all shards."""
     rows = await connection.fetch(
         "SELECT cell_id, centre FROM cell WHERE model = $1 AND cell_id > $2"
         " AND NOT is_split ORDER BY cell_id LIMIT $3",
@@ -99,7 +99,7 @@ async def mark_emptied(connection: PostgresConnection, cell: MapCell) -> None:
 
 
 async def hold_branch_of(connection: PostgresConnection, cell: int) -> int | None:
-    """Return the branch of a cell, which stays that until the transaction ends."""
+    """Return a cell's branch id, locked against change until the transaction ends."""
     branch: int | None = await connection.fetchval(
         "SELECT branch_id FROM cell WHERE cell_id = $1 FOR SHARE", cell
     )

@@ -1,4 +1,4 @@
-"""The jobs that keep the collective map, and the codes by which circles come to it."""
+"""The jobs that maintain the collective map, and the map codes that admit circles."""
 
 import hmac
 import re
@@ -53,7 +53,7 @@ def map_code(keys: RelayKeys, name: str) -> str:
 
 
 def sponsor_of(keys: RelayKeys, code: str) -> bytes | None:
-    """Return the public id of who has a map code, None if it is none of this relay."""
+    """Return the public id of a map code's sponsor; None if the code is invalid."""
     name = code.partition(".")[0]
     if _SPONSOR.fullmatch(name) and hmac.compare_digest(
         code.encode(), map_code(keys, name).encode()

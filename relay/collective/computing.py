@@ -18,7 +18,7 @@ async def compute_cell(
     connection: PostgresConnection,
     key: bytes,
 ) -> None:
-    """Do what is due for the cell with this key in the queue."""
+    """Recompute the nodes of the cell with queue key `key`, or split it if full."""
     cell_id = int.from_bytes(key)
     cell = (await cell_tables.read_cells(connection, [cell_id])).get(cell_id)
     if cell is not None and cell.is_split:

@@ -7,9 +7,9 @@ from typing import Final, TypeAlias
 PlanePoint: TypeAlias = tuple[float, float]
 _Corner: TypeAlias = tuple[int, int]
 _Edge: TypeAlias = tuple[_Corner, _Corner]
-"""Its corner above the level, and that below."""
+"""A grid edge that a contour crosses: its corners above and below the level."""
 _REACH: Final = 3.0
-"""In widths: beyond, a hill is too low to matter."""
+"""The distance, in hill widths, beyond which a hill is negligible."""
 
 
 class Relief:
@@ -32,7 +32,7 @@ class Relief:
             yield at, math.exp(-(((at * self._step - centre) / width) ** 2) / 2)
 
     def rings(self, level: float) -> Iterator[list[PlanePoint]]:
-        """Yield the closed lines at a height above 0."""
+        """Yield the closed contour lines at `level`, which is above 0."""
         high = {corner for corner, height in self._heights.items() if height >= level}
         squares = {(x - i, y - j) for x, y in high for i in (0, 1) for j in (0, 1)}
         following: dict[_Edge, _Edge] = {}

@@ -13,7 +13,7 @@ from relay.collective import branch_tables
 from relay.database.connecting import PostgresConnection
 
 MAX_CENTRES: Final = 320_000
-"""In the memory of one process: 130 MB."""
+"""The limit of one process's cache: 130 MB."""
 
 
 class CellDirectory:
@@ -43,7 +43,7 @@ class CellDirectory:
     async def _present(
         self, connection: PostgresConnection, ids: Sequence[int]
     ) -> dict[int, BranchCentres]:
-        """Return those of some branches that exist, as they are now."""
+        """Return the current state of the branches in `ids` that exist."""
         editions = await branch_tables.read_editions(connection, ids)
         found = {}
         for branch, edition in editions.items():

@@ -1,4 +1,4 @@
-"""Draws topics or nodes of the collective map as a land, in SVG: near is similar.
+"""Draws topics or collective nodes as an SVG contour map: near means similar.
 
 There are two drawings, of which the style shows one: text would be too small on a
 phone if the wide one were scaled down. Screen readers and the keyboard get the same
@@ -26,7 +26,7 @@ _LEAST_LAID_OUT: Final = 4
 _LEVELS: Final = (0.22, 0.55, 1.0, 1.7, 2.6, 3.8)
 _LINE: Final = 15
 _LEADER: Final = 11
-"""From a mark to its label."""
+"""The length of the line from a mark to its label."""
 _LETTER: Final = 7.0
 _CAPITAL: Final = 9.6
 """The widths of an average letter of a label, and of a region's name."""
@@ -51,13 +51,13 @@ class _Sheet(NamedTuple):
     height: int
     labels: int
     letters: int
-    """Of a line of a label."""
+    """The maximum length of a label's line."""
 
 
 _SHEETS: Final = (_Sheet("wide", 920, 660, 20, 26), _Sheet("narrow", 360, 520, 9, 20))
 
 
-class _Land(NamedTuple):
+class _Terrain(NamedTuple):
     points: list[PlanePoint]
     gap: float
     """The distance that points keep from each other."""
@@ -67,10 +67,10 @@ class _Land(NamedTuple):
 def draw(marks: Sequence[DrawnMark]) -> str:
     """Return the drawings of 1 to `MOST_MARKS` marks; the first get labels first."""
     vectors = tuple(each.vector for each in marks)
-    return "".join(_svg(marks, sheet, _land(vectors, sheet)) for sheet in _SHEETS)
+    return "".join(_svg(marks, sheet, _terrain(vectors, sheet)) for sheet in _SHEETS)
 
 
-def _svg(marks: Sequence[DrawnMark], sheet: _Sheet, land: _Land) -> str:
+def _svg(marks: Sequence[DrawnMark], sheet: _Sheet, land: _Terrain) -> str:
     heaviest = max(each.weight for each in marks) or 1
     largest = min(land.gap * 0.4, 22) if marks[0].is_topic else min(land.gap / 3, 6.5)
     radii = [largest * (0.35 + 0.65 * (m.weight / heaviest) ** 0.5) for m in marks]
@@ -103,13 +103,13 @@ def _svg(marks: Sequence[DrawnMark], sheet: _Sheet, land: _Land) -> str:
 
 
 @lru_cache(maxsize=64)
-def _land(vectors: tuple[bytes, ...], sheet: _Sheet) -> _Land:
-    """Return places and contours; they change less often than labels and votes."""
+def _terrain(vectors: tuple[bytes, ...], sheet: _Sheet) -> _Terrain:
+    """Return positions and contours, which change less often than labels and votes."""
     width, height = sheet.width, sheet.height
     room = math.sqrt(width * height / max(len(vectors), 12))
     hill = room * 0.3
     margin = 2 * hill
-    shares = [(a, b) if width > height else (b, a) for a, b in _shares(vectors)]
+    shares = [(a, b) if width > height else (b, a) for a, b in _unit_positions(vectors)]
     points = [
         (margin + a * (width - 2 * margin), margin + b * (height - 2 * margin))
         for a, b in shares
@@ -118,12 +118,14 @@ def _land(vectors: tuple[bytes, ...], sheet: _Sheet) -> _Land:
     points = _apart(points, gap, (margin, margin, width - margin, height - margin))
     relief = Relief(((each, hill) for each in points), hill / 2)
     paths = ("".join(map(_curve, relief.rings(level))) for level in _LEVELS)
-    return _Land(points, gap, "".join(f'<path d="{each}"/>' for each in paths if each))
+    return _Terrain(
+        points, gap, "".join(f'<path d="{each}"/>' for each in paths if each)
+    )
 
 
 @lru_cache(maxsize=2)
-def _shares(vectors: tuple[bytes, ...]) -> list[PlanePoint]:
-    """Return places from 0 to 1, whatever the order of the vectors."""
+def _unit_positions(vectors: tuple[bytes, ...]) -> list[PlanePoint]:
+    """Return 2D positions from 0 to 1, independent of the order of the vectors."""
     distinct = sorted(set(vectors))
     if len(distinct) < _LEAST_LAID_OUT:
         few = [(0.5, 0.5), (0.25, 0.25), (0.7, 0.8)]
@@ -165,7 +167,7 @@ def _curve(ring: list[PlanePoint]) -> str:
 
 
 def _regions(
-    marks: Sequence[DrawnMark], land: _Land
+    marks: Sequence[DrawnMark], land: _Terrain
 ) -> Iterator[tuple[str, PlanePoint]]:
     """Yield a keyword and the centre of each dense group of marks."""
     points, free = land.points, set(range(len(marks)))
@@ -202,7 +204,7 @@ class _Lettering:
         self._taken = [(x - r, y - r, x + r, y + r) for (x, y), r in self._marks]
 
     def label(self, at: int, label: str, *, must: bool = False) -> str:
-        """Return the label of a mark, or nothing if there is no room beside it."""
+        """Return the SVG label of mark `at`, if it fits or `must` is set."""
         (x, y), radius = self._marks[at]
         lines = _lines(shown_text(label), self._sheet.letters)
         width, height = max(map(_columns, lines)) * _LETTER, len(lines) * _LINE

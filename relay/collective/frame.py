@@ -27,7 +27,7 @@ _LOGO: Final = (
 
 
 def text_html(text: str) -> str:
-    """Return what somebody wrote, as text for an element or a quoted attribute."""
+    """Escape user text for an HTML element or a quoted attribute."""
     return escape(shown_text(text))
 
 

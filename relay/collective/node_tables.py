@@ -1,4 +1,4 @@
-"""Stores the collective nodes of a cell, with places, words, history, highlights."""
+"""Stores a cell's collective nodes, with their indexes, history and highlights."""
 
 import math
 from collections.abc import Collection, Mapping, Sequence
@@ -12,7 +12,7 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.record_tables import numbers_of
 
 HIGHLIGHTS: Final = 100
-"""Of each cell and kind."""
+"""The maximum number of highlights per cell and kind."""
 HOUR_MS: Final = 3_600_000
 NODE_COLUMNS: Final = "cell_id, gained, gained_ms, node"
 _DECODER: Final = msgspec.msgpack.Decoder(CollectiveNode)
@@ -23,17 +23,17 @@ class CellNode(msgspec.Struct, frozen=True):
 
     cell: int
     gained: int
-    """How many circles more counted for it at `gained_ms` than a week before."""
+    """The increase in counted circles during the week before `gained_ms`."""
     gained_ms: int
     node: CollectiveNode
 
     def gained_at(self, now_ms: int) -> int:
-        """Return what it has gained, if that was within the last week."""
+        """Return the number of circles gained, if the gain was within the last week."""
         return self.gained if now_ms - self.gained_ms <= WEEK_MS else 0
 
     @property
     def rise(self) -> float:
-        """Orders nodes by what they have gained; that counts half after a week."""
+        """The sort key for rising nodes: circles gained, with a half-life of a week."""
         return math.log2(self.gained) + self.gained_ms / WEEK_MS
 
 
@@ -68,7 +68,7 @@ async def replace_nodes(
     former: Collection[CellNode],
     present: Collection[CellNode],
 ) -> None:
-    """Write how the nodes of a cell differ from those that it had."""
+    """Store the difference between a cell's `former` and `present` nodes."""
     before, after = set(former), set(present)
     if before == after:
         return
@@ -145,7 +145,7 @@ async def read_moments(
     since_ms: int,
     limit: int | None,
 ) -> Mapping[bytes, list[CollectiveMoment]]:
-    """Return the histories of nodes, from what held when the time began."""
+    """Return each node's hourly history, beginning with its state at `since_ms`."""
     rows = await connection.fetch(
         "SELECT node_id, hour_ms, resonance, counted, circles, people"
         " FROM collective_hourly"
@@ -170,7 +170,7 @@ async def note_history(
     nodes: Sequence[CollectiveNode],
     now_ms: int,
 ) -> list[CellNode]:
-    """Add changed nodes to their histories; return them with what they have gained."""
+    """Append changed nodes to their histories; return them with their circle gains."""
     if not nodes:
         return []
     ids, hour_ms = [each.id for each in nodes], now_ms - now_ms % HOUR_MS
@@ -196,7 +196,7 @@ def _figures(node: CollectiveNode) -> tuple[bytes, int, int, int, int]:
 
 
 def _gain(history: dict[int, int]) -> tuple[int, int]:
-    """Return how many circles a node has gained in the week before its last change."""
+    """Return a node's circle gain in the week to its last change, and that time."""
     hours = sorted(history)
     present = history[hours[-1]]
     since_ms = hours.pop()

@@ -128,7 +128,7 @@ def node_page(
 def search_page(
     overview: MapOverview, words: str, phrases: Sequence[Phrase], found: FoundNodes
 ) -> str:
-    """Return a page of the nodes that have some words."""
+    """Return the HTML page of search results."""
     items = [_found_item(each.node, phrases) for each in found.nodes]
     more = ""
     if found.cursor is not None:
@@ -242,7 +242,7 @@ def _holder_item(node: CollectiveNode, holder: HoldingCircle) -> str:
 
 
 def _ids(node: CollectiveNode) -> str:
-    """Return the ids by which somebody asks the operator to remove something."""
+    """Return HTML with the ids to quote in a takedown request for a node."""
     circles = "".join(
         f"<dt>Circle <bdi>{text_html(each.name)}</bdi></dt>"
         f"<dd><code>{each.id.hex()}</code></dd>"
@@ -256,7 +256,9 @@ def _ids(node: CollectiveNode) -> str:
 
 
 def _found_item(node: CollectiveNode, phrases: Sequence[Phrase]) -> str:
-    """Return a node, and a circle's text that has words which its label lacks."""
+    """Return a search result as HTML, quoting a circle's text if the label lacks some
+    of the phrases.
+    """
     line = _node_line(node, _marked(node.label, phrases))
     missing = set(phrases) - phrases_in(node.label, phrases)
     if missing and node.holders:

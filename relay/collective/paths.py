@@ -6,25 +6,23 @@ from consensus.collective.collective_nodes import CollectiveNode
 
 
 def node_path(node: CollectiveNode) -> str:
-    """Return the page of a node."""
     return f"/map/{node.id.hex()}"
 
 
 def inputs_path(node: CollectiveNode) -> str:
-    """Return where the relay has the inputs of a node."""
+    """Return the URL path of the inputs from which a node was computed."""
     return f"/v1/map/nodes/{node.id.hex()}/inputs"
 
 
 def branch_path(branch: int) -> str:
-    """Return the page of a branch."""
     return f"/map/topics/{branch}"
 
 
 def cell_path(cell: int, chosen: CollectiveNode | None = None) -> str:
-    """Return the page of a cell, on which one node can be marked."""
+    """Return the URL path of a cell's page, with the node `chosen` highlighted."""
     return f"/map/cells/{cell}" + (f"?node={chosen.id.hex()}" if chosen else "")
 
 
 def search_path(words: str, after: str) -> str:
-    """Return a later page of a search."""
+    """Return the URL path of the search results that follow the cursor `after`."""
     return f"/map/search?{urlencode({'words': words, 'after': after})}"

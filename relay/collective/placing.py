@@ -1,12 +1,10 @@
-"""Brings the voices of a circle up to date: new, changed and withdrawn ones.
+"""Updates a circle's voices (its topics as inputs to the map) in their cells.
 
-Rules of this file:
-
-1. Only who has the lock of this job writes the voices of a circle. So a voice that
-   moves to another cell cannot miss its withdrawal.
-2. A voice that was taken down lies in no cell. So nothing that is public has it.
+1. Only the holder of this job's lock writes a circle's voices, so a voice that moves to
+   another cell cannot miss its withdrawal.
+2. A voice that was taken down is in no cell, so nothing public contains it.
 3. The takedowns are read again after the last write. So either this job sees a new
-   one, or the command that made it sees these voices.
+   takedown, or the command that made it sees these voices.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -32,7 +30,7 @@ _MEANING: Final = (
 
 
 class _DueNode(msgspec.Struct, frozen=True):
-    """A consensus node whose voice is not as it should be."""
+    """A topic whose voice (its record on the map) is missing or outdated."""
 
     key: bytes
     model: bytes
@@ -43,7 +41,7 @@ class _DueNode(msgspec.Struct, frozen=True):
     """The votes on `label`."""
     centroid: Sequence[float]
     meaning: bytes
-    """A digest of what makes its record."""
+    """A digest of the fields from which the voice's record is built."""
     since_ms: int
     changed_ms: int
 
@@ -55,7 +53,7 @@ async def place_voices(
     connection: PostgresConnection,
     circle: bytes,
 ) -> None:
-    """Let the cells have what the circle holds now, and ask for those that change."""
+    """Write a circle's current topics to their cells, and queue the changed cells."""
     row = await connection.fetchrow(
         "SELECT sponsor, name, takedown_edition FROM open_circle WHERE circle_id = $1",
         circle,
@@ -88,7 +86,7 @@ async def _nearest_cells(
     due: Sequence[_DueNode],
     vectors: Mapping[int, bytes],
 ) -> dict[int, list[int]]:
-    """Return the cells of some nodes. Nodes, vectors and cells go by one index."""
+    """Return each vector's nearest cells; both are keyed by index in `due`."""
     cells: dict[int, list[int]] = {}
     for model in {due[at].model for at in vectors}:
         places = [at for at in vectors if due[at].model == model]
@@ -165,7 +163,7 @@ async def _write(
     voices: Sequence[Voice],
     reasons: Sequence[str | None],
 ) -> bool:
-    """Replace some voices, remove some that are gone; return whether that was all."""
+    """Write a batch of changed and removed voices; return whether it was the last."""
     gone = await connection.fetch(
         "SELECT node_key FROM circle_voice WHERE circle_id = $1 EXCEPT"
         " SELECT node_key FROM consensus_node WHERE circle_id = $1 LIMIT $2",
@@ -222,5 +220,5 @@ async def _note_places(
 
 
 def _array(voice: Voice) -> str:
-    """Return its cells as text: an array of arrays would be unnested to numbers."""
+    """Return a voice's cell ids as text, since `unnest` flattens nested arrays."""
     return "{" + ",".join(map(str, voice.cells)) + "}"

@@ -1,4 +1,4 @@
-"""Answers questions about the collective map, from few cells at a time."""
+"""Queries the collective map, reading few cells at a time."""
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from itertools import chain
@@ -31,7 +31,7 @@ _MOST_CELLS: Final = 32
 
 
 class NearQuery(msgspec.Struct, frozen=True):
-    """A question for the nodes that are closest to a vector."""
+    """A query for the nodes that are closest to a vector."""
 
     model: bytes
     vector: bytes
@@ -60,7 +60,7 @@ class CollectiveTopics(msgspec.Struct, frozen=True):
 
 
 async def count_cells(connection: PostgresConnection, models: Iterable[bytes]) -> int:
-    """Return how many cells some models have, by the summaries of their roots."""
+    """Return the total number of cells of `models`, from their root summaries."""
     roots = await read_summaries(connection, [root_of(each) for each in models])
     return sum(each.cells for each in roots.values())
 
@@ -129,7 +129,7 @@ async def read_nearest(
 async def read_whole_cell(
     connection: PostgresConnection, cell: int
 ) -> list[CollectiveNode]:
-    """Return the nodes of a cell by their ids, also if it was split a moment ago."""
+    """Return a cell's nodes ordered by id, even if it has just been split."""
 
     async def read(cells: Collection[int]) -> list[CellNode]:
         return [each for n in cells for each in await read_cell(connection, n)]
@@ -160,7 +160,7 @@ async def _read_through_splits(
 async def read_neighbours(
     connection: PostgresConnection, directory: CellDirectory, node: CollectiveNode
 ) -> list[tuple[CellNode, int]]:
-    """Return the nodes that are near one, also in other cells."""
+    """Return the nodes near `node` with their similarities, including other cells."""
     query = NearQuery(node.model, node.vector, NEIGHBOURS + 1, COPIES)
     return [
         (other, near)
@@ -172,7 +172,7 @@ async def read_neighbours(
 async def read_by_ids(
     connection: PostgresConnection, ids: Sequence[bytes]
 ) -> Mapping[bytes, CellNode]:
-    """Return those of some nodes that there are, by their ids."""
+    """Return the nodes in `ids` that exist."""
     async with connection.transaction(isolation="repeatable_read", readonly=True):
         rows = await connection.fetch(
             "SELECT cell_id, node_id FROM collective_place"
@@ -212,6 +212,6 @@ async def _read_at(
 
 
 def _distinct(nodes: Iterable[CellNode]) -> dict[bytes, CellNode]:
-    """Return one node for each id: of two cells, that which has more of it."""
+    """Deduplicate nodes by id, preferring the copy with more circles."""
     ordered = sorted(nodes, key=lambda each: (each.node.circles, each.cell))
     return {each.node.id: each for each in ordered}

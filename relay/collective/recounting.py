@@ -15,7 +15,7 @@ from relay.open_circles.work import WorkKind, ask_for
 
 
 async def check_votes(connection: PostgresConnection, key: bytes) -> None:
-    """Ask for the cell with this key in the queue, unless its nodes are right."""
+    """Queue the cell `key` for recomputation, unless its vote counts are current."""
     cell_id = int.from_bytes(key)
     cell = (await cell_tables.read_cells(connection, [cell_id])).get(cell_id)
     if cell is None or not cell.is_complete or await _is_outdated(connection, cell_id):
@@ -31,7 +31,9 @@ async def _is_outdated(connection: PostgresConnection, cell: int) -> bool:
 
 
 def _has_votes(node: CollectiveNode, by_text: Mapping[str, Sequence[Voice]]) -> bool:
-    """Whether a node surely shows the present votes; a cell lists no node's voices."""
+    """Whether a node's vote counts are certainly current. Voices are matched by text,
+    since a cell does not record which voices form a node.
+    """
     same = by_text.get(node.label, ())
     counted = len(same), sum(x.affirm for x in same), sum(x.dissent for x in same)
     return counted == (node.label_circles, node.affirm, node.dissent) and all(

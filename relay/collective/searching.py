@@ -24,7 +24,7 @@ _ROUNDS: Final = 3
 
 
 class WordQuery(msgspec.Struct, frozen=True):
-    """A question for the nodes that have all of some words."""
+    """A query for the nodes that contain all given words."""
 
     phrases: Sequence[Phrase]
     first: int
@@ -32,11 +32,11 @@ class WordQuery(msgspec.Struct, frozen=True):
 
 
 class FoundNodes(msgspec.Struct, frozen=True):
-    """A page of the nodes that have some words, roughly those of most circles first."""
+    """A page of word search results, roughly by descending number of circles."""
 
     nodes: list[CellNode]
     cursor: str | None
-    """Where to go on; None at the end. A page can be short, or empty, before that."""
+    """The next page's start; None at the end. Any page can be short or empty."""
 
 
 def word_query(words: str, first: int, after: str | None = None) -> WordQuery:
@@ -64,7 +64,7 @@ async def read_matches(connection: PostgresConnection, query: WordQuery) -> Foun
         stored = await read_by_ids(connection, [node_of(each) for each in some])
         for entry in some:
             placed = stored.get(node_of(entry))
-            # Of two cells that have a node, only one gives it.
+            # If two cells have a node, only one of its index entries counts.
             if placed is None or entry_of(placed.cell, placed.node) != entry:
                 continue
             if _has_all(placed.node, query.phrases):

@@ -1,10 +1,10 @@
 """Splits a full cell, and moves its voices.
 
-The successors get the nodes as they are, and are computed when the last voice has left
-the old cell. So the map answers all the time, and no node is lost meanwhile.
+The successors inherit the nodes, and are computed once the last voice has left the old
+cell. So the map stays available, and no node is lost meanwhile.
 
-Rule: placing takes no lock, so a voice can enter a cell just after its split. That asks
-for the cell, which sends the voice on.
+Placing takes no lock, so a voice can enter a cell just after its split. That queues the
+cell's job, which moves the voice on.
 """
 
 import asyncio
@@ -30,17 +30,17 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for, hold_off
 
 MAX_HOME_VOICES: Final = 500
-"""A cell is split when it is the nearest for more voices of its sample."""
+"""A cell is split when it is the nearest cell of more sampled voices than this."""
 _READ: Final = 8_000
 """Voices from which the successors of a very full cell are chosen."""
 _CIRCLES_AT_ONCE: Final = 128
-"""Each takes one of PostgreSQL's locks."""
+"""Circles moved per batch; each needs a PostgreSQL lock."""
 _VOICES_AT_ONCE: Final = 512
 _BUSY_SECONDS: Final = 0.05
 
 
 class MapLimits(msgspec.Struct, frozen=True):
-    """When cells and branches are split."""
+    """The sizes above which cells and branches are split."""
 
     home_voices: int = MAX_HOME_VOICES
     children: int = MAX_CHILDREN
@@ -64,13 +64,13 @@ async def continue_split(
 async def split_if_overfull(
     connection: PostgresConnection, cell: MapCell, limits: MapLimits
 ) -> bool:
-    """Split a cell if a part of its voices shows it to be full; return if it did."""
+    """Split a cell if a subset of its voices proves it full; return if it did."""
     count = await voice_tables.count_at_home(connection, cell.cell_id)
     if count <= limits.home_voices:
         return False
     voices = await voice_tables.read_voices(connection, cell.cell_id, _READ)
     sample = await asyncio.to_thread(sample_of, voices)
-    # What is not read makes it fuller, unless it is more of a popular idea.
+    # Scale the limit for the unread voices, unless they may repeat a popular idea.
     share = len(voices) / count if len(sample) == len(voices) else 1
     most = max(round(limits.home_voices * share), limits.home_voices // 4)
     return await split_if_full(connection, cell, sample, most, limits.children)
@@ -83,7 +83,7 @@ async def split_if_full(
     most: int,
     max_children: int,
 ) -> bool:
-    """Split a cell into parts of at most so many sampled voices; return if it did."""
+    """Split a cell into parts of up to `most` sampled voices; return if it did."""
     old = cell.cell_id
     vectors = [each.record.vector for each in sample if each.cells[0] == old]
     centres = await asyncio.to_thread(split_centres, vectors, most)
@@ -127,7 +127,8 @@ async def _move_some(
     if not circles:
         return False
     async with connection.transaction():
-        # As their own job would, so that a moving voice cannot miss its withdrawal.
+        # Lock as the circles' own jobs do, so a moving voice cannot miss its
+        # withdrawal.
         held = await hold_off(connection, WorkKind.VOICES, circles)
         touched = await _move(directory, connection, cell, held) if held else set()
         await ask_for(connection, WorkKind.SPLIT, work_keys([old]))
@@ -170,9 +171,9 @@ async def _move(
 
 
 async def _end_split(connection: PostgresConnection, cell: MapCell) -> None:
-    """Ask for the successors of an empty cell, and for all cells around them.
+    """Finish a split: queue the emptied cell's successors and their neighbours.
 
-    Those may have kept nodes that belong to the successors now.
+    The neighbours may still have nodes that now belong to the successors.
     """
     if cell.is_emptied:
         return

@@ -1,4 +1,4 @@
-"""Sums up each branch from its children, so that a root tells about the whole map."""
+"""Summarises each branch from its children, so a root summarises the whole map."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
@@ -10,7 +10,7 @@ from relay.collective.branch_tables import StoredBranch
 from relay.database.connecting import PostgresConnection
 
 MAX_HIGHLIGHTS: Final = 100
-"""Of each branch and kind."""
+"""The maximum number of highlights per branch and kind."""
 Highlight: TypeAlias = tuple[float, bytes]
 """The rank and the id of a node."""
 
@@ -23,7 +23,7 @@ class ChildSummary(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Summary(msgspec.Struct, frozen=True):
-    """What is below a branch or in a cell. The best highlight comes first."""
+    """Counts and highlights of a branch or cell. The best highlight comes first."""
 
     cells: int = 0
     nodes: int = 0
@@ -38,7 +38,7 @@ _DECODER: Final = msgspec.msgpack.Decoder(Summary)
 async def read_summaries(
     connection: PostgresConnection, branches: Collection[int]
 ) -> dict[int, Summary]:
-    """Return the summaries of those of some branches that have one."""
+    """Return the stored summaries of `branches`, omitting missing ones."""
     rows = await connection.fetch(
         "SELECT branch_id, summary FROM branch WHERE branch_id = ANY($1::integer[])"
         " AND summary IS NOT NULL",
@@ -63,7 +63,7 @@ async def summarise(connection: PostgresConnection, branch: StoredBranch) -> int
 
 
 def best(highlights: Iterable[Highlight]) -> list[Highlight]:
-    """Return the highest, each node once: while it moves, two cells have it."""
+    """Return the top highlights without duplicates: a moving node is in two cells."""
     ranks = {node: rank for rank, node in sorted(highlights)}
     ordered = sorted(ranks, key=lambda node: (-ranks[node], node))
     return [(ranks[node], node) for node in ordered[:MAX_HIGHLIGHTS]]

@@ -21,7 +21,7 @@ _SPACES: Final = re.compile(" +")
 
 
 class TakedownKind(StrEnum):
-    """What a decision is about."""
+    """The type of a takedown's subject."""
 
     TEXT = "text"
     NODE = "node"
@@ -30,7 +30,7 @@ class TakedownKind(StrEnum):
 
 
 class RemovedMeaning(msgspec.Struct, frozen=True):
-    """Where a collective node was when it was taken down."""
+    """The position in embedding space of a collective node that was taken down."""
 
     model: bytes
     vector: bytes
@@ -44,13 +44,13 @@ class RemovedMeaning(msgspec.Struct, frozen=True):
 
 
 class Takedown(msgspec.Struct, frozen=True, omit_defaults=True):
-    """One decision. Of two with the same id, the later one holds."""
+    """An operator's takedown decision. Of two with the same id, the later one wins."""
 
     kind: TakedownKind
     subject: bytes
     """A text in UTF-8, or the id of a node, the public id of a circle, a sponsor."""
     name: str
-    """By which the operator knows it. It is never public."""
+    """The operator's name for the subject. It is never public."""
     changed_ms: int = 0
     is_active: bool = True
     """An undone decision is kept, or a backup would bring it back."""
@@ -64,7 +64,7 @@ class Takedown(msgspec.Struct, frozen=True, omit_defaults=True):
 
     @property
     def id(self) -> str:
-        """Its name in commands."""
+        """The id by which commands refer to this takedown."""
         return takedown_id(self.kind, self.subject)
 
 
@@ -72,7 +72,7 @@ class TakedownFilter:
     """The active decisions, ready to be compared with voices."""
 
     def __init__(self, decisions: Iterable[Takedown] = (), edition: int = 0) -> None:
-        """`edition` tells this state of the decisions from others."""
+        """`edition` is the version of this set of decisions."""
         self.edition: Final = edition
         active = [each for each in decisions if each.is_active]
         self._texts = {plain(text): each.id for each in active for text in each.texts}
@@ -103,7 +103,7 @@ class TakedownFilter:
 
 
 def takedown_id(kind: TakedownKind, subject: bytes) -> str:
-    """Return the id of the decision about something; it is the same on every relay."""
+    """Return the takedown id for a subject; it is the same on every relay."""
     return hashlib.sha256(f"{kind} ".encode() + subject).hexdigest()[:_ID_DIGITS]
 
 
@@ -113,7 +113,7 @@ def plain(text: str) -> str:
 
 
 def latest(*lists: Iterable[Takedown]) -> list[Takedown]:
-    """Return the last state of each decision in some lists, the oldest first."""
+    """Merge lists of takedowns, keeping the latest version of each, oldest first."""
     ordered = sorted(
         (each for decisions in lists for each in decisions),
         key=lambda each: (each.changed_ms, each.is_active),

@@ -1,6 +1,6 @@
-"""Finds the voices that a decision concerns, by indexes and in the nearest cells.
+"""Finds the voices that a takedown affects, by indexes and in the nearest cells.
 
-Some statements ask every machine, but none reads more than it finds.
+Some queries go to every Citus node, but none reads more rows than it finds.
 """
 
 from collections.abc import Collection, Iterable
@@ -33,7 +33,7 @@ class ConcernedVoice(msgspec.Struct, frozen=True):
     circle: bytes | None
     """None if it is gone already, and only the nodes of its cells still show it."""
     cells: Collection[int]
-    """In which it lies now."""
+    """The cells that currently contain the voice."""
     node_key: bytes | None = None
     """Given if it was taken down."""
 
@@ -41,7 +41,7 @@ class ConcernedVoice(msgspec.Struct, frozen=True):
 async def concerned_voices(
     connection: PostgresConnection, decision: Takedown
 ) -> list[ConcernedVoice]:
-    """Return the voices that a decision has taken down, and those that it must."""
+    """Return the voices that a takedown has removed or still has to remove."""
     found = await _taken_down_by(connection, decision.id)
     if not decision.is_active:
         return found
@@ -66,7 +66,7 @@ async def concerned_voices(
 async def outdated_voices(
     connection: PostgresConnection, decision: Takedown
 ) -> list[ConcernedVoice]:
-    """Return what still shows a decision's texts because a job waits in the queue.
+    """Return voices and cells that still show a takedown's texts due to a pending job.
 
     This cannot be called in a transaction.
     """
@@ -80,7 +80,7 @@ async def outdated_voices(
 async def cells_showing(
     connection: PostgresConnection, texts: Iterable[str]
 ) -> set[int]:
-    """Return cells with a node that shows one of some texts, by the index of words."""
+    """Return the cells with a node that shows any of `texts`, using the word index."""
     cells = set[int]()
     for text in texts:
         with suppress(InvalidError):  # it has no word
@@ -111,7 +111,7 @@ async def voices_with_text(
 async def circles_with_public_ids(
     connection: PostgresConnection, public_ids: Collection[bytes]
 ) -> dict[bytes, str]:
-    """Return the names of some circles on the map, by their own ids."""
+    """Return the names of the circles with these public ids, keyed by circle id."""
     rows = await connection.fetch(
         "SELECT circle_id, name FROM open_circle WHERE sponsor IS NOT NULL"
         " AND sha256('fractality/1 map circle'::bytea || circle_id) = ANY($1::bytea[])",
@@ -155,7 +155,7 @@ async def _voices_of(
 async def _voices_around(
     connection: PostgresConnection, decision: Takedown, first: Iterable[int]
 ) -> list[ConcernedVoice]:
-    """Search some cells, and then those in which the voices that were found lie."""
+    """Find affected voices in the `first` cells, then in those voices' other cells."""
     takedowns, waiting = TakedownFilter([decision]), set(first)
     searched, authors, cells = set[int](), set[bytes](), set[int]()
     while waiting:

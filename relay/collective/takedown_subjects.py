@@ -1,7 +1,7 @@
-"""Turns what an operator sees on the map into a decision about it.
+"""Builds takedowns from the texts and ids that an operator sees on the map.
 
-Each function raises `InvalidError` for what cannot be an id, and `NotFoundError` for
-what is not on the map.
+Each function raises `InvalidError` for a malformed id, and `NotFoundError` for a
+subject that is not on the map.
 """
 
 import re
@@ -33,7 +33,7 @@ _SPARED: Final = 32
 
 
 def node_id_in(given: str) -> bytes:
-    """Return the id of a node, given as such or as the address of its page."""
+    """Parse a node id, given directly or as the URL of the node's page."""
     found = _NODE.fullmatch(given.strip().lower())
     if found is None:
         detail = "give the address of its page, or the 32 digits at the end of that"
@@ -42,7 +42,7 @@ def node_id_in(given: str) -> bytes:
 
 
 def public_id_in(given: str) -> bytes:
-    """Return the public id of a circle."""
+    """Parse the public id of a circle."""
     if not _CIRCLE.fullmatch(given.strip().lower()):
         detail = "give the 64 digits of its id, as on the page of one of its nodes"
         raise InvalidError("circle", detail)
@@ -50,7 +50,7 @@ def public_id_in(given: str) -> bytes:
 
 
 async def about_text(connection: PostgresConnection, given: str) -> Takedown:
-    """Return the decision against a text, given as the map shows it."""
+    """Build the takedown of a text, given as the map shows it."""
     shown = plain(given)
     stored = _ESCAPE.sub(lambda found: chr(int(found[1], 16)), shown)
     texts = tuple(sorted({shown, stored}))
@@ -67,7 +67,7 @@ async def about_text(connection: PostgresConnection, given: str) -> Takedown:
 
 
 async def about_node(connection: PostgresConnection, node_id: bytes) -> Takedown:
-    """Return the decision against a collective node, and all that would join it."""
+    """Build the takedown of a collective node and of all voices that would join it."""
     found = (await reading.read_by_ids(connection, [node_id])).get(node_id)
     if found is None:
         raise NotFoundError(
@@ -90,7 +90,7 @@ async def about_node(connection: PostgresConnection, node_id: bytes) -> Takedown
 
 
 async def about_circle(connection: PostgresConnection, public_id: bytes) -> Takedown:
-    """Return the decision against a whole circle."""
+    """Build the takedown of a whole circle."""
     found = await circles_with_public_ids(connection, [public_id])
     if not found:
         raise NotFoundError(
@@ -104,7 +104,7 @@ async def about_circle(connection: PostgresConnection, public_id: bytes) -> Take
 async def about_code(
     connection: PostgresConnection, name: str, sponsor: bytes, *, takes_circles: bool
 ) -> Takedown:
-    """Return the decision against a map code, which need not have been used yet."""
+    """Build the revocation of a map code, which need not have been used yet."""
     circles = await circles_of_sponsor(connection, sponsor) if takes_circles else ()
     return Takedown(
         TakedownKind.CODE,

@@ -1,4 +1,4 @@
-"""Stores what the operator has taken off the collective map, and tells how much."""
+"""Stores and counts the operator's takedowns on the collective map."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -18,7 +18,7 @@ _DECODER: Final = msgspec.json.Decoder(Takedown)
 
 
 class Takedowns(msgspec.Struct, frozen=True):
-    """What the public is told: how much was removed, but not what."""
+    """The public takedown counts, which do not reveal the removed content."""
 
     texts: int
     nodes: int
@@ -90,7 +90,7 @@ async def store_decisions(
 
 
 class KnownTakedowns:
-    """The decisions in the memory of one worker."""
+    """One worker's cache of the takedowns."""
 
     def __init__(self) -> None:
         self._filter = TakedownFilter()

@@ -1,6 +1,6 @@
-"""Does the work that a takedown causes at once, however long the queue is.
+"""Runs the jobs that a takedown causes immediately, however long the queue is.
 
-Rule: these are the jobs of the queue, under their locks. So workers can go on.
+They are ordinary queue jobs under their usual locks, so workers can continue.
 """
 
 import asyncio

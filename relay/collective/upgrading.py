@@ -16,7 +16,7 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for
 
 _SAME_IDEA: Final = 9_000
-"""0.5.0 cut a popular idea into cells with centres so similar. They are merged."""
+"""Cells with centres this similar are merged: 0.5.0 split up popular ideas."""
 _AT_ONCE: Final = 10_000
 
 

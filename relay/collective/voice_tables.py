@@ -1,4 +1,4 @@
-"""Stores voices in the cells in which they lie."""
+"""Stores voices (circles' topics as inputs to the map) in their cells."""
 
 from collections.abc import Collection, Sequence
 from typing import Final
@@ -70,7 +70,7 @@ async def add_copies(
 async def read_named(
     connection: PostgresConnection, cell: int, references: Collection[bytes]
 ) -> list[Voice]:
-    """Return those of some voices that lie in a cell."""
+    """Return the voices in a cell that have one of the `references`."""
     rows = await connection.fetch(
         "SELECT voice FROM cell_voice WHERE cell_id = $1"
         " AND reference = ANY($2::bytea[])",
@@ -83,7 +83,7 @@ async def read_named(
 async def read_voices(
     connection: PostgresConnection, cell: int, most_at_home: int | None = None
 ) -> list[Voice]:
-    """Return the voices of a cell; or at most so many for which it is the nearest."""
+    """Return a cell's voices: all, or up to `most_at_home` whose nearest cell it is."""
     rows = await connection.fetch(
         "SELECT voice FROM cell_voice WHERE cell_id = $1"
         " AND (is_home OR $2::integer IS NULL) ORDER BY reference LIMIT $2",
@@ -94,7 +94,7 @@ async def read_voices(
 
 
 async def count_at_home(connection: PostgresConnection, cell: int) -> int:
-    """Return for how many voices a cell is the nearest."""
+    """Count the voices whose nearest cell is `cell`."""
     count: int = await connection.fetchval(
         "SELECT count(*) FROM cell_voice WHERE cell_id = $1 AND is_home", cell
     )
@@ -112,7 +112,7 @@ async def some_circles_in(
 
 
 async def cells_around(connection: PostgresConnection, cell: int) -> set[int]:
-    """Return the cells that share a voice with one."""
+    """Return the cells that share a voice with `cell`."""
     rows = await connection.fetch(
         "SELECT voice FROM cell_voice WHERE cell_id = $1", cell
     )

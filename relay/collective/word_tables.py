@@ -19,9 +19,9 @@ from relay.collective.words import index_keys
 from relay.database.connecting import PostgresConnection
 
 BATCH: Final = 500
-"""So many entries of a word are read at once."""
+"""Index entries of one word that are read at once."""
 BATCHES: Final = 8
-"""So many batches of its rarest word a query reads at most."""
+"""The maximum number of batches that a query reads for its rarest word."""
 _CELL_BYTES: Final = 4
 ENTRY_BYTES: Final = 1 + REFERENCE_BYTES + _CELL_BYTES
 
@@ -30,7 +30,7 @@ _Indexed = tuple[bytes, frozenset[str]]
 
 
 def entry_of(cell: int, node: CollectiveNode) -> bytes:
-    """Return what stands for a node in the index; those of most circles sort first."""
+    """Return a node's index entry; nodes with more circles sort first."""
     tier = 255 - node.counted.bit_length()
     return bytes([tier]) + node.id + cell.to_bytes(_CELL_BYTES)
 
@@ -51,7 +51,7 @@ async def replace_words(
     former: Collection[CollectiveNode],
     present: Collection[CollectiveNode],
 ) -> None:
-    """Write how the words of some nodes of a cell have changed."""
+    """Update the word index from a cell's `former` nodes to its `present` nodes."""
     before, after = _indexed(cell, former), _indexed(cell, present)
     # Release 0.5.0 had no index. Its nodes are those without `label_circles`.
     known = _indexed(cell, (each for each in former if each.label_circles))
@@ -86,9 +86,10 @@ def _rows(nodes: Iterable[_Indexed]) -> set[tuple[int, bytes]]:
 async def read_entries(
     connection: PostgresConnection, words: Sequence[int], after: bytes, enough: int
 ) -> tuple[list[bytes], bytes | None]:
-    """Return entries that have all words, in order, and the last one that was read.
+    """Return the ordered index entries that have all `words`, and a cursor.
 
-    That is None at the end of the index. Reading stops when there are `enough`.
+    The cursor is the last entry read, or None at the end of the index. Reading stops at
+    `enough` matches.
     """
     async with connection.transaction(isolation="repeatable_read", readonly=True):
         # A plan that takes a common word for a rare one would sort all its entries.
@@ -108,7 +109,7 @@ async def read_entries(
 
 
 def _reach(batch: Sequence[bytes]) -> tuple[int, bytes]:
-    """Orders words by rarity: ids are random, so a rare word's batch goes further."""
+    """Return a rarity sort key: ids are random, so a rare word's batch ends later."""
     return -len(batch), batch[-1] if batch else b""
 
 
@@ -128,7 +129,7 @@ async def _read_batch(
 async def _having(
     connection: PostgresConnection, words: Iterable[int], entries: list[bytes]
 ) -> list[bytes]:
-    """Return those of some entries that have all of the words."""
+    """Return the `entries` that are indexed under all `words`."""
     for word in words:
         if not entries:
             break

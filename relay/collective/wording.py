@@ -23,13 +23,13 @@ def counted(count: int, noun: str) -> str:
 
 
 def writers(node: CollectiveNode) -> str:
-    """Return who wrote something like the label of a node."""
+    """Return a sentence on how many people and circles wrote a node's posts."""
     people, circles = counted(node.people, "person"), counted(node.circles, "circle")
     return f"Similar posts by {people} in {circles}."
 
 
 def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
-    """Return the votes on one text of a node."""
+    """Return a sentence with the votes on one text of a node."""
     if not node.label_circles:  # release 0.5.0 stored sums over different texts
         return "Votes are being counted again."
     if not (affirm or dissent):
@@ -38,7 +38,7 @@ def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
 
 
 def removals(takedowns: Takedowns) -> str:
-    """Return what the operator has taken off the map, or nothing."""
+    """Return a sentence on the operator's takedowns; empty if there are none."""
     counts = {
         "post": takedowns.texts,
         "topic": takedowns.nodes,

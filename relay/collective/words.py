@@ -17,7 +17,7 @@ from crdt.read_model.text_search.terms import find_terms, is_word, term_forms
 
 MAX_QUERY_CHARACTERS: Final = 280
 MAX_QUERY_KEYS: Final = 8
-"""So many words of a query are looked up in the index; all are checked in the texts."""
+"""The most query words to look up in the index; all are checked in the texts."""
 _LEAST_PLURAL: Final = 4
 
 Phrase: TypeAlias = tuple[str, ...]
@@ -25,7 +25,7 @@ Phrase: TypeAlias = tuple[str, ...]
 
 
 def phrases_of(query: str) -> list[Phrase]:
-    """Return what a query asks for. Raises `InvalidError` naming `words`."""
+    """Parse a search query. Raises `InvalidError` for the field `words`."""
     if len(query) > MAX_QUERY_CHARACTERS:
         detail = f"must have at most {MAX_QUERY_CHARACTERS} characters"
         raise InvalidError("words", detail)
@@ -54,7 +54,7 @@ def query_keys(phrases: Iterable[Phrase]) -> list[int]:
 
 
 def phrases_in(text: str, phrases: Iterable[Phrase]) -> set[Phrase]:
-    """Return those of some phrases that a text has."""
+    """Return the `phrases` that occur in `text`."""
     stems = _stems(text)
     return {phrase for phrase in phrases if any(True for _ in _starts(stems, phrase))}
 

@@ -1,7 +1,7 @@
-"""Stores and reads boxes: what members of circles leave for each other.
+"""Stores and reads boxes, the mailboxes of circles.
 
-Specification: docs/protocol/circle-box.md. The relay cannot open the items. Who has the
-keys of a circle can: `items_since` is for a relay that a circle lets read.
+Specification: docs/protocol/circle-box.md. Items can be decrypted only with the
+circle's keys; `items_since` is for a relay that a circle allows to read.
 """
 
 from collections.abc import Sequence
@@ -20,27 +20,28 @@ from transport.relay.allowances import BoxPlace
 from transport.relay.box_frames import MAX_ITEMS_BYTES, MAX_NAMES
 
 MAX_BOXES: Final = 256
-"""Of one allowance: one for each epoch of a circle, and one for each ticket. The
-person who has the allowance may open as many more."""
+"""Boxes per allowance: one for each epoch of a circle, and one for each ticket. The
+allowance's owner may open the same number again.
+"""
 SHARED_PART: Final = 2
-"""Boxes without reserved room may together use this part of the quota: one half."""
+"""Unreserved boxes together may use the quota divided by this number."""
 KEPT_DAYS: Final = 180
 """A box that nobody has visited for this time is deleted."""
 ATTACHMENT_DAYS: Final = 30
 """Attachments are deleted after this time, also if a device still lacks them."""
 ITEM_OVERHEAD_BYTES: Final = 100
-"""Of each item in the database, beside what is sealed. It counts, too."""
+"""The database's overhead per item, which counts against the quota."""
 _EXPIRED_AT_ONCE: Final = 100
 
 
 class BoxOpening(msgspec.Struct, frozen=True):
-    """A request to keep a box."""
+    """A request to create a box, or to record its use."""
 
     place: BoxPlace
     day: int
     """Today, in days since 1970-01-01."""
     is_own: bool
-    """Whether a device of the person asks who has the allowance."""
+    """Whether the request comes from a device of the allowance's owner."""
 
 
 class NewBoxItems(msgspec.Struct, frozen=True):
@@ -49,7 +50,7 @@ class NewBoxItems(msgspec.Struct, frozen=True):
     place: BoxPlace
     items: Sequence[SealedItem]
     quota_bytes: int
-    """What all boxes of the allowance may take together."""
+    """The limit for all boxes of the allowance together."""
     is_own: bool
 
 
@@ -68,12 +69,12 @@ class GoneBoxItems(msgspec.Struct, frozen=True):
 
 
 class BoxListing(msgspec.Struct, frozen=True):
-    """Some names of a box, in order of arrival."""
+    """A page of a box's item names, in order of arrival."""
 
     digest: bytes
-    """Of the names of all items in the box."""
+    """The digest of the names of all items in the box."""
     last: int
-    """The number of the last of these items."""
+    """The arrival number of the last listed item."""
     names: Sequence[bytes]
 
 
@@ -95,10 +96,10 @@ class BoxStore:
         self._reader = reader
 
     async def open(self, place: BoxPlace, day: int, *, is_own: bool) -> None:
-        """Begin to keep a box, or note that it is in use on this day.
+        """Create a box, or record that it was used on `day`.
 
-        `is_own` tells whether the visitor is of the person who has the allowance.
-        Raises `QuotaError` if the allowance has too many boxes.
+        `is_own` is true for a device of the allowance's owner. Raises `QuotaError` if
+        the allowance has too many boxes.
         """
         await self._writer.write(_OPEN, BoxOpening(place, day, is_own))
 
@@ -110,7 +111,7 @@ class BoxStore:
         *,
         is_own: bool,
     ) -> None:
-        """Store the items with new names.
+        """Store the items whose names are not yet in the box.
 
         Raises `QuotaError` if there is no room, `NotFoundError` if there is no box.
         """
@@ -119,11 +120,11 @@ class BoxStore:
         await self._writer.write(_STORE, new, size)
 
     async def reserve(self, place: BoxPlace, former: Sequence[bytes]) -> None:
-        """Let a box use all of the quota; empty the `former` ones that could."""
+        """Reserve the full quota for a box; empty its reserved `former` boxes."""
         await self._writer.write(_RESERVE, BoxReservation(place, former))
 
     async def is_reserved(self, place: BoxPlace) -> bool:
-        """Whether a box is kept, and room is reserved for it."""
+        """Whether a box exists and has reserved capacity."""
         return await self._reader.read(_is_reserved, place)
 
     async def drop_old(self, place: BoxPlace) -> None:
@@ -131,7 +132,7 @@ class BoxStore:
         await self._writer.write(_DROP_OLD, place)
 
     async def remove(self, place: BoxPlace, names: Sequence[bytes]) -> None:
-        """Delete items, but for lasting ones."""
+        """Delete the named items, except permanent ones."""
         await self._writer.write(_REMOVE, GoneBoxItems(place, names))
 
     async def list(self, place: BoxPlace, after: int) -> BoxListing:
@@ -155,7 +156,7 @@ class BoxStore:
 
 
 async def open_box(connection: PostgresConnection, opening: BoxOpening) -> None:
-    """Begin to keep a box, or note the visit."""
+    """Create a box, or record the day of its last use."""
     place, day = opening.place, opening.day
     known = await connection.fetchval(
         "UPDATE box SET visited_day = $3 WHERE space_id = $1 AND box_id = $2"
@@ -199,7 +200,7 @@ async def _delete_expired(connection: PostgresConnection, before_day: int) -> No
 
 
 async def store_items(connection: PostgresConnection, new: NewBoxItems) -> None:
-    """Store the items with new names, and number them."""
+    """Store and number the items whose names are not yet in the box."""
     place = new.place
     brought = {each.name: each.sealed for each in new.items}
     stored = await connection.fetch(
@@ -214,9 +215,9 @@ async def store_items(connection: PostgresConnection, new: NewBoxItems) -> None:
     if not brought:
         return
     size = sum(map(len, brought.values())) + len(brought) * ITEM_OVERHEAD_BYTES
-    if size > await _room(connection, new):
+    if size > await _free_bytes(connection, new):
         raise _full()
-    last = await _change(connection, place, list(brought), len(brought), size)
+    last = await _update_totals(connection, place, list(brought), len(brought), size)
     await connection.execute(
         "INSERT INTO box_item (space_id, box_id, name, arrival, sealed)"
         " SELECT $1, $2, * FROM unnest($3::bytea[], $4::bigint[], $5::bytea[])",
@@ -228,11 +229,11 @@ async def store_items(connection: PostgresConnection, new: NewBoxItems) -> None:
     )
 
 
-async def _room(connection: PostgresConnection, new: NewBoxItems) -> int:
-    """Return how many bytes fit into a box.
+async def _free_bytes(connection: PostgresConnection, new: NewBoxItems) -> int:
+    """Return how many more bytes a box may store.
 
-    Everybody who ever was in the circle knows the allowance, and can make boxes by it.
-    So these leave room for the one that the person's own devices have reserved.
+    All current and former members know the allowance and can create boxes with it.
+    Their boxes must leave capacity for the box that the owner's devices reserved.
     """
     boxes = await connection.fetch(
         "SELECT box_id, stored_bytes, is_reserved FROM box WHERE space_id = $1",
@@ -249,7 +250,7 @@ async def _room(connection: PostgresConnection, new: NewBoxItems) -> int:
 async def reserve_room(
     connection: PostgresConnection, reservation: BoxReservation
 ) -> None:
-    """Reserve room for a box, and empty the former ones that had it."""
+    """Reserve the full quota for a box, and empty its reserved predecessors."""
     place = reservation.place
     await connection.execute(
         "UPDATE box SET is_reserved = true"
@@ -279,7 +280,7 @@ async def _is_reserved(connection: PostgresConnection, place: BoxPlace) -> bool:
 
 
 async def remove_items(connection: PostgresConnection, gone: GoneBoxItems) -> None:
-    """Delete items, but for lasting ones."""
+    """Delete the named items, except permanent ones."""
     place = gone.place
     deleted = await connection.fetch(
         "DELETE FROM box_item"
@@ -309,20 +310,20 @@ async def drop_old_items(connection: PostgresConnection, place: BoxPlace) -> Non
 async def _note_deleted(
     connection: PostgresConnection, place: BoxPlace, deleted: Sequence[asyncpg.Record]
 ) -> None:
-    """Note what was deleted: the name and size of each item."""
+    """Update a box's digest and size for deleted rows of (name, size)."""
     if deleted:
         size = sum(row[1] + ITEM_OVERHEAD_BYTES for row in deleted)
-        await _change(connection, place, [row[0] for row in deleted], 0, -size)
+        await _update_totals(connection, place, [row[0] for row in deleted], 0, -size)
 
 
-async def _change(
+async def _update_totals(
     connection: PostgresConnection,
     place: BoxPlace,
     names: Sequence[bytes],
     arrived: int,
     size: int,
 ) -> int:
-    """Note that items came or went; return the number of the last one that came."""
+    """Update a box's digest and counters; return its last arrival number."""
     digest = await connection.fetchval(
         "SELECT digest FROM box WHERE space_id = $1 AND box_id = $2",
         place.account,

@@ -39,7 +39,7 @@ class NewPart(msgspec.Struct, frozen=True):
 
 
 class Completion(msgspec.Struct, frozen=True):
-    """A request to make a checkpoint that of its space."""
+    """A request to make an uploaded checkpoint the current one of its space."""
 
     space: SpaceId
     checkpoint: bytes
@@ -56,10 +56,10 @@ class PruneRequest(msgspec.Struct, frozen=True):
 
 
 async def put_part(connection: PostgresConnection, new: NewPart) -> None:
-    """Store a part. It ends another unfinished checkpoint of the same giver.
+    """Store a checkpoint part, discarding the sender's other unfinished checkpoint.
 
-    Raises `QuotaError` if unfinished checkpoints take too much room, and
-    `ConflictError` if another device gives a checkpoint of this id.
+    Raises `QuotaError` if unfinished checkpoints exceed the quota, and `ConflictError`
+    if another device is uploading a checkpoint with this id.
     """
     known = await connection.fetchrow(
         "SELECT giver_id, parts FROM checkpoint"
@@ -94,9 +94,9 @@ async def put_part(connection: PostgresConnection, new: NewPart) -> None:
 
 
 async def _check_room(connection: PostgresConnection, new: NewPart) -> None:
-    """Raise `QuotaError` if the part has no room beside those that stay.
+    """Raise `QuotaError` if the part would take unfinished checkpoints over the quota.
 
-    What nobody went on with for a day does not stay.
+    Uploads that it replaces, or that began more than a day ago, do not count.
     """
     quota = await connection.fetchval(
         "SELECT quota_bytes FROM space WHERE space_id = $1", new.space
@@ -117,7 +117,7 @@ async def _check_room(connection: PostgresConnection, new: NewPart) -> None:
 
 
 async def _begin(connection: PostgresConnection, new: NewPart) -> None:
-    """Begin a checkpoint; delete unfinished ones of this giver and of last days."""
+    """Begin a checkpoint; delete unfinished ones from this sender or over a day old."""
     outdated = await connection.fetch(
         "SELECT checkpoint_id FROM checkpoint WHERE space_id = $1 AND parts IS NULL"
         " AND (giver_id = $2 OR begun_at <= now() - interval '1 day')",
@@ -136,7 +136,7 @@ async def _begin(connection: PostgresConnection, new: NewPart) -> None:
 
 
 async def complete(connection: PostgresConnection, wanted: Completion) -> None:
-    """Make a checkpoint that of its space, in place of the older one.
+    """Make an uploaded checkpoint the space's current one, replacing the older.
 
     Heads that are behind the checkpoint move to it. The envelopes that the *older*
     checkpoint covers are deleted; those between the two stay until they are pruned, so
@@ -186,7 +186,7 @@ async def _complete_size(connection: PostgresConnection, wanted: Completion) -> 
 
 
 async def _move_heads(connection: PostgresConnection, wanted: Completion) -> int:
-    """Store what the checkpoint covers; return the bytes of deleted envelopes.
+    """Record the chain heads that a checkpoint covers; return the envelope bytes freed.
 
     Stored envelopes are of use only if they follow the checkpoint without a gap.
     """
@@ -219,7 +219,7 @@ async def _move_heads(connection: PostgresConnection, wanted: Completion) -> int
 
 
 async def prune(connection: PostgresConnection, wanted: PruneRequest) -> None:
-    """Delete the envelopes that `vector` counts and that the checkpoint covers."""
+    """Delete the envelopes that both the request's vector and the checkpoint cover."""
     checkpoint = await read_checkpoint(connection, wanted.space)
     if checkpoint is None:
         return

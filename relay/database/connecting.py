@@ -40,7 +40,7 @@ _SETTINGS: Final = {
 }
 """Set after connecting: as startup parameters, PgBouncer would refuse or drop them."""
 LOST: Final = (
-    OSError,  # TimeoutError is one, too
+    OSError,  # includes TimeoutError
     asyncpg.PostgresConnectionError,
     asyncpg.InternalClientError,  # the connection broke in the middle of a query
     asyncpg.OperatorInterventionError,
@@ -48,12 +48,12 @@ LOST: Final = (
     asyncpg.InvalidCatalogNameError,  # the database itself is missing
     asyncpg.UndefinedTableError,
 )
-"""Errors that may go by with a new connection. It also makes missing tables again."""
+"""Errors that a reconnect may resolve; it also recreates missing tables."""
 
 
 @contextmanager
 def database_errors() -> Iterator[None]:
-    """Turn errors of PostgreSQL into errors that say what a person can do."""
+    """Translate PostgreSQL errors into errors with advice for the operator."""
     try:
         yield
     except asyncpg.DiskFullError as error:
@@ -146,7 +146,7 @@ async def require_vector(connection: PostgresConnection) -> None:
 
 
 def vector_fault(version: str | None) -> str | None:
-    """Return why a version of pgvector does not serve, None if it does."""
+    """Return why a version of pgvector is unusable; None if it is usable."""
     if version is not None:
         major, minor = map(int, version.split(".")[:2])
         if (major, minor) >= OLDEST_VECTOR:
@@ -161,9 +161,9 @@ def vector_fault(version: str | None) -> str | None:
 
 
 async def lock(connection: PostgresConnection) -> None:
-    """Keep all processes of a relay out, until the connection ends.
+    """Lock the database against all relay processes until the connection closes.
 
-    Raises `StoreInUseError` if one runs.
+    Raises `StoreInUseError` if a relay is running.
     """
     if not await _take(connection, "pg_try_advisory_lock"):
         message = (
@@ -174,9 +174,9 @@ async def lock(connection: PostgresConnection) -> None:
 
 
 async def share(connection: PostgresConnection) -> None:
-    """Be one of the processes of a relay, until the connection ends.
+    """Take the shared lock of a relay's processes until the connection closes.
 
-    Raises `StoreInUseError` if somebody needs the database alone.
+    Raises `StoreInUseError` if the database is locked exclusively.
     """
     if not await _take(connection, "pg_try_advisory_lock_shared"):
         message = (
@@ -187,7 +187,7 @@ async def share(connection: PostgresConnection) -> None:
 
 
 async def _take(connection: PostgresConnection, function: str) -> bool:
-    """Try for some seconds: the lock of a killed process is free a moment later."""
+    """Retry an advisory lock for some seconds: a killed process frees it late."""
     for _ in range(_LOCK_TRIES):
         if await connection.fetchval(f"SELECT {function}($1)", _LOCK):
             return True
@@ -197,10 +197,12 @@ async def _take(connection: PostgresConnection, function: str) -> bool:
 
 @asynccontextmanager
 async def starting(connection: PostgresConnection) -> AsyncIterator[None]:
-    """Be the only process that prepares the database; after an error, disconnect."""
+    """Hold the exclusive lock for preparing the database. After an error, the caller
+    must disconnect to release it.
+    """
     await check_server(connection)
     await share(connection)
-    # Not by one long wait: a migration may take longer than a statement may.
+    # Poll, since a migration may outlast the statement timeout.
     while not await connection.fetchval(  # noqa: ASYNC110  # another process has it
         "SELECT pg_try_advisory_lock($1)", _START_LOCK
     ):

@@ -32,7 +32,7 @@ _log: Final = logging.getLogger(__name__)
 USER: Final = "relay"
 _SOCKET: Final = ".s.PGSQL.5432"
 _MAX_SOCKET_BYTES: Final = 103
-"""What macOS allows; Linux allows a few more."""
+"""The limit for a Unix socket path on macOS; Linux allows a few more bytes."""
 RESERVE_BYTES: Final = 256 * 1024 * 1024
 """Room on the disk that stays free: more than one transaction of the mailbox takes.
 
@@ -62,9 +62,10 @@ class EmbeddedServer:
         programs: Path | None = None,
         reserve_bytes: int = RESERVE_BYTES,
     ) -> None:
-        """Take a folder that holds nothing else; it is made if it is missing.
+        """Use `folder` exclusively, and create it if it is missing.
 
-        `programs` is the folder of PostgreSQL's programs; None looks for them.
+        `programs` is the directory of PostgreSQL's binaries; with None they are
+        searched.
         """
         self._given_programs = programs
         self._reserve_bytes = reserve_bytes
@@ -103,7 +104,7 @@ class EmbeddedServer:
         return shutil.disk_usage(self._folder).free > self._reserve_bytes
 
     def _prepare(self, stack: AsyncExitStack) -> None:
-        """Take and check the folder, make the database if it is new."""
+        """Lock and check the folder, and create the database if there is none."""
         if len(os.fsencode(self._sockets / _SOCKET)) > _MAX_SOCKET_BYTES:
             message = f"The path {self._folder} is too long: choose a shorter one."
             raise StoreError(message)
@@ -195,10 +196,10 @@ class EmbeddedServer:
         raise _no_start(log_path.read_text(errors="replace"))
 
     async def _end_leftover(self) -> int:
-        """End the server that a killed relay left behind; return `server.lock`, taken.
+        """Stop a killed relay's leftover server; return the locked `server.lock`.
 
-        Once no process of it lives, its own lock files mean nothing. Their process ids
-        may belong to other programs by now, or to the dead.
+        Once its processes are gone, PostgreSQL's own lock files are stale: their
+        process ids may be dead or reused.
         """
         if (lock := self._server_lock()) is None:
             _log.warning(
@@ -232,7 +233,7 @@ class EmbeddedServer:
         self._account.own(folder)
 
     def _is_ready(self, process_id: int) -> bool:
-        """Whether the server says in its own lock file that it answers."""
+        """Whether PostgreSQL's lock file reports the server as ready."""
         try:
             status = self._status()
         except FileNotFoundError:
@@ -259,7 +260,7 @@ class EmbeddedServer:
             try:
                 self._process = await self._start()
             except (OSError, StoreError) as error:
-                _log.error("%s", error)  # the sentence says it all
+                _log.error("%s", error)  # the message is sufficient
 
     async def _stop(self) -> None:
         await _end(self._process)
@@ -277,9 +278,9 @@ def _locked(path: Path) -> int | None:
 
 
 async def _end(process: asyncio.subprocess.Process) -> None:
-    """Let the server end its connections and write everything; hurry it after a minute.
+    """Shut the server down cleanly, or forcibly after a minute.
 
-    What it did not write then is in its log, and is recovered at the next start.
+    Unflushed changes are then recovered from its log at the next start.
     """
     with suppress(ProcessLookupError):
         process.send_signal(signal.SIGINT)

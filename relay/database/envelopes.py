@@ -28,7 +28,7 @@ class Append(msgspec.Struct, frozen=True):
 
 
 class AppendPlan(msgspec.Struct, frozen=True):
-    """What a batch of `Append` changes."""
+    """The changes that a batch of `Append` requests causes."""
 
     new: Sequence[tuple[SpaceId, NewEnvelope]]
     """The envelopes that are not stored yet, in order."""
@@ -154,7 +154,7 @@ async def _insert(
 async def add_bytes(
     connection: PostgresConnection, added: Mapping[SpaceId, int]
 ) -> None:
-    """Count bytes that were stored for spaces, or deleted if they are negative."""
+    """Add to the stored byte counts of spaces; deletions are negative."""
     await connection.executemany(
         "UPDATE space SET stored_bytes = stored_bytes + $2 WHERE space_id = $1",
         list(added.items()),
@@ -192,7 +192,7 @@ async def read_envelopes(
 async def delete_envelopes(
     connection: PostgresConnection, space: SpaceId, covered: VersionVector
 ) -> int:
-    """Delete the envelopes that `covered` counts; return how many bytes they had."""
+    """Delete the envelopes up to the vector `covered`; return the bytes freed."""
     size = 0
     for device, sequence in covered.items():
         size += await connection.fetchval(

@@ -1,12 +1,10 @@
-"""Gives whatever has state in memory to one process of the relay at a time.
+"""Leases, which assign each piece of in-memory state to one relay process.
 
-Rules of this file:
-
-1. A lease is a row that names a process. It counts as long as that process holds the
-   advisory lock of its number, which it does by the connection that writes.
-2. So a process that lost the lock cannot write. With a new connection it first looks
-   which leases are left; the visits of the others end, and their writes are refused.
-3. The first visit takes a lease, and soon after the last one it is given back.
+1. A lease is a row that names a process. It is valid while that process holds its
+   advisory lock, which it does on its write connection.
+2. So a process that lost the lock cannot write. After reconnecting it checks which
+   leases remain; clients of lost leases are dropped, and their writes refused.
+3. The first client acquires a lease, which is released soon after the last one leaves.
 """
 
 import asyncio
@@ -24,12 +22,12 @@ from relay.database.writer import MAY_WRITE, DatabaseWriter, Refusals, one_by_on
 from transport.lifetime import RunningPart, run_with
 
 SILENT_SECONDS: Final = 20
-"""A process that says nothing to the database for so long loses its leases."""
+"""A process whose database connection is idle this long loses its leases."""
 BEAT_SECONDS: Final = 2.0
 _IS_DEAD: Final = "pg_try_advisory_xact_lock_shared"
-"""If it is, it cannot come back before the transaction that asked has ended."""
+"""Tests whether a process is dead, and blocks its return until the transaction ends."""
 _LEAST_NUMBER: Final = 2**62
-"""Above the numbers of all other locks."""
+"""The lowest process number, above the numbers of all other advisory locks."""
 _OTHER_KEYS: Final = (
     "A relay with other keys uses this database. Nothing was changed. To add a process"
     " to that relay, copy its files relay.keys and access-code to the folder of this"
@@ -38,7 +36,7 @@ _OTHER_KEYS: Final = (
 
 
 class _Lease:
-    """What this process has, or asks for."""
+    """A lease that this process holds or has requested."""
 
     def __init__(self) -> None:
         self.is_held = False
@@ -50,7 +48,7 @@ class _Claim(msgspec.Struct):
 
     key: bytes
     holder: str | None = None
-    """The address of another process that has it."""
+    """The address of another process that holds the lease."""
 
 
 class Leases(RunningPart):
@@ -59,7 +57,7 @@ class Leases(RunningPart):
     def __init__(
         self, writer: DatabaseWriter, reader: DatabaseReader, relay_key: bytes
     ) -> None:
-        """Take the writer by which visitors write, and the public key of the relay."""
+        """`writer` also does the clients' writes; `relay_key` is the public key."""
         self._writer = writer
         self._reader = reader
         self._relay_key = relay_key
@@ -68,7 +66,7 @@ class Leases(RunningPart):
         self._leases: dict[bytes, _Lease] = {}
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Become a process of the relay. Raises `StoreInUseError` for another relay."""
+        """Register this process. Raises `StoreInUseError` if another relay runs."""
         await self._writer.prepare_also(self._enter)
         await self._writer.write(one_by_one(_forget_dead), self._number)
         await run_with(parts, self._keep_beating())
@@ -114,7 +112,7 @@ class Leases(RunningPart):
         yield claim.holder
 
     async def _enter(self, connection: PostgresConnection) -> None:
-        """Take the lock of this process by a new connection, and see what is left."""
+        """Take this process's lock on a new connection, and drop the leases it lost."""
         await end_when_silent(connection, SILENT_SECONDS)
         if await connection.fetchval(
             "SELECT count(*) FROM process WHERE relay_key <> $1"
@@ -167,7 +165,7 @@ class Leases(RunningPart):
     async def _give_back(
         self, connection: PostgresConnection, _: Sequence[None]
     ) -> Refusals:
-        """End the leases without visits. A row that stays is ended after the next."""
+        """Release unused leases. A surviving row is deleted after its next use."""
         idle = [key for key, each in self._leases.items() if not each.visits]
         self._lose(idle)
         await connection.execute(
@@ -183,7 +181,7 @@ class Leases(RunningPart):
             try:
                 async with asyncio.timeout(SILENT_SECONDS):
                     await self._writer.write(self._give_back, None)
-            except (TimeoutError, StoreError):  # devices had better go to another
+            except (TimeoutError, StoreError):  # devices should move to another process
                 self._lose([key for key, each in self._leases.items() if each.is_held])
 
     def _lose(self, keys: Sequence[bytes]) -> None:

@@ -1,4 +1,4 @@
-"""Hears what other processes tell by NOTIFY."""
+"""Receives PostgreSQL notifications (NOTIFY) from other processes."""
 
 import asyncio
 from collections.abc import Callable
@@ -21,7 +21,7 @@ async def keep_listening(
             try:
                 await connection.add_listener(channel, lambda *x: tell(str(x[-1])))
                 tell(None)
-                while True:  # who only listens does not notice a broken connection
+                while True:  # listening alone does not detect a broken connection
                     await asyncio.sleep(_CHECK_SECONDS)
                     await connection.execute("SELECT")
             finally:

@@ -39,11 +39,10 @@ async def open_mailbox(
     programs: Path | None = None,
     standby: StandbyOptions | None = None,
 ) -> "AsyncIterator[Mailbox]":
-    """Open the database at the address `dsn`, or else the relay's own in `folder`.
+    """Open the database at `dsn`, or else the embedded one in `folder`.
 
-    The own one is run by the PostgreSQL in the folder `programs`; None looks for one.
-    Only the one at `dsn` can have a standby. Raises a `StoreError` if the database
-    cannot be used.
+    `programs` is the directory of the embedded server's binaries; None searches for it.
+    A standby requires `dsn`. Raises a `StoreError` if the database cannot be used.
     """
     async with AsyncExitStack() as stack:
         if dsn is not None:
@@ -77,7 +76,7 @@ class Mailbox(RunningPart):
             if standby is None
             else StandbyReader(standby, DatabaseReader(dsn, self._writer.check))
         )
-        """Reads what may be a little old, if the database has a standby."""
+        """The reader for queries that tolerate lag, if the database has a standby."""
         self.boxes: Final = BoxStore(self._writer, self._reader)
 
     async def _start(self, parts: AsyncExitStack) -> None:
@@ -95,19 +94,19 @@ class Mailbox(RunningPart):
     def connections(self) -> tuple[DatabaseWriter, DatabaseReader]:
         """A new writer and a new reader, for a package with tables of its own.
 
-        Whoever takes them enters them. So nothing there holds up an envelope.
+        The caller enters their contexts. Being separate, they never delay envelopes.
         """
         writer = self._new_writer()
         return writer, DatabaseReader(self.dsn, writer.check)
 
     def leases(self, relay_key: bytes) -> Leases:
-        """Return what keeps other processes from the spaces of this one; enter it."""
+        """Return this process's lease manager, whose context the caller must enter."""
         return Leases(self._writer, self._reader, relay_key)
 
     async def register(
         self, space: SpaceId, person_public_key: bytes, quota_bytes: int
     ) -> None:
-        """Begin to keep a space, or give it another quota.
+        """Register a space, or change its quota.
 
         Raises `ConflictError` if the relay keeps it for another person.
         """
@@ -129,7 +128,7 @@ class Mailbox(RunningPart):
     async def add_statements(
         self, space: SpaceId, statements: Sequence[tuple[bytes, bytes]]
     ) -> None:
-        """Store pairs of a hash and a statement; those that are stored stay.
+        """Store (hash, statement) pairs, skipping statements that are already stored.
 
         Raises `NotFoundError` if the relay does not keep the space.
         """
@@ -169,9 +168,9 @@ class Mailbox(RunningPart):
     ) -> None:
         """Store a part of an unfinished checkpoint. Parts are numbered from 0.
 
-        It ends another unfinished checkpoint of the same giver. Raises `QuotaError` if
-        there is no room, `ConflictError` if another device gives a checkpoint of this
-        id, and `NotFoundError` if the relay does not keep the space.
+        Discards another unfinished checkpoint from `giver`. Raises `QuotaError` if the
+        space is full, `ConflictError` if another device is uploading a checkpoint with
+        this id, and `NotFoundError` for an unknown space.
         """
         new = checkpoints.NewPart(space, checkpoint, giver, number, part)
         await self._writer.write(_PUT_PART, new, len(part))
@@ -184,7 +183,7 @@ class Mailbox(RunningPart):
         heads: Mapping[DeviceId, ChainHead],
         has_to_cover: VersionVector,
     ) -> None:
-        """Make a checkpoint that of the space, in place of the older one.
+        """Make an uploaded checkpoint the space's current one, replacing the older.
 
         `heads` are what it covers. Heads that are behind it move to it. The envelopes
         that the older checkpoint covers are deleted, and those that do not follow the
@@ -207,7 +206,7 @@ class Mailbox(RunningPart):
     async def note_acknowledged(
         self, space: SpaceId, reader: DeviceId, vector: VersionVector
     ) -> None:
-        """Store which envelopes a device has; what it had before, it still has.
+        """Record which envelopes a device has; its stored vector never decreases.
 
         Raises `NotFoundError` if the relay does not keep the space.
         """
@@ -225,5 +224,5 @@ class Mailbox(RunningPart):
         await self._writer.write(_PUT_CONFIRMATION, left)
 
     async def prune(self, space: SpaceId, vector: VersionVector) -> None:
-        """Delete the envelopes that `vector` counts and that the checkpoint covers."""
+        """Delete the envelopes that both `vector` and the checkpoint cover."""
         await self._writer.write(_PRUNE, checkpoints.PruneRequest(space, vector))

@@ -15,10 +15,10 @@ async def migrate(
     package: str = "relay.database",
     until: int | None = None,
 ) -> None:
-    """Run the migrations of a package that the database lacks, each in one transaction.
+    """Run a package's missing migrations, each in one transaction, up to `until`.
 
-    The caller is the only one who does. Raises `NewerStoreError` if the database is
-    ahead of this program. With `until`, it stops at that version.
+    No other process may migrate at the same time. Raises `NewerStoreError` if the
+    database is ahead of this program.
     """
     if await connection.fetchval("SELECT to_regnamespace($1) IS NULL", schema):
         await connection.execute(f"CREATE SCHEMA {schema}")

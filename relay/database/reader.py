@@ -22,7 +22,7 @@ _TRIES: Final = 3
 
 
 class AnyReader(Protocol):
-    """Whatever answers questions to the database."""
+    """The interface for read-only database queries."""
 
     async def read(
         self, read: Callable[..., Awaitable[Result]], *arguments: Any
@@ -31,7 +31,7 @@ class AnyReader(Protocol):
 
 
 class DatabaseReader:
-    """Connections that read; each opens when it is needed."""
+    """A pool of read connections, opened on demand."""
 
     def __init__(self, dsn: str, repair: Callable[[], Awaitable[None]]) -> None:
         """`repair` returns when a lost database is back."""
@@ -42,11 +42,10 @@ class DatabaseReader:
             self._free.put_nowait(None)
 
     async def __aenter__(self) -> Self:
-        """Return the reader."""
         return self
 
     async def __aexit__(self, *error: object) -> None:
-        """Close the connections as soon as nobody reads by them."""
+        """Close the connections once they are idle."""
         for _ in range(CONNECTIONS):
             connection = await self._free.get()
             if connection is not None:

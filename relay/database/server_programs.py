@@ -30,16 +30,16 @@ class ServerAccount(msgspec.Struct, frozen=True):
     user: int
     group: int
     is_other: bool
-    """Whether it is not the account of this process."""
+    """Whether the account differs from this process's own."""
 
     def options(self) -> dict[str, Any]:
-        """Return the arguments with which `subprocess` runs a program as it."""
+        """Return the `subprocess` arguments that run a program under this account."""
         if not self.is_other:
             return {}
         return {"user": self.user, "group": self.group, "extra_groups": ()}
 
     def own(self, path: Path) -> None:
-        """Give it a file or folder."""
+        """Make this account the owner of a file or folder."""
         if self.is_other:
             os.chown(path, self.user, self.group)
 
@@ -73,7 +73,7 @@ class ServerPrograms(msgspec.Struct, frozen=True):
     folder: Path
     """It contains `initdb`, `postgres` and `pg_ctl`."""
     version: int
-    """The main version: the format of the data depends on it."""
+    """The major version, which determines the data format."""
     has_vector: bool
     """Whether the extension pgvector is installed beside them."""
 
@@ -94,7 +94,9 @@ def server_programs(
     has = " and ".join(sorted({f"PostgreSQL {each.version}" for each in found}))
     if not has:
         has = "none that another account than root may run" * account.is_other or "none"
-    raise StoreError(_lack(folder, "this machine" if given is None else given, has))
+    raise StoreError(
+        _missing_programs_text(folder, "this machine" if given is None else given, has)
+    )
 
 
 def database_version(folder: Path) -> int | None:
@@ -124,26 +126,28 @@ def program_places() -> list[Path]:
     """Return the folders where this machine may have programs of PostgreSQL."""
     places = [INSTALLED_BY_MAKE, *map(Path, os.get_exec_path())]
     if (pg_config := shutil.which("pg_config")) is not None:
-        places.append(Path(_said(pg_config, "--bindir", server_account())))
+        places.append(Path(_output_of(pg_config, "--bindir", server_account())))
     return [*places, *_DEBIAN.glob("*/bin")]
 
 
 def programs_in(places: Iterable[Path], account: ServerAccount) -> list[ServerPrograms]:
-    """Return the programs in some folders, as far as the account can run them."""
+    """Return the PostgreSQL installations in `places` that `account` can run."""
     real = dict.fromkeys((each / "postgres").resolve() for each in places)
     found = []
     for program in real:
-        said = _said(program, "--version", account)
+        said = _output_of(program, "--version", account)
         version = re.search(r"\(PostgreSQL\) (\d+)", said)
         if version is not None:
-            shared = Path(_said(program.with_name("pg_config"), "--sharedir", account))
+            shared = Path(
+                _output_of(program.with_name("pg_config"), "--sharedir", account)
+            )
             has_vector = (shared / "extension" / "vector.control").exists()
             found.append(ServerPrograms(program.parent, int(version[1]), has_vector))
     return found
 
 
-def _said(program: Path | str, option: str, account: ServerAccount) -> str:
-    """Return what a program prints, nothing if the account cannot run it."""
+def _output_of(program: Path | str, option: str, account: ServerAccount) -> str:
+    """Return a program's output; empty if the account cannot run it."""
     try:
         ran: subprocess.CompletedProcess[str] = subprocess.run(  # noqa: S603  # PostgreSQL's, from a trusted folder
             [program, option],
@@ -158,8 +162,8 @@ def _said(program: Path | str, option: str, account: ServerAccount) -> str:
     return ran.stdout.strip()
 
 
-def _lack(folder: Path, place: Path | str, has: str) -> str:
-    """Return the sentence for a place that `has` no suitable programs."""
+def _missing_programs_text(folder: Path, place: Path | str, has: str) -> str:
+    """Return the error text for missing PostgreSQL; `has` describes the findings."""
     version = database_version(folder)
     if version is not None:
         return (

@@ -1,7 +1,7 @@
-"""Reads all tables as they were at one moment, also on several machines.
+"""Takes a consistent snapshot of all tables, even across machines.
 
-Citus has no snapshot for all machines: each takes its own when it is first asked. So
-writers wait for a moment, while all machines are asked for the first time.
+Citus has no global snapshot: each machine takes its own at its first query. So writers
+are blocked briefly, while every machine is queried once.
 """
 
 import asyncio
@@ -15,13 +15,13 @@ from crdt.errors import StoreError
 from relay.database.connecting import PostgresConnection, connect
 
 _LOCK_MS: Final = 200
-"""Less than PostgreSQL waits before it ends a deadlock: writers must not lose it."""
+"""Below PostgreSQL's deadlock timeout, so that no writer is aborted as the victim."""
 _TRIES: Final = 200
 _PAUSE_SECONDS: Final = 0.1
 
 
 async def settle_session(connection: PostgresConnection) -> None:
-    """Let a transaction use one connection to each machine, and one form of values."""
+    """Configure a session for one connection per machine and fixed value formats."""
     for setting in (
         "citus.propagate_set_commands = 'local'",  # without Citus these do nothing
         "citus.multi_shard_modify_mode = 'sequential'",
@@ -37,7 +37,7 @@ async def settle_session(connection: PostgresConnection) -> None:
 
 @asynccontextmanager
 async def writers_waiting(dsn: str, tables: Sequence[str]) -> AsyncIterator[None]:
-    """Wait until nobody writes to some tables, and keep it so inside the context.
+    """Wait for the writers of `tables`, and block new writes within the context.
 
     Raises `StoreError` if writers never leave a gap.
     """

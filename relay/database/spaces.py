@@ -1,4 +1,4 @@
-"""Stores and reads what the mailbox holds of a space beside envelopes."""
+"""Stores and reads a space's data other than its envelopes."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -17,7 +17,7 @@ _CONTENT: Final = ("envelope", "checkpoint_part", "checkpoint", "chain", "confir
 
 
 class Registration(msgspec.Struct, frozen=True):
-    """A request to keep a space."""
+    """A request to register a space."""
 
     space: SpaceId
     person_public_key: bytes
@@ -49,7 +49,7 @@ class LeftConfirmation(msgspec.Struct, frozen=True):
 
 
 async def register(connection: PostgresConnection, wanted: Registration) -> None:
-    """Begin to keep a space, or give it another quota.
+    """Register a space, or change its quota.
 
     Raises `ConflictError` if it is kept for another person.
     """
@@ -82,7 +82,7 @@ async def empty(connection: PostgresConnection, space: SpaceId) -> None:
 
 
 async def add_statements(connection: PostgresConnection, added: NewStatements) -> None:
-    """Store the statements that are new. They count, but the quota does not stop them.
+    """Store new statements. They count against the quota, but may exceed it.
 
     The removal of a device must reach the others even if the space is full. A roster
     bounds how many statements there can be.
@@ -108,7 +108,7 @@ async def add_statements(connection: PostgresConnection, added: NewStatements) -
 async def note_acknowledged(
     connection: PostgresConnection, notes: Sequence[Acknowledged]
 ) -> Refusals:
-    """Store what readers have; what they had before, they still have."""
+    """Record which envelopes devices have; their stored vectors never decrease."""
     spaces = list({each.space for each in notes})
     rows = await connection.fetch(
         "SELECT space_id FROM space WHERE space_id = ANY($1::bytea[])", spaces

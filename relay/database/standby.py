@@ -1,9 +1,8 @@
-"""Reads what may be a little old from a standby: a copy of the database.
+"""Serves queries that tolerate lag from a standby, a replica of the database.
 
-A standby cannot say how old it is: when it is cut off, it believes that it lacks
-nothing. So the relay notes how far the log (WAL) of the first server, the primary, has
-got. When the standby has replayed that much, it has all that was stored at the time of
-the note. No clock of another machine counts.
+A standby cannot report its own lag: when cut off, it appears up to date. So the relay
+samples the primary's WAL position. Once the standby has replayed that far, it has all
+data from the time of the sample. No other machine's clock is used.
 """
 
 import asyncio
@@ -26,14 +25,14 @@ Result = TypeVar("Result")
 _log: Final = logging.getLogger(__name__)
 
 COMPARE_SECONDS: Final = 0.5
-"""How often the relay looks how far the standby is."""
+"""The interval between checks of the standby's lag."""
 ANSWER_SECONDS: Final = 10.0
 """After this time the primary is asked instead."""
 MAX_NOTES: Final = 256
 
 
 class StandbyOptions(Confidential, frozen=True):
-    """Where a standby is, and how old its answers may be."""
+    """A standby's address and maximum lag."""
 
     dsn: str
     max_lag_seconds: float
@@ -43,12 +42,12 @@ class LogPosition(msgspec.Struct, frozen=True):
     """How far a server has written or replayed a log."""
 
     log: str
-    """Names it: a copy has the log of its primary, unless one of them was set back."""
+    """The log's id: a standby has its primary's, unless either was rolled back."""
     offset: int
 
 
 class CopyAge:
-    """Tells how old a copy is. All times are seconds of one clock."""
+    """Measures a standby's lag. All times are seconds of one clock."""
 
     def __init__(self) -> None:
         """Until it is measured, the copy counts as infinitely old."""
@@ -56,28 +55,28 @@ class CopyAge:
         self._had_all_at = -float("inf")
 
     def note(self, now: float, written: LogPosition) -> None:
-        """Note how far the primary was, at a time that is over."""
+        """Record the primary's log position as sampled at `now`."""
         if self._notes and self._notes[0][1].log != written.log:
             self._notes.clear()  # no copy will reach them
         if len(self._notes) < MAX_NOTES:  # the oldest notes are reached first
             self._notes.append((now, written))
 
     def replayed(self, copy: LogPosition) -> None:
-        """Take in how far the copy is."""
+        """Update the lag from the log position that the standby has replayed."""
         while self._notes and _has(copy, self._notes[0][1]):
             self._had_all_at, _ = self._notes.popleft()
 
     def distrust(self) -> None:
-        """Count the copy as infinitely old until it has reached another note."""
+        """Treat the lag as infinite until the standby reaches another sample."""
         self._had_all_at = -float("inf")
 
     def seconds(self, now: float) -> float:
-        """Return how old the copy is at most."""
+        """Return an upper bound of the standby's lag."""
         return now - self._had_all_at
 
 
 class StandbyReader(RunningPart):
-    """Reads from a standby while it is young enough, otherwise from the primary."""
+    """Reads from a standby while its lag is acceptable, otherwise from the primary."""
 
     def __init__(
         self,
@@ -92,12 +91,12 @@ class StandbyReader(RunningPart):
         self._clock = clock
         self._age = CopyAge()
         self.answers = 0
-        """Of the standby."""
+        """Queries that the standby answered."""
         self.fallbacks = 0
-        """Questions that the primary had to answer."""
+        """Queries that the primary had to answer."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Begin to look how old the standby is; it need not answer yet."""
+        """Start monitoring the standby's lag; it need not be reachable yet."""
         await parts.enter_async_context(self._primary)
         await parts.enter_async_context(self._standby)
         await run_with(parts, self._keep_comparing())
@@ -109,16 +108,16 @@ class StandbyReader(RunningPart):
 
     @property
     def is_in_step(self) -> bool:
-        """Whether the standby is asked."""
+        """Whether the standby is current enough to be queried."""
         return self.lag_seconds <= self._max_lag_seconds
 
     async def read(
         self, read: Callable[..., Awaitable[Result]], *arguments: Any
     ) -> Result:
-        """Return `read(connection, *arguments)`, which may be a little old.
+        """Return `read(connection, *arguments)`, which may be slightly stale.
 
-        If the standby finds nothing, the primary is asked: it may be new.
-        Raises a `StoreError` if neither server answers.
+        An empty result is retried on the primary, since the data may be new. Raises a
+        `StoreError` if neither server answers.
         """
         if self.is_in_step:
             try:
@@ -134,7 +133,7 @@ class StandbyReader(RunningPart):
         return await self._primary.read(read, *arguments)
 
     async def compare(self) -> None:
-        """Look how far both servers are. Raises a `StoreError` if one is gone."""
+        """Sample both servers' log positions; `StoreError` if either is down."""
         now, written = await self._primary.read(_written, self._clock)
         self._age.note(now, written)
         replayed = await self._standby.read(_replayed)
@@ -143,7 +142,7 @@ class StandbyReader(RunningPart):
 
     async def _keep_comparing(self) -> None:
         was_in_step = True
-        await self._try_comparing()  # what it notes is reached a moment later
+        await self._try_comparing()  # the standby reaches this sample a moment later
         while True:
             await asyncio.sleep(COMPARE_SECONDS)
             await self._try_comparing()
@@ -152,7 +151,7 @@ class StandbyReader(RunningPart):
                 _log.warning(_IN_STEP if was_in_step else _BEHIND)
 
     async def _try_comparing(self) -> None:
-        """Do nothing if a server is gone: the standby grows older by itself."""
+        """Compare log positions, ignoring a server that is down: the lag then grows."""
         with suppress(StoreError, TimeoutError):
             async with asyncio.timeout(ANSWER_SECONDS):
                 await self.compare()
@@ -173,7 +172,7 @@ def _has(copy: LogPosition, written: LogPosition) -> bool:
 async def _written(
     connection: PostgresConnection, clock: Callable[[], float]
 ) -> tuple[float, LogPosition]:
-    """Return the time, and how far the log of a primary was then, or a bit farther."""
+    """Return the time, and the primary's log position at or just after that time."""
     now = clock()
     ((log, offset),) = await connection.fetch(
         f"SELECT {_LOG}, pg_current_wal_lsn() - '0/0'::pg_lsn {_CONTROL}"
@@ -182,7 +181,7 @@ async def _written(
 
 
 async def _replayed(connection: PostgresConnection) -> LogPosition | None:
-    """Return how far a standby is, None if the server is none."""
+    """Return a standby's replay position; None if the server is not a standby."""
     for log, offset in await connection.fetch(
         f"SELECT {_LOG}, pg_last_wal_replay_lsn() - '0/0'::pg_lsn {_CONTROL}"
         " WHERE pg_is_in_recovery()"
@@ -192,5 +191,5 @@ async def _replayed(connection: PostgresConnection) -> LogPosition | None:
 
 
 async def _give_up() -> None:
-    """Let nobody wait for a standby: the primary answers, too."""
+    """Raise `StoreError` instead of waiting for a standby: the primary can answer."""
     raise StoreError("The standby does not answer.")

@@ -45,7 +45,7 @@ class StoredSpace(msgspec.Struct, frozen=True):
 
 
 class NewEnvelope(msgspec.Struct, frozen=True):
-    """An envelope to keep. Whoever gives it to the mailbox has checked it."""
+    """An envelope to store, already validated by the caller."""
 
     device: DeviceId
     """Its author."""

@@ -43,13 +43,13 @@ Preparation: TypeAlias = Callable[[PostgresConnection], Awaitable[None]]
 MAY_WRITE: Final[ContextVar[Callable[[], bool]]] = ContextVar(
     "may_write", default=lambda: True
 )
-"""Whether the lease is still held under which a task writes, or its parent did."""
+"""Checks that the lease under which this task or its parent writes is still held."""
 PATIENCE_SECONDS: Final = 30.0
 """How long a request waits for a database that is gone."""
 MAX_REQUESTS: Final = 4096
-"""In one transaction, so that the first of them does not wait for long."""
+"""Requests per transaction, limited so that the first does not wait long."""
 MAX_BYTES: Final = 64 * 1024 * 1024
-"""In one transaction; PostgreSQL takes at most 1 GiB in one message."""
+"""Bytes per transaction; PostgreSQL accepts at most 1 GiB in one message."""
 _PAUSE_SECONDS: Final = 0.05
 _MAX_PAUSE_SECONDS: Final = 1.0
 
@@ -67,7 +67,7 @@ class _Waiting(msgspec.Struct, eq=False):
 def one_by_one(
     write: Callable[[PostgresConnection, Request], Awaitable[object]],
 ) -> Kind[Request]:
-    """Return the kind of requests that `write` carries out, each by itself."""
+    """Turn `write`, which handles one request, into a batch handler."""
 
     async def write_all(
         connection: PostgresConnection, requests: Sequence[Request]
@@ -94,7 +94,7 @@ class DatabaseWriter(RunningPart):
         `has_room` tells whether the database's disk has room for another transaction.
         """
         self.preparations: Final[list[Preparation]] = [migrate]
-        """They make missing tables whenever a connection is made."""
+        """Run on each new connection, to create missing tables."""
         self.dsn: Final = dsn
         self._has_room = has_room
         self._patience_seconds = patience_seconds
@@ -123,13 +123,13 @@ class DatabaseWriter(RunningPart):
             await answer
 
     async def prepare_also(self, prepare: Preparation) -> None:
-        """Begin a new connection, with one more preparation; raise its `StoreError`."""
+        """Add a connection setup step, and reconnect to run it. Raises `StoreError`."""
         self.preparations.append(prepare)
         await self._connection.close()
         await self.check()
 
     async def check(self) -> None:
-        """Return when there is a connection; a new one makes missing tables, too."""
+        """Wait until connected; a new connection also creates missing tables."""
         await self.write(_check, None)
 
     async def _keep_writing(self) -> None:
@@ -144,7 +144,7 @@ class DatabaseWriter(RunningPart):
                 _answer(batch, dict.fromkeys(range(len(batch)), _stopped()))
 
     def _take(self) -> Sequence[_Waiting]:
-        """Take requests from those that wait, as many as fit into one transaction."""
+        """Dequeue as many waiting requests as fit into one transaction."""
         size = count = 0
         for each in self._waiting[:MAX_REQUESTS]:
             size += each.size
@@ -215,7 +215,7 @@ class DatabaseWriter(RunningPart):
         return connection
 
     def _close(self) -> None:
-        """Let go of the lock, and tell those who still wait."""
+        """Release the relay's lock, and fail the requests that are still waiting."""
         self._connection.terminate()
         _answer(self._waiting, dict.fromkeys(range(len(self._waiting)), _stopped()))
 

@@ -38,7 +38,7 @@ def described(description: str) -> Callable[[Resolver], Resolver]:
 
 
 def since_of(info: AskingInfo, hours: int) -> datetime:
-    """Return the time so many hours before the request."""
+    """Return the time `hours` hours before the request."""
     if not 0 < hours <= MAX_HOURS:
         raise InvalidError("hours", f"1 to {MAX_HOURS}")
     now = datetime.fromtimestamp(info.context["now_ms"] / 1000, UTC)
@@ -46,7 +46,7 @@ def since_of(info: AskingInfo, hours: int) -> datetime:
 
 
 def page_size(first: int) -> int:
-    """Return how many items a page has."""
+    """Validate the argument `first` as a page size."""
     if not 0 < first <= MAX_PAGE:
         raise InvalidError("first", f"1 to {MAX_PAGE}")
     return first
@@ -63,12 +63,12 @@ def model_in(text: str) -> bytes:
 
 
 def vector_in(text: str) -> bytes:
-    """Return a vector; how many numbers it has depends on its model."""
+    """Parse a vector, whose dimension depends on its model."""
     return bytes_in("vector", text, min(max(len(text) // 2, 1), MAX_DIMENSION))
 
 
 def bytes_in(field: str, text: str, count: int) -> bytes:
-    """Return so many bytes, given as hexadecimal digits."""
+    """Parse exactly `count` bytes from hexadecimal digits."""
     try:
         found = bytes.fromhex(text)
     except ValueError:
@@ -79,7 +79,7 @@ def bytes_in(field: str, text: str, count: int) -> bytes:
 
 
 def walk_limits(steps: int, decay: float, first: int) -> WalkLimits:
-    """Return how far a tree goes."""
+    """Validate the limits of a tree traversal."""
     if not (0 <= steps <= MAX_STEPS and 0 < decay <= 1):
         raise InvalidError("steps", f"0 to {MAX_STEPS}, and a decay above 0, up to 1")
     return WalkLimits(depth=steps, decay=decay, min_score=0, limit=first)

@@ -1,4 +1,4 @@
-"""Loads what one request asks of the collective map, within the limit of its rows."""
+"""Loads collective map data for one request, within its row limit."""
 
 from collections.abc import Callable, Sequence
 from typing import Final, Literal
@@ -16,18 +16,18 @@ from relay.collective.takedowns import Takedowns, read_takedowns
 from relay.database.reader import AnyReader
 
 _ROWS_OF_A_CELL: Final = 12
-"""What a search is charged for each cell. So a request can make about 100."""
+"""Rows charged per searched cell, which allows a request about 100 searches."""
 _ROWS_OF_WORDS: Final = 1_000
-"""What a search by words is charged for reading the index."""
+"""Rows charged to a word search for reading the index."""
 
 
 class CollectiveLoader:
-    """What one request loads of the collective map."""
+    """The loader of collective map data for one request."""
 
     def __init__(
         self, reader: AnyReader, directory: CellDirectory, count: Callable[[int], None]
     ) -> None:
-        """`count` is told of rows before they are read, and raises above the limit."""
+        """`count` charges rows before they are read, and raises above the limit."""
         self._reader = reader
         self._directory = directory
         self._count = count
@@ -46,7 +46,7 @@ class CollectiveLoader:
     async def highlights(
         self, first: int, kind: Literal["strong", "rising"]
     ) -> Sequence[CellNode]:
-        """Return the first nodes of the whole map."""
+        """Return the strongest or fastest-rising nodes of the whole map."""
         self._count(first)
         return await self._reader.read(reading.read_highlights, first, kind)
 
@@ -56,12 +56,12 @@ class CollectiveLoader:
         return await self._reader.read(reading.read_nearest, self._directory, query)
 
     async def matches(self, query: WordQuery) -> FoundNodes:
-        """Return a page of the nodes that have some words."""
+        """Return a page of word search results."""
         self._count(query.first + _ROWS_OF_WORDS)
         return await self._reader.read(read_matches, query)
 
     async def neighbours(self, of: CellNode) -> Sequence[tuple[CellNode, int]]:
-        """Return the nodes that are near one, also in other cells."""
+        """Return the nodes near `of` with their similarities, including other cells."""
         self._count(reading.NEIGHBOURS + _ROWS_OF_A_CELL * COPIES)
         read = reading.read_neighbours
         return await self._reader.read(read, self._directory, of.node)
@@ -69,7 +69,7 @@ class CollectiveLoader:
     async def evolution(
         self, node: bytes, since_ms: int, limit: int
     ) -> Sequence[CollectiveMoment]:
-        """Return the history of a node by hour; all together have at most `limit`."""
+        """Return a node's hourly history; `limit` applies to the whole batch."""
 
         async def read(ids: list[bytes]) -> list[Sequence[CollectiveMoment]]:
             found = await self._reader.read(
@@ -86,7 +86,7 @@ class CollectiveLoader:
         return await self._reader.read(read_takedowns)
 
     def count(self, rows: int) -> None:
-        """Count rows that were read with a node."""
+        """Charge the request for rows that were read along with a node."""
         self._count(rows)
 
     async def _read_nodes(self, ids: list[bytes]) -> list[CellNode | None]:

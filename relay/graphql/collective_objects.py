@@ -197,7 +197,7 @@ class CollectiveNodeObject:
 
 @strawberry.type(name="CloseNode")
 class CloseNodeObject:
-    """A collective node, and how close it is to what was asked for."""
+    """A collective node, and its similarity to the query."""
 
     node: CollectiveNodeObject
     similarity: float
@@ -238,7 +238,7 @@ class FoundNodesObject:
 
 @strawberry.type(name="CollectiveMap")
 class CollectiveMapObject:
-    """What several circles of this relay hold."""
+    """The collective map: topics that several circles of this relay share."""
 
     @described("Cells of similar meaning into which it is divided.")
     async def cells(self, info: AskingInfo) -> int:
@@ -283,7 +283,7 @@ class CollectiveMapObject:
     async def search(
         self, info: AskingInfo, words: str, first: First = 20, after: str | None = None
     ) -> FoundNodesObject:
-        """Return a page of the nodes that have some words."""
+        """Return a page of the nodes that contain all `words`."""
         found = await _loader(info).matches(word_query(words, page_size(first), after))
         nodes = [CollectiveNodeObject.of(each) for each in found.nodes]
         return FoundNodesObject(nodes=nodes, next=found.cursor)
@@ -307,7 +307,7 @@ class CollectiveMapObject:
 async def _tree(
     loads: CollectiveLoader, root: CellNode, limits: WalkLimits
 ) -> list[CollectiveBranchObject]:
-    """Load what is around a node level by level, then walk through it."""
+    """Load a node's neighbourhood level by level, and traverse it."""
     nodes, near = {_name(root): root}, dict[NodeKey, list[NodeKey]]()
     for _ in range(limits.depth):
         level = [name for name in nodes if name not in near]

@@ -1,11 +1,9 @@
-"""Loads what one request asks for: many nodes by one query, and not too much.
-
-Rules of this file:
+"""Batches and limits the database reads of one request.
 
 1. Objects of the same kind are loaded together (DataLoader), so the number of queries
    depends on the depth of a request, never on the number of nodes.
-2. Each request may ask for `MAX_ROWS` rows. They are counted before they are read. Only
-   of histories nobody knows the length: they are read up to that limit, and counted.
+2. A request may read `MAX_ROWS` rows, which are counted beforehand. Histories have an
+   unknown length, so they are read up to that limit and counted afterwards.
 """
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -38,10 +36,7 @@ Found = TypeVar("Found")
 
 
 def begun(context: Mapping[str, Any], reader: AnyReader) -> dict[str, Any]:
-    """Return a context for one answer, for which nothing was loaded yet.
-
-    It has what `context` has, loaders that ask `reader`, and the time.
-    """
+    """Return a copy of `context` with the time and fresh loaders that use `reader`."""
     loader = MapLoader(reader, context.get("reports"))
     collective = CollectiveLoader(reader, context["cells"], loader.count)
     now_ms = context["wall_ms"]()
@@ -49,7 +44,7 @@ def begun(context: Mapping[str, Any], reader: AnyReader) -> dict[str, Any]:
 
 
 class MapLoader:
-    """What one request loads of the maps."""
+    """The loader of circles and their topics for one request."""
 
     def __init__(self, reader: AnyReader, reports: CircleReports | None = None) -> None:
         self._reports = reports or CircleReports()
@@ -70,7 +65,7 @@ class MapLoader:
     async def page(
         self, circle: CircleId, first: int, after: PageStart | None
     ) -> Sequence[MapNode]:
-        """Return the nodes of a circle that follow a place."""
+        """Return a page of a circle's topics, starting after the cursor `after`."""
         self.count(first)
         return await self._reader.read(map_reader.read_page, circle, first, after)
 
@@ -151,7 +146,7 @@ class MapLoader:
         circle: CircleId,
         *arguments: object,
     ) -> DataLoader[bytes, Any]:
-        """Return what loads many nodes of a circle by one call of `read`."""
+        """Return a loader that batches a circle's nodes into one call of `read`."""
         return self._loader(
             (read, circle, *arguments),
             lambda keys: self._reader.read(read, circle, keys, *arguments),

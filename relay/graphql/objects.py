@@ -75,7 +75,7 @@ class ContributionObject:
 
 @strawberry.type(name="CloseContribution")
 class CloseContributionObject:
-    """A contribution, and how close it is to what was asked for."""
+    """A post, and its similarity to the query."""
 
     contribution: ContributionObject
     similarity: float
@@ -253,7 +253,7 @@ class PatternObject:
 
 @strawberry.type(name="NodePage")
 class NodePageObject:
-    """Some consensus nodes, those that resonate most first."""
+    """A page of topics, by descending resonance."""
 
     nodes: list[ConsensusNodeObject]
     next: str | None = strawberry.field(description="Pass it as `after`.")
@@ -317,7 +317,7 @@ class CircleObject:
 
     @strawberry.field
     async def report(self, info: AskingInfo) -> ReportObject | None:
-        """Return what it thinks: common ground, what divides, and its topics."""
+        """Return the circle's report: common ground, divisive posts and topics."""
         found = await loader(info).report(circle_of(self.id))
         return None if found is None else ReportObject.of(found)
 
@@ -377,7 +377,7 @@ class CircleObject:
 
 
 def loader(info: AskingInfo) -> MapLoader:
-    """Return what loads the objects of this request."""
+    """Return the `MapLoader` of this request."""
     found: MapLoader = info.context["loader"]
     return found
 
@@ -390,7 +390,7 @@ def circle_of(id: str) -> CircleId:
 async def _tree(
     loads: MapLoader, root: MapNode, steps: int, decay: float, first: int
 ) -> list[TreeNodeObject]:
-    """Load what is around a node level by level, then walk through it."""
+    """Load a node's neighbourhood level by level, and traverse it."""
     limits = walk_limits(steps, decay, first)
     circle = CircleId(root.circle_id)
     nodes, near = {_name(root): root}, dict[NodeKey, list[NodeKey]]()

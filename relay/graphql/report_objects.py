@@ -10,7 +10,7 @@ from consensus.opinions.stances import StanceCount
 
 @strawberry.type(name="Votes")
 class VotesObject:
-    """How many affirm a text, dissent from it, and pass."""
+    """The numbers of votes that affirm a text, dissent from it, and pass."""
 
     affirm: int = strawberry.field(description="Members who affirm this very text.")
     dissent: int = strawberry.field(
@@ -86,7 +86,7 @@ class OpinionGroupObject:
 
 @strawberry.type(name="Facet")
 class FacetObject:
-    """One point inside a topic."""
+    """A subtopic."""
 
     label: VotedTextObject
     people: int = strawberry.field(
@@ -97,7 +97,7 @@ class FacetObject:
 
 @strawberry.type(name="Topic")
 class TopicObject:
-    """A consensus node: what people talk about."""
+    """A topic in a report."""
 
     key: str
     label: VotedTextObject
@@ -127,7 +127,7 @@ class TopicObject:
 
 @strawberry.type(name="Turnout")
 class TurnoutObject:
-    """How many took part."""
+    """The participation counts of a report."""
 
     authors: int = strawberry.field(description="Members who have published a text.")
     texts: int = strawberry.field(
@@ -153,7 +153,7 @@ class TurnoutObject:
 
 @strawberry.type(name="Report")
 class ReportObject:
-    """What a circle thinks."""
+    """The report on a circle's topics and votes."""
 
     question: str = strawberry.field(description="Empty if no founder has set one.")
     description: str

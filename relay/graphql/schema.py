@@ -47,7 +47,7 @@ MAX_TOKENS: Final = 1_000
 
 @strawberry.type(name="Query")
 class MapQuery:
-    """What can be asked."""
+    """The root type of queries."""
 
     @strawberry.field
     async def circle(self, info: AskingInfo, id: ID) -> CircleObject | None:
@@ -61,13 +61,13 @@ class MapQuery:
 
     @strawberry.field
     def map(self) -> CollectiveMapObject:
-        """Return the collective map: what several circles hold."""
+        """Return the collective map."""
         return CollectiveMapObject()
 
 
 @strawberry.type(name="Subscription")
 class MapSubscription:
-    """What can be watched."""
+    """The root type of subscriptions."""
 
     @strawberry.subscription
     async def circle(self, info: AskingInfo, id: ID) -> AsyncIterator[CircleObject]:
@@ -75,7 +75,7 @@ class MapSubscription:
         circle, circles = circle_of(id), info.context["circles"]
         async with circles.watching(circle) as changed:
             while True:
-                # A standby may not have the change yet of which this tells.
+                # A standby may not have the notified change yet.
                 info.context.update(begun(info.context, circles.tables.reader))
                 found = await loader(info).circle(circle)
                 if found is None:
@@ -86,10 +86,10 @@ class MapSubscription:
 
 
 class _OwnContext(SchemaExtension):
-    """Gives each request a context of its own: those of a WebSocket come with one."""
+    """Gives each request its own context, which those on a WebSocket would share."""
 
     def on_operation(self) -> Iterator[None]:
-        """Begin with nothing loaded, and with all rows that a request may ask for."""
+        """Start each operation with empty caches and a full row budget."""
         context = self.execution_context.context
         maps = context["circles"].tables.maps
         self.execution_context.context = begun(context, maps)
@@ -103,7 +103,7 @@ def _is_internal(error: GraphQLError) -> bool:
 
 
 class _MaskedErrors(MaskErrors):
-    """Says no more of a fault than whether it is worth asking again."""
+    """Masks internal errors, revealing only whether a retry may help."""
 
     def anonymise_error(self, error: GraphQLError) -> GraphQLError:
         """Return an error that names neither rows nor machines."""
@@ -132,8 +132,9 @@ _LIMITS: Final = [
     *QueryDepthLimiter(max_depth=MAX_DEPTH).validation_rules,
     *MaxAliasesLimiter(max_alias_count=MAX_ALIASES).validation_rules,
 ]
-"""They are made once: only with equal rules is a known question not checked again, and
-checking takes as long as answering."""
+"""Created once, since cached validations apply only to equal rules, and validating a
+query takes as long as executing it.
+"""
 
 SCHEMA: Final = _QuietSchema(
     query=MapQuery,

@@ -38,7 +38,7 @@ class MapView(GraphQLView[dict[str, Any], None]):
     async def get_context(
         self, request: web.Request, response: web.Response | web.WebSocketResponse
     ) -> dict[str, Any]:
-        """Return what the requests of one connection need."""
+        """Return the base context for the requests of one connection."""
         return {**self._context}
 
 

@@ -1,4 +1,4 @@
-"""Lets a founder read what the guests of their circle have sent."""
+"""Lets a founder read the votes and proposals of their circle's guests."""
 
 import os
 from typing import Final
@@ -44,7 +44,7 @@ class FounderVisit:
         self._report = b""
 
     async def answer(self, request: FounderRequest) -> SharingAnswer:
-        """Do what a request asks for. Raises `NotFoundError` or `StoreError`."""
+        """Handle a founder's request. Raises `NotFoundError` or `StoreError`."""
         try:
             held = await self._guests.held(self._link)
         except GuestRefusedError:
@@ -77,7 +77,7 @@ class FounderVisit:
     async def _report_part(
         self, request: AskGuestReport, held: HeldRound, view: RoundView
     ) -> SharingAnswer:
-        """Answer a founder, or anyone with what the link shows."""
+        """Return a part of the guest report; non-founders get the public one."""
         if request.part == 0:
             if self._author in view.records.founders:
                 report = await held.report(view, method=min(request.method, METHOD))

@@ -1,12 +1,10 @@
-"""Answers the guests of all circles of a relay.
+"""Handles the requests of guests, for all circles of a relay.
 
-Rules of this file:
-
-1. Guests have database connections and threads of their own, so no envelope and no
-   member waits for one of these.
-2. Few requests are carried out at once. Otherwise hundreds would end with one commit,
-   and an envelope would wait while the event loop answers them all.
-3. A request is answered when what it brought is durable. It can be sent again.
+1. Guests have their own database connections and threads, so they delay neither
+   envelopes nor members.
+2. Few requests run at once. Otherwise one commit would finish hundreds, and an envelope
+   would wait while the event loop answers them all.
+3. A request is answered once its data is durable, and can safely be repeated.
 """
 
 import asyncio
@@ -101,7 +99,7 @@ class Guests(RunningPart):
     ) -> None:
         """Connect on entering, which must come after entering `circles`."""
         self._writer, self.reader = connections
-        # One for a report, and one so that no list of texts waits for that.
+        # One thread for reports, and another so that text lists need not wait.
         self._threads = ThreadPoolExecutor(2, "guests")
         self._deps = RoundDeps(circles, self.reader, steady_ms, self._threads)
         self._turns = asyncio.Semaphore(AT_ONCE)
@@ -149,7 +147,7 @@ class Guests(RunningPart):
             return await self._store_votes(link, votes)
 
     async def receipts(self, link: str, guest: Author) -> reading.GuestReceipts:
-        """Return what the relay has of a guest, who sends again what is missing."""
+        """Return receipts of a guest's stored data; the guest resends the rest."""
         found = await self._find(link)
         async with self._turns:
             return await self.reader.read(

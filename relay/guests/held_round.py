@@ -1,4 +1,4 @@
-"""Holds what guests see of one circle: its settings, texts and report.
+"""Caches the guests' view of one circle: its settings, texts and report.
 
 Rule: a decision of a founder reaches each process within `FRESH_MS`. The order of the
 texts and a public report may be older, but never show a text that is gone.
@@ -34,7 +34,7 @@ from relay.open_circles.reporting import read_texts, read_topics
 Found = TypeVar("Found")
 
 MAX_LISTED: Final = 2_000
-"""Texts that a guest can get."""
+"""The maximum number of texts that are listed for a guest."""
 FRESH_MS: Final = 1_000
 ORDER_MS: Final = 5_000
 """How old the counts may be by which the texts are ordered."""
@@ -42,7 +42,7 @@ _OF_TEXTS: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.MODERATI
 
 
 class RoundDeps(msgspec.Struct, frozen=True):
-    """What all rounds share."""
+    """The dependencies that all voting rounds share."""
 
     circles: OpenCircles
     reader: AnyReader
@@ -92,7 +92,7 @@ class RoundView(msgspec.Struct, frozen=True):
 
 
 class _Made(msgspec.Struct, frozen=True):
-    """When, and from what, an order or a report was made."""
+    """The time and inputs of a cached text order or report."""
 
     at_ms: float = -math.inf
     text_sums: object = None
@@ -113,7 +113,7 @@ class HeldRound:
         self._reports: dict[int, tuple[_Made, GuestReport]] = {}
 
     async def view(self, max_age_ms: int = FRESH_MS) -> RoundView:
-        """Return the circle as it was at most so long before the call."""
+        """Return a view of the circle that is at most `max_age_ms` old."""
         since_ms = self._deps.steady_ms() - max_age_ms
         async with self._viewing:
             if self._view is None or self._checked_ms <= since_ms:

@@ -1,4 +1,4 @@
-"""Reads what guests have sent.
+"""Reads the votes and proposals of guests.
 
 Votes come in few long rows: decoding a row for each would block the event loop.
 """
@@ -42,11 +42,11 @@ class PackedVotes(msgspec.Struct, frozen=True):
 
 
 class GuestReceipts(msgspec.Struct, frozen=True):
-    """What a relay has of one guest."""
+    """A summary of the data that the relay has stored for one guest."""
 
     has_code: bool
     sequences: dict[str, int]
-    """Of the votes and withdrawals, by the ids of their texts."""
+    """The sequence number of each vote or withdrawal, by the id of its text."""
 
 
 async def read_receipts(
@@ -74,7 +74,7 @@ async def find_circle(connection: PostgresConnection, link: str) -> CircleId | N
 
 
 async def read_stamp(connection: PostgresConnection, circle: CircleId) -> object:
-    """Return what changes whenever the votes or codes of a round's guests do."""
+    """Return a value that changes whenever a round's guest votes or codes change."""
     query = "SELECT stamp FROM guest_round WHERE circle_id = $1"
     return await connection.fetchval(query, circle)
 
@@ -114,7 +114,7 @@ async def read_page(
     after: tuple[Author, bytes],
     code_hashes: Collection[bytes],
 ) -> list[SentGuestVote]:
-    """Return the next signed votes after that of a guest on a text."""
+    """Return the page of signed votes that follows the (guest, text id) `after`."""
     rows = await connection.fetch(
         "SELECT guest_id, text_id, sequence, stance, signature FROM guest_vote"
         " WHERE circle_id = $1 AND (guest_id, text_id) > ($2, $3) AND stance <> 0"

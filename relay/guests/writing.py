@@ -37,7 +37,7 @@ class _GuestRequest(msgspec.Struct, frozen=True):
     circle: CircleId
     guest: Author
     code_hashes: Collection[bytes]
-    """Of the codes that are valid now."""
+    """The hashes of the currently valid codes."""
     needs_code: bool
 
 
@@ -113,7 +113,7 @@ class _RoundBatch:
         self._votes: dict[tuple[Author, bytes], GuestVote] = {}
 
     async def lock(self, requests: Sequence[GuestWrite]) -> None:
-        """Lock the round, and read what some requests are about."""
+        """Lock the round, and read the rows that `requests` affect."""
         (counts,) = await self._connection.fetch(
             "INSERT INTO guest_round AS r (circle_id) VALUES ($1) ON CONFLICT"
             " (circle_id) DO UPDATE SET guests = r.guests RETURNING guests, votes",
@@ -142,7 +142,7 @@ class _RoundBatch:
         self._sequences = {(g, t): at for g, t, at in rows if at is not None}
 
     async def add(self, request: GuestWrite) -> None:
-        """Take a request, or raise `GuestRefusedError` without a change."""
+        """Stage a request, or raise `GuestRefusedError` without a change."""
         row = self._guests.get(request.guest) or _GuestRow()
         has_code = row.code_hash in request.code_hashes
         match request:
@@ -156,7 +156,7 @@ class _RoundBatch:
                 pass
 
     async def store(self) -> None:
-        """Store all that was taken."""
+        """Store all staged requests."""
         if not (self._changed or self._votes):
             return
         await self._store_guests()

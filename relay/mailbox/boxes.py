@@ -1,10 +1,10 @@
-"""Lets devices of circles read and fill boxes, and tells them of changes.
+"""Lets devices read and write circle mailboxes (boxes), and notifies them of changes.
 
-Specification: docs/protocol/circle-box.md. Rules of this file:
+Specification: docs/protocol/circle-box.md.
 
-1. The relay knows of an item its name and size. Who has the key of a box may do with it
-   whatever a frame can say.
-2. A device gets one answer for each request. Requests above the rate limit wait.
+1. The relay knows only an item's name and size. A box's key permits every request on
+   it.
+2. Each request gets one response. Requests above the rate limit wait.
 """
 
 import asyncio
@@ -45,14 +45,14 @@ from transport.relay.greeting import RefusalCause
 from transport.relay.receiving import BoxVisit
 
 REQUESTS: Final = 200
-"""Of one link at once; afterwards `REQUESTS_PER_SECOND`."""
+"""The burst limit per connection; the sustained rate is `REQUESTS_PER_SECOND`."""
 REQUESTS_PER_SECOND: Final = 20
 _DAY_MS: Final = 24 * 60 * 60 * 1000
 _NOT_OWN: Final = "Only the person who has the allowance may reserve room for a box."
 
 
 class Boxes:
-    """The boxes of this relay, and who is linked with them."""
+    """The circle mailboxes of this relay, and the devices connected to them."""
 
     def __init__(
         self,
@@ -61,10 +61,8 @@ class Boxes:
         clocks: RelayClocks,
         attachment_bytes: int = 0,
     ) -> None:
-        """Keep boxes in `store`.
-
-        All for the circles of one person may take `quota_bytes`, and the attachments of
-        a space `attachment_bytes`.
+        """`quota_bytes` limits all circle boxes of one person together, and
+        `attachment_bytes` the attachments of one space.
         """
         self._store = store
         self._quota_bytes = quota_bytes // ALLOWANCES
@@ -81,15 +79,15 @@ class Boxes:
         return sum(map(len, self._changed.values()))
 
     async def open(self, place: BoxPlace, *, is_own: bool) -> RefusalCause | None:
-        """Begin to keep a box, or go on; return why it is refused, None if not."""
+        """Open a box, creating it if needed; return the cause of a refusal, or None."""
         day = self._clocks.wall_ms() // _DAY_MS
         return await _refusal(self._store.open(place, day, is_own=is_own))
 
     async def open_attachments(self, place: BoxPlace) -> RefusalCause | None:
-        """Begin to keep a box for attachments, or go on; return why it is refused."""
+        """Open or create an attachment box; return the cause of a refusal, or None."""
         if not self._attachment_bytes:
             return RefusalCause.FULL
-        # A box that nobody visits any more goes with the last of its items.
+        # An abandoned box expires together with its last item.
         day = self._clocks.wall_ms() // _DAY_MS - KEPT_DAYS + ATTACHMENT_DAYS
         refusal = await _refusal(self._store.open(place, day, is_own=True))
         return refusal or await _refusal(self._store.drop_old(place))
@@ -112,7 +110,7 @@ class Boxes:
         return place in self._changed
 
     def call(self, place: BoxPlace, number: bytes) -> None:
-        """Give the pass of a phone to the device that is linked with its box."""
+        """Send a phone's stream token `number` to the devices connected to its box."""
         for link in self._changed.get(place, ()):
             link.send_at_once(encode_box_frame(PhoneCalled(number)))
 
@@ -153,7 +151,8 @@ class Boxes:
                 case FetchItems(names):
                     return ItemsFetched(tuple(await store.fetch(place, names)))
                 case StoreItems(items) if visit.has_attachments:
-                    # One after the other, so that no envelope waits for many of them.
+                    # Store chunks one at a time, so that no envelope waits for many of
+                    # them.
                     async with self._storing_piece:
                         room = self._attachment_bytes
                         await store.store(place, items, room, is_own=is_own)
@@ -180,14 +179,14 @@ class Boxes:
         return ItemsDone()
 
     async def _end_links(self, place: BoxPlace, former: Sequence[bytes]) -> None:
-        """Let everybody leave former boxes: a device that was removed cannot return."""
+        """Disconnect all devices from `former` boxes: removed ones cannot return."""
         for box in former:
             for link in list(self._changed.get(BoxPlace(place.account, box), ())):
                 await link.aclose()
 
 
 async def _keep_telling(link: Link, event: asyncio.Event) -> None:
-    """Tell a device of changes, at most once while it does not read."""
+    """Notify a device of changes, coalescing them while it does not read."""
     with suppress(LinkClosedError):
         while True:
             await event.wait()
@@ -196,7 +195,7 @@ async def _keep_telling(link: Link, event: asyncio.Event) -> None:
 
 
 async def _refusal(work: Awaitable[None]) -> RefusalCause | None:
-    """Let the store work; return the cause if it could not, None if it did."""
+    """Await a store operation; return the cause of its failure, or None on success."""
     try:
         await work
     except QuotaError:

@@ -40,7 +40,7 @@ class KeptConfirmations:
         self._storing: asyncio.Task[None] | None = None
 
     def give(self, peer: DeviceId) -> bool:
-        """Send all to a device; return whether it is a member, and so got them."""
+        """Send all confirmations to `peer` if it is a member; return whether it is."""
         exchange, is_member = self._exchanges.get(peer), self._is_member(peer)
         if exchange is not None:
             for device, content in self._stored.items():
@@ -56,7 +56,7 @@ class KeptConfirmations:
             self._storing = asyncio.create_task(self._store_all())
 
     async def wait_stored(self) -> None:
-        """Return when none waits to be stored."""
+        """Wait until all pending confirmations are stored."""
         if self._storing is not None:
             await asyncio.shield(self._storing)
 
@@ -64,7 +64,7 @@ class KeptConfirmations:
         while self._waiting:
             device = next(iter(self._waiting))
             content = self._waiting.pop(device)
-            with suppress(StoreError, NotFoundError):  # the device leaves it again
+            with suppress(StoreError, NotFoundError):  # the device will send it again
                 await self._mailbox.put_confirmation(self._space, device, content)
                 self._stored[device] = content
                 for peer, exchange in list(self._exchanges.items()):

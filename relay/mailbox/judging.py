@@ -1,8 +1,8 @@
-"""Judges envelopes and parts of checkpoints without any key.
+"""Validates envelopes and checkpoint parts without decrypting them.
 
-Specification: docs/protocol/envelope.md, checkpoint.md. A relay checks the place and
-the signature, so nobody can fill it in another device's name. Only devices can read the
-content, and they judge it again.
+Specification: docs/protocol/envelope.md, checkpoint.md. A relay checks position and
+signature, so nobody can store data in another device's name. Only devices can read the
+content, and they validate it again.
 """
 
 from collections.abc import Mapping, Sequence
@@ -29,12 +29,12 @@ _REFUSALS = {
 
 
 class JudgedEnvelopes(msgspec.Struct, frozen=True):
-    """The result of judging some envelopes."""
+    """The result of validating a batch of envelopes."""
 
     new: Sequence[NewEnvelope]
-    """Those to store, in their order."""
+    """The envelopes to store, in order."""
     heads: Mapping[DeviceId, ChainHead]
-    """The last one of each chain that they continue."""
+    """The new head of each extended chain."""
     refusals: Sequence[tuple[DeviceId, int, RefusalCode]]
     """The first refused envelope of each device, and why."""
 
@@ -45,10 +45,10 @@ def judge_envelopes(
     roster: Roster,
     heads: Mapping[DeviceId, ChainHead],
 ) -> JudgedEnvelopes:
-    """Judge envelopes in the order in which they came.
+    """Validate envelopes in order of arrival, skipping already stored ones.
 
-    `heads` are those of the stored chains. Envelopes that are stored already are left
-    out. Raises `MalformedError` or `ForgedError` for what no honest device sends.
+    `heads` are the heads of the stored chains. Raises `MalformedError` or `ForgedError`
+    for data that no honest device sends.
     """
     new: list[NewEnvelope] = []
     moved: dict[DeviceId, ChainHead] = {}
@@ -95,7 +95,7 @@ def _check_chain(
 def check_part(
     encoded: bytes, name: tuple[bytes, int], space: SpaceId, giver: Member
 ) -> None:
-    """Raise a `PeerError` unless `giver` made this part for this place.
+    """Raise a `PeerError` unless `giver` made this checkpoint part for this position.
 
     `name` is (id of the checkpoint, index of the part).
     """

@@ -1,7 +1,7 @@
-"""The state of one space at a relay: members, chains, and what each device has.
+"""The in-memory state of one space at a relay: members, chains and acknowledgements.
 
-Rule: nothing waits here. `open_space` changes this state after the mailbox has stored
-the same, so it always is what the mailbox would answer.
+There is no I/O here. `open_space` updates this state after each write to the mailbox,
+so the two always match.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -29,9 +29,9 @@ from transport.space_sync.actions import (
 )
 
 LOOSE_BYTES: Final = 8 * 1024 * 1024
-"""When the envelopes beside the checkpoint take more, a new one is asked for."""
+"""A new checkpoint is requested once the envelopes outside it exceed this size."""
 PRUNED_AT_ONCE: Final = 256
-"""Envelopes are deleted when so many are not needed any more."""
+"""Envelopes are deleted once this many are no longer needed."""
 
 
 class KnownSpace:
@@ -54,7 +54,7 @@ class KnownSpace:
         self.reset(stored)
 
     def reset(self, stored: StoredSpace) -> None:
-        """Take chains and checkpoint as they are `stored`."""
+        """Reset the chains and the checkpoint to their `stored` state."""
         self.heads = dict(stored.heads)
         self.checkpoint = stored.checkpoint
         self._loose_bytes = stored.bytes - (
@@ -63,7 +63,7 @@ class KnownSpace:
 
     @property
     def holdings(self) -> Holdings:
-        """What is durable here. A relay has no graph, so it has no digest."""
+        """A summary of the durable data, with no digest: a relay has no graph."""
         return Holdings(self.vector, None, has_checkpoint=self._can_give_checkpoint)
 
     @property
@@ -96,10 +96,10 @@ class KnownSpace:
         return giver is not None and giver.may_write
 
     def roster_state(self, peer: DeviceId) -> RosterState:
-        """Return the roster as a session with a peer needs it.
+        """Return the roster state for a session with `peer`.
 
-        A device that is not in the roster can hand in the statement that adds it. It is
-        told nothing before.
+        A device outside the roster may submit the statement that adds it, and learns
+        nothing before that.
         """
         status = member_status(self.roster.member(peer))
         is_told = status is not MemberStatus.STRANGER
@@ -114,9 +114,9 @@ class KnownSpace:
     def judged(
         self, encoded: Sequence[bytes]
     ) -> tuple[Mapping[bytes, Statement], Roster] | None:
-        """Return all statements with the valid new ones, and their roster.
+        """Validate statements; return the known and new ones, and the resulting roster.
 
-        None if none is new. It changes nothing, and may take some 100 ms.
+        Returns None if none is new. Has no side effects, and may take some 100 ms.
         """
         new, _ = newly_received(self._statements, self.roster, encoded)
         if not new:
@@ -126,10 +126,10 @@ class KnownSpace:
         return held_of(roster, found), roster
 
     def is_useless_by(self, roster: Roster) -> bool:
-        """Whether nobody can use what is here any more, once a new roster is known.
+        """Whether the new `roster` makes the stored envelopes and checkpoint unusable.
 
-        Either this relay was removed, or devices give other ids to what one of them
-        wrote. Then all that was sealed before can refer to former ids.
+        Either this relay was removed, or a forked device's changes got new ids, so that
+        data sealed earlier may refer to the old ids.
         """
         is_out = member_status(roster.member(self._relay)) is MemberStatus.REMOVED
         return is_out or _renamings(roster) != _renamings(self.roster)
@@ -137,14 +137,14 @@ class KnownSpace:
     def unknown(
         self, statements: Mapping[bytes, Statement]
     ) -> list[tuple[bytes, bytes]]:
-        """Return (hash, bytes) of the statements that are not held."""
+        """Return (hash, bytes) of the statements that are not stored yet."""
         keys = statements.keys() - self._statements.keys()
         return [(key, each.encoded) for key, each in statements.items() if key in keys]
 
     def take_statements(
         self, statements: Mapping[bytes, Statement], roster: Roster
     ) -> None:
-        """Hold these statements from now on."""
+        """Replace the known statements and the roster."""
         self._statements, self.roster = dict(statements), roster
 
     def statements_of(self, hashes: Iterable[bytes]) -> list[bytes]:
@@ -160,14 +160,14 @@ class KnownSpace:
 
     @property
     def has_to_cover(self) -> VersionVector:
-        """Return what a new checkpoint has to cover at least, to replace the present.
+        """The version vector that a checkpoint must cover to replace the current one.
 
-        If a removed device gave the present one, nobody takes it, so any is better.
+        Any checkpoint may replace one from a removed device, which no device accepts.
         """
         return self.covered if self._can_give_checkpoint else {}
 
     def heads_at(self, covered: VersionVector) -> dict[DeviceId, ChainHead]:
-        """Return the heads of a checkpoint that covers this; some hashes are unknown.
+        """Return the chain heads at the vector `covered`; some hashes are unknown.
 
         An unknown hash is `NO_HASH`: the checkpoint is sealed, and nobody states it.
         """
@@ -180,7 +180,7 @@ class KnownSpace:
         }
 
     def note_acknowledged(self, reader: DeviceId, vector: VersionVector) -> bool:
-        """Note what a device has; return whether it is one that counts."""
+        """Record a device's version vector; return False unless the device may read."""
         member = self.roster.member(reader)
         if member is None or not member.may_read:
             return False
@@ -188,7 +188,7 @@ class KnownSpace:
         return True
 
     def take_needless(self) -> VersionVector | None:
-        """Return up to where all devices have the envelopes, if many are needless."""
+        """Advance and return the vector to prune up to; None if too little would go."""
         readers = [
             each.device for each in self.roster.members.values() if each.may_read
         ]
@@ -199,9 +199,9 @@ class KnownSpace:
         return everywhere
 
     def giver_of_checkpoint(self, linked: Collection[DeviceId]) -> DeviceId | None:
-        """Return a linked device that should give a new checkpoint, if one is needed.
+        """Return a connected device to ask for a new checkpoint, if one is needed.
 
-        It has everything that it can get here, so that the checkpoint covers it.
+        The device has all envelopes available here, so its checkpoint covers them.
         """
         is_unusable = self.checkpoint is not None and not self._can_give_checkpoint
         if self._loose_bytes < self._max_loose_bytes and not is_unusable:
@@ -214,9 +214,9 @@ class KnownSpace:
         return None
 
     def _has_all(self, held: VersionVector) -> bool:
-        """Whether a device with these envelopes can get nothing more here.
+        """Whether a device at the vector `held` has every envelope available here.
 
-        Nobody gets what only an unusable checkpoint has.
+        Envelopes that exist only in an unusable checkpoint are not available.
         """
         lost = {} if self._can_give_checkpoint else self.covered
         return all(
@@ -226,6 +226,6 @@ class KnownSpace:
 
 
 def _renamings(roster: Roster) -> Mapping[DeviceId, int]:
-    """Return how often others renamed what devices with several histories wrote."""
+    """Return how often the changes of each forked device were given new ids."""
     members = roster.members.values()
     return {each.device: each.renamings for each in members if each.is_split}

@@ -1,10 +1,7 @@
-"""One space of a relay while devices are linked: its sessions, and what they store.
+"""A space with connected devices: runs its sessions and stores their data.
 
-Rules of this file:
-
-1. What a device brings is durable in the mailbox before anybody is told of it.
-2. Only one task at a time stores something of a space, so that the state here always is
-   that of the mailbox.
+1. Received data is durable in the mailbox before any device is notified.
+2. One task at a time writes to a space, so the state here always matches the mailbox.
 """
 
 import asyncio
@@ -78,18 +75,18 @@ class OpenSpace:
             self.state, space, stored.confirmations, mailbox, self._exchanges
         )
         self._unsaved: dict[DeviceId, VersionVector] = {}
-        """What devices have, as far as it is not stored yet."""
+        """Acknowledgements of devices that are not stored yet."""
         self._condition = Condition.READY
         self._asked_ms: int | None = None
         self._run = clocks.randomness(RUN_BYTES)
         self._serial = 0
         self.is_outdated = False
-        """Whether the mailbox was set back, so that it has to be read again."""
+        """Whether the database was rolled back, so that the space must be reloaded."""
         self._is_leased = MAY_WRITE.get()
 
     @property
     def is_present(self) -> bool:
-        """Whether the state here is that of the mailbox; no other process wrote."""
+        """Whether the state here still matches the mailbox: no other process wrote."""
         return self._is_leased() and not self.is_outdated
 
     async def converse(self, link: Link, port: ReplicaPort) -> None:
@@ -112,16 +109,16 @@ class OpenSpace:
         finally:
             if self._exchanges.get(peer) is exchange:
                 del self._exchanges[peer]
-            with suppress(StoreError):  # the device says it again
+            with suppress(StoreError):  # the device will acknowledge again
                 await self._save_acknowledged()
             await self.confirmations.wait_stored()
             _log.info("sync session ended: %s", cause or "connection lost")
 
     async def keep(self, encoded: Sequence[bytes]) -> StoredEnvelopes:
-        """Judge and store envelopes, and pass them on to all who are linked.
+        """Validate and store envelopes, and forward them to the connected devices.
 
-        Raises a `PeerError` for what no honest device sends, and `DiskFullError` if the
-        space has no room.
+        Raises a `PeerError` for data that no honest device sends, and `DiskFullError`
+        if the space is full.
         """
         state = self.state
         async with self._storing:
@@ -147,10 +144,10 @@ class OpenSpace:
         return part
 
     async def keep_statements(self, encoded: Sequence[bytes]) -> None:
-        """Judge and store statements, and tell all who are linked.
+        """Validate and store statements, and notify the connected devices.
 
-        What nobody can use any more is deleted first. If this relay was removed, its
-        statements stay: devices that were off learn from them which relays there are.
+        Data that they make unusable is deleted first. If this relay was removed, the
+        statements stay, so that devices that were offline learn of the current relays.
         """
         state = self.state
         async with self._storing:
@@ -173,10 +170,10 @@ class OpenSpace:
         self._ask_for_checkpoint()
 
     async def note_acknowledged(self, reader: DeviceId, vector: VersionVector) -> None:
-        """Note what a device has, and delete what nobody needs any more.
+        """Record a device's version vector, and prune envelopes that all devices have.
 
-        It is stored before something is deleted, and when the device leaves. If the
-        relay ends before, the device says it again.
+        The vector is stored before pruning and on disconnect. If the relay exits
+        earlier, the device sends it again.
         """
         if not self.state.note_acknowledged(reader, vector):
             return
@@ -197,14 +194,14 @@ class OpenSpace:
     async def keep_part(
         self, giver: DeviceId, checkpoint: bytes, number: int, part: bytes
     ) -> None:
-        """Store a part of a checkpoint that a device gives. It was checked before."""
+        """Store an already validated checkpoint part from the device `giver`."""
         kept = self._mailbox.put_part(self.id, checkpoint, giver, number, part)
         await self._store(kept)
 
     async def complete(
         self, checkpoint: bytes, parts: int, covered: VersionVector
     ) -> None:
-        """Make a checkpoint that of the space. It covers at least `covered`."""
+        """Make an uploaded checkpoint the current one. It covers at least `covered`."""
         state = self.state
         async with self._storing:
             before = state.vector
@@ -218,7 +215,7 @@ class OpenSpace:
         self._tell_holdings(())
 
     def checkpoint_possible(self, giver: DeviceId) -> None:
-        """Let a device give its checkpoint, if it waits for that."""
+        """Let the device `giver` send its checkpoint, if it is waiting to."""
         if giver in self._exchanges:
             self._exchanges[giver].checkpoint_possible()
 
@@ -259,9 +256,9 @@ class OpenSpace:
             self._exchanges[giver].tell(CheckpointWanted())
 
     def _begin_anew(self) -> None:
-        """End the sessions with all members, because less is here than they were told.
+        """End all members' sessions, because data announced to them is gone.
 
-        They enter again at once, and send what is missing.
+        They reconnect at once, and send the missing data.
         """
         for peer, exchange in list(self._exchanges.items()):
             if self.state.roster_state(peer).peer is MemberStatus.MEMBER:
@@ -273,9 +270,10 @@ class OpenSpace:
             self.state.reset(stored)
 
     async def _continue(self, storing: Awaitable[None]) -> None:
-        """Wait until something is stored that follows what is here.
+        """Await a write that builds on the state in memory.
 
-        If that is refused, somebody emptied the database or restored a backup.
+        A conflict means that the database was emptied or restored: all sessions end,
+        and `StoreError` is raised.
         """
         try:
             await self._store(storing)
@@ -283,10 +281,10 @@ class OpenSpace:
             raise self._set_back() from None
 
     async def _store(self, storing: Awaitable[None]) -> None:
-        """Wait until something is stored; `DiskFullError` says that it has no room.
+        """Await a write to the mailbox.
 
-        Then devices send nothing for a while, and go on with everything else. Raises
-        `StoreError` if the database lacks the whole space.
+        Raises `DiskFullError` if it does not fit; devices then pause only their
+        sending. Raises `StoreError` if the whole space is missing from the database.
         """
         try:
             await storing

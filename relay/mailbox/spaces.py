@@ -1,4 +1,4 @@
-"""Opens the spaces that devices enter, and closes them after the last device."""
+"""Opens a space when a device connects, and closes it after the last one leaves."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -13,7 +13,7 @@ from transport.link import Link
 
 
 class Spaces:
-    """The spaces that devices have entered."""
+    """The spaces that have connected devices."""
 
     def __init__(self, relay: DeviceId, mailbox: Mailbox, clocks: RelayClocks) -> None:
         """`relay` is the id of this relay."""

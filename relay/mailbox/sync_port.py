@@ -24,22 +24,22 @@ from transport.space_sync.frames import Confirmed, Forward, PartialCheckpoint, S
 
 
 class RelayPort:
-    """What the session with one device needs of its space."""
+    """The interface through which one device's sync session accesses its space."""
 
     def __init__(self, space: OpenSpace, peer: DeviceId) -> None:
         self._space = space
         self._peer = peer
         self._held: Mapping[DeviceId, int] = {}
-        """What the device has said that it has."""
+        """The version vector that the device has reported."""
         self._covered: Mapping[DeviceId, int] = {}
-        """What the checkpoint covers that it gives: it had this before it began."""
+        """The device's vector when its upload began, which its checkpoint covers."""
         self._awaits_checkpoint = False
-        """Whether the device first has to take what the present checkpoint covers."""
+        """Whether the device must first catch up with the current checkpoint."""
         self._has_confirmations = False
-        """Whether the device was sent those of the space."""
+        """Whether the space's confirmations were sent to the device."""
 
     async def keep(self, envelopes: Sequence[bytes]) -> StoredEnvelopes:
-        """Judge and store envelopes."""
+        """Validate and store envelopes."""
         return await self._space.keep(envelopes)
 
     async def load(self, device: DeviceId, after: int, max_bytes: int) -> list[bytes]:
@@ -47,7 +47,7 @@ class RelayPort:
         return await self._space.load(device, after, max_bytes)
 
     async def keep_statements(self, statements: Sequence[bytes]) -> RosterState:
-        """Judge and store statements."""
+        """Validate and store statements."""
         await self._space.keep_statements(statements)
         return self._space.state.roster_state(self._peer)
 
@@ -56,7 +56,7 @@ class RelayPort:
         return self._space.state.statements_of(hashes)
 
     async def note_acknowledged(self, vector: Mapping[DeviceId, int]) -> None:
-        """Store what the device has; `vector` has the entries that grew."""
+        """Record the device's acknowledgement; `vector` has the entries that grew."""
         self._held = merged(self._held, vector)
         await self._space.note_acknowledged(self._peer, vector)
         if self._awaits_checkpoint:
@@ -80,7 +80,7 @@ class RelayPort:
         return LoadedPart(part, stored.parts)
 
     async def keep_checkpoint_parts(self, parts: KeepCheckpointParts) -> Holdings:
-        """Store parts. With the last one, the checkpoint becomes that of the space."""
+        """Store checkpoint parts; the last part makes the checkpoint current."""
         space = self._space
         giver = space.state.roster.member(self._peer)
         if giver is None or not giver.may_write:
@@ -100,7 +100,7 @@ class RelayPort:
         return not self._awaits_checkpoint
 
     def hand(self, frame: SideFrame) -> None:
-        """Pass on signalling and confirmations; the rest is not for a relay."""
+        """Forward signalling and confirmations, and ignore other side frames."""
         if isinstance(frame, Confirmed):
             self._space.confirmations.keep(self._peer, frame.content)
         elif isinstance(frame, Forward):

@@ -1,11 +1,11 @@
-"""Tells the devices of a meeting who is there, and passes their calls on.
+"""Reports presence to the devices at a rendezvous (meeting), and forwards their calls.
 
-Specification: docs/protocol/meeting.md. Rules of this file:
+Specification: docs/protocol/meeting.md.
 
-1. A device that does not read holds up nobody: few frames wait for it, then it is out.
-2. A device that was removed from its space is told nothing more, and nothing of it is
-   relayed.
-3. Who wants to be paired is a stranger. It sees only the inviter, and not for long.
+1. A device that stops reading delays no other: a few frames queue, then it is dropped.
+2. Nothing is sent to, or relayed from, a device that was removed from its space.
+3. A device that asks to pair is untrusted. It sees only the inviter, for a limited
+   time.
 """
 
 import asyncio
@@ -36,11 +36,11 @@ from transport.relay.meeting_frames import (
 from transport.relay.receiving import MeetingSeat, MeetingVisit
 
 FRAMES: Final = 100
-"""Of one device at once; afterwards `FRAMES_PER_SECOND`. Further ones wait."""
+"""The burst limit per device; further frames are slowed to `FRAMES_PER_SECOND`."""
 FRAMES_PER_SECOND: Final = 10
 MAX_WAITING_FRAMES: Final = 256
 MAX_GUESTS: Final = 8
-"""Of one invitation at the same time."""
+"""Devices that may try to join by one invitation at the same time."""
 GUEST_SECONDS: Final = 30.0
 INVITATION_SECONDS: Final = 1200.0
 """An invitation lasts ten minutes, and a device that joins has some more."""
@@ -49,7 +49,7 @@ IsMember: TypeAlias = Callable[[SpaceId, DeviceId], Awaitable[bool]]
 
 
 class _Attendant:
-    """A device in a meeting, and the frames that wait for it."""
+    """A device at a rendezvous, and its queue of outgoing frames."""
 
     def __init__(self, visit: MeetingVisit) -> None:
         self.seat, self.link = visit.seat, visit.link
@@ -67,7 +67,7 @@ class _Attendant:
 
 
 class RelayMeetings:
-    """The meetings of this relay."""
+    """The rendezvous (meetings) of this relay."""
 
     def __init__(
         self, passing: PassedLinks, is_member: IsMember, steady_ms: Callable[[], int]
@@ -83,7 +83,7 @@ class RelayMeetings:
         return sum(map(len, self._meetings.values()))
 
     def refusal(self, seat: MeetingSeat) -> RefusalCause | None:
-        """Return why there is no seat in a meeting, None if there is one."""
+        """Return why a device cannot join a rendezvous; None if it can."""
         present = self._meetings.get(seat.meeting, {})
         inviter = present.get(INVITER)
         if seat.is_guest:
@@ -94,7 +94,7 @@ class RelayMeetings:
         return RefusalCause.FULL if is_taken or len(present) >= MAX_PRESENT else None
 
     async def converse(self, visit: MeetingVisit) -> None:
-        """Let a device take part, in place of its older link, until it has gone."""
+        """Serve a device at a rendezvous until it leaves, replacing its older link."""
         one, seat = _Attendant(visit), visit.seat
         if self.refusal(seat) is not None:  # another one was faster
             await one.link.aclose()
@@ -161,7 +161,7 @@ class RelayMeetings:
                     self._pass_on(one, frame)
 
     def _pass_on(self, one: _Attendant, frame: MeetingCall | MeetingReply) -> None:
-        """Give a frame to its receiver; refuse a call that cannot be relayed."""
+        """Forward a frame to its recipient; refuse a call that cannot be relayed."""
         other = self._meetings.get(one.seat.meeting, {}).get(DeviceId(frame.peer))
         if other is not None and other.sees(one) and self._allows(one.seat, frame):
             other.tell(replace(frame, peer=one.seat.device))

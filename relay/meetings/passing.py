@@ -1,10 +1,10 @@
-"""Passes a stream on between two devices whose routers allow no direct link.
+"""Relays a stream between two devices whose routers allow no direct connection.
 
-Specification: docs/protocol/meeting.md. Rules of this file:
+Specification: docs/protocol/meeting.md.
 
-1. Only a pass that a device of a meeting has announced is taken, and only twice.
-2. A message is read when the one before has left. So a stream holds little memory, and
-   a slow end slows down only its own stream.
+1. A pass (the stream's token) must be announced at a rendezvous, and admits two ends.
+2. A message is read only after the previous one was sent. So a stream uses little
+   memory, and a slow end slows only its own stream.
 """
 
 import asyncio
@@ -21,17 +21,17 @@ from transport.streams.connection import MessageSocket
 PassOn: TypeAlias = Callable[[bytes, MessageSocket], Awaitable[None]]
 
 PASS_SECONDS: Final = 10.0
-"""Both ends have this time to come."""
+"""The time within which both ends must connect."""
 SILENT_SECONDS: Final = 30.0
-"""Devices say something every five seconds."""
+"""The idle timeout; devices send a message every five seconds."""
 _BURST_SECONDS: Final = 1.0
 
 
 class PassLimits(msgspec.Struct, frozen=True):
-    """What the links of one space, or of one circle, may take together."""
+    """The combined limits for the relayed streams of one space or circle."""
 
     links: int = 100
-    """At the same time; 0 passes none on."""
+    """Concurrent streams; 0 disables relaying."""
     bytes_per_second: int = 2048 * 1024
 
 
@@ -62,7 +62,7 @@ class PassedLinks:
         return self._counts.total()
 
     def expect(self, number: bytes, account: bytes) -> bool:
-        """Wait for two ends with this pass; return False if the account has no room."""
+        """Register the stream token `number`; False if `account` is at its limit."""
         if self._counts[account] >= self.limits.links or number in self._expected:
             return False
         expected = self._expected[number] = _Pass(account)
@@ -72,15 +72,15 @@ class PassedLinks:
         return True
 
     def expects(self, number: bytes) -> bool:
-        """Whether an end with this pass is awaited here."""
+        """Whether this process awaits a connection with the stream token `number`."""
         return number in self._expected
 
     async def receive(
         self, socket: MessageSocket, elsewhere: PassOn | None = None
     ) -> None:
-        """Pass on what one end sends, until either has gone.
+        """Relay the messages from one end of a stream until either end closes.
 
-        `elsewhere` gets an end whose pass another process may expect.
+        `elsewhere` handles an end whose token another process may expect.
         """
         try:
             with suppress(OSError):  # a TimeoutError is one, too

@@ -1,4 +1,4 @@
-"""Keeps anchors: what members said about the consensus of a circle."""
+"""Stores anchors: members' signed hashes of a circle's result."""
 
 from typing import Final
 
@@ -9,7 +9,7 @@ from crdt.ids import CircleId
 from relay.database.connecting import PostgresConnection
 
 KEPT: Final = 100
-"""Anchors of one author in one circle, the newest."""
+"""How many of an author's newest anchors are retained per circle."""
 MAX_SHOWN: Final = 1_000
 
 

@@ -75,7 +75,7 @@ async def drop_month(connection: PostgresConnection, month: datetime) -> None:
 
 @contextmanager
 def _whole_file(path: Path) -> Iterator[BinaryIO]:
-    """Open a file that has its name only when all of it is on the disk."""
+    """Write a file atomically: it appears at `path` only when complete and durable."""
     path.parent.mkdir(exist_ok=True)
     unfinished = path.with_suffix(".unfinished")
     with unfinished.open("wb") as file:
@@ -86,5 +86,5 @@ def _whole_file(path: Path) -> Iterator[BinaryIO]:
 
 
 def next_month(month: datetime) -> datetime:
-    """Return when the month after a month begins."""
+    """Return the start of the month after `month`."""
     return month_of(month + timedelta(days=32))

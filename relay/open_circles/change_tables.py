@@ -24,20 +24,20 @@ from relay.open_circles.record_tables import KeptCircle, NewCircle, NewRecords
 from relay.open_circles.work import WorkKind, ask_for
 
 KEPT_CHANGES: Final = 256
-"""Of one circle. Who is further behind reads all of it again."""
+"""Changes retained per circle. A process that is further behind reloads the circle."""
 STAMP_BYTES: Final = 8
 RESULT_CHANNEL: Final = "relay_result"
-"""Tells the id of each circle that has a new result."""
+"""The NOTIFY channel for the ids of circles that have a new result."""
 
 
 class CircleRevision(msgspec.Struct, frozen=True):
-    """Names a state of the records of a circle."""
+    """Identifies one version of a circle's records."""
 
     serial: int = 0
     stamp: bytes = b""
 
     def following(self) -> "CircleRevision":
-        """Return a name for the next state."""
+        """Return the next revision, with a new random stamp."""
         return CircleRevision(self.serial + 1, os.urandom(STAMP_BYTES))
 
 
@@ -54,7 +54,7 @@ class NewChange(msgspec.Struct, frozen=True):
 
 
 class LaterRecords(msgspec.Struct, frozen=True):
-    """The records of a circle that came after a revision and still stand."""
+    """The still current records that were added to a circle after a revision."""
 
     revision: CircleRevision
     statements: Sequence[bytes] = ()
@@ -65,7 +65,7 @@ class LaterRecords(msgspec.Struct, frozen=True):
 
 
 async def begin_circle(connection: PostgresConnection, new: NewCircle) -> None:
-    """Begin to keep a circle, and ask for its first result."""
+    """Register a circle, and queue the computation of its first result."""
     await record_tables.add_circle(connection, new)
     await ask_for(connection, WorkKind.CIRCLE, [new.circle])
 
@@ -101,7 +101,7 @@ async def _append(connection: PostgresConnection, change: NewChange) -> bool:
         [identity for identity, _ in records.new],
         change.former_members,
     )
-    # The key alone does not tell: old serials are free again.
+    # The primary key alone does not ensure this: old serials are deleted.
     follows = await _last_two(connection, records.circle) == [after, change.before]
     needless = after.serial - KEPT_CHANGES if follows else after.serial if is_new else 0
     if needless > 0:
@@ -161,7 +161,7 @@ async def read_whole(
 async def read_later(
     connection: PostgresConnection, circle: CircleId, known: CircleRevision
 ) -> LaterRecords | None:
-    """Return what came after a revision, None if that is not known any more."""
+    """Return the records added after revision `known`; None if it is not retained."""
     if await last_revision(connection, circle) == known:
         return LaterRecords(known)
     async with connection.transaction(isolation="repeatable_read", readonly=True):

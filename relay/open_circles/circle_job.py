@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 MAX_WEIGHT: Final = 72_000
 """Contributions in the memory of a worker: a full circle, and some small ones."""
 LARGE_WEIGHT: Final = 2_000
-"""From here on, a circle rather waits for the worker that has it in memory."""
+"""From this size on, a circle's job prefers the worker that has it in memory."""
 
 
 class _Computed:
@@ -41,7 +41,7 @@ class _Computed:
     def __init__(self, held: HeldCircle, records: Sequence[Contribution]) -> None:
         self.held: Final = held
         self.stamp = b""
-        """Of the result that it stored last."""
+        """The stamp of the result that was stored last."""
         self.preferred_by: PostgresConnection | None = None
         self.comparer = MapComparer(held.circle, {})
         self._resonance = Resonance(held.circle, held.preset)
@@ -53,7 +53,7 @@ class _Computed:
         self._put(records)
 
     def catch_up(self, later: LaterRecords) -> bool:
-        """Take what came later; return False if all has to be read again instead."""
+        """Apply newer records; return False if the circle must be reloaded instead."""
         if not self.held.catch_up(later):
             return False
         former, self._hidden = self._hidden, self.held.sets.moderation.hidden
@@ -88,7 +88,7 @@ class _Computed:
             self._withhold()
 
     def _withhold(self) -> None:
-        """Take hidden contributions out of the consensus, and put others back."""
+        """Remove hidden posts from the clustering, and restore unhidden ones."""
         sets, hidden = self.held.sets, self._hidden
         gone = {each.id: each for each in self._resonance.records if each.id in hidden}
         self._resonance.drop(gone.values())
@@ -169,7 +169,7 @@ class CircleJob:
     async def _make_room(
         self, connection: PostgresConnection, circle: CircleId, weight: int
     ) -> None:
-        """Drop other circles, the oldest first; large ones only if it must be."""
+        """Evict other circles, the oldest first, and large ones only if necessary."""
         others = {
             key: each.held.weight
             for key, each in self._circles.items()
@@ -192,7 +192,7 @@ class CircleJob:
 
 
 async def _store(connection: PostgresConnection, result: NewResult) -> bytes:
-    """Store a result and tell who watches; return its stamp."""
+    """Store a result and notify its subscribers; return its stamp."""
     stamp, circle = os.urandom(STAMP_BYTES), result.circle
     async with connection.transaction():
         await connection.execute(
@@ -210,7 +210,7 @@ async def _store(connection: PostgresConnection, result: NewResult) -> bytes:
 
 
 async def _index(connection: PostgresConnection, key: bytes) -> None:
-    """Bring some contributions into the approximate index; other work comes between."""
+    """Add one batch of a circle's posts to the HNSW index, so other jobs get a turn."""
     if await similarity.needs_index(connection, CircleId(key)):
         await similarity.index_some(connection, CircleId(key))
         await ask_for(connection, WorkKind.INDEX, [key])

@@ -24,10 +24,10 @@ LEAST_NEAR: Final = 5000
 
 
 class MapComparer:
-    """Follows the results of one circle, and tells how each differs from the last.
+    """Computes the differences between successive results of one circle.
 
-    It takes for granted that what it returns is stored. Make a new one if it was not,
-    or if another process has stored a result of the circle.
+    Assumes that each difference is stored. Create a new instance if one was not, or if
+    another process has stored a result of the circle.
     """
 
     def __init__(self, circle: CircleId, stored: Mapping[bytes, NodeState]) -> None:
@@ -47,7 +47,7 @@ class MapComparer:
         members: int,
         now: datetime,
     ) -> NewResult:
-        """Return what must be stored; `standing` has the ids of the contributions."""
+        """Return the changes since the last result; `standing` has the post ids."""
         former = nodes = self._stored
         if result is not self._result:
             self._result, nodes = result, _node_states(result, self._related)

@@ -9,19 +9,19 @@ import msgspec
 import numpy as np
 
 VECTOR: Final = "i1"
-"""The numbers of a record's vector."""
+"""The NumPy dtype of a record's vector."""
 CENTROID: Final = "<i2"
-"""The numbers of a node's centroid."""
+"""The NumPy dtype of a node's centroid."""
 _HEAD_BYTES: Final = 4
 
 
 def to_halfvec(vector: bytes, numbers: str) -> str:
-    """Return a `VECTOR` or a `CENTROID` as the text of a halfvec."""
+    """Format a vector of the dtype `VECTOR` or `CENTROID` as halfvec text."""
     return msgspec.json.encode(np.frombuffer(vector, numbers).tolist()).decode()
 
 
 def from_halfvec(sent: bytes, numbers: str) -> bytes:
-    """Return a `VECTOR` or a `CENTROID` from what `halfvec_send` returns."""
+    """Convert the output of `halfvec_send` to the dtype `VECTOR` or `CENTROID`."""
     return np.frombuffer(sent, ">f2", offset=_HEAD_BYTES).astype(numbers).tobytes()
 
 

@@ -1,4 +1,4 @@
-"""Holds the members of an open circle in memory, and which records stand."""
+"""Caches an open circle's members and the index of its current records."""
 
 from collections.abc import Iterable, Sequence
 from typing import Final
@@ -45,7 +45,7 @@ class HeldCircle:
 
     @property
     def weight(self) -> int:
-        """About how much memory it takes, counted in contributions."""
+        """The approximate memory use, in units of one post."""
         records = sum(map(len, self.sets.maps.values()))
         return _EMPTY_WEIGHT + records + len(self.sets.membership.statements)
 
@@ -65,7 +65,7 @@ class HeldCircle:
         return known[1]
 
     def prefixes(self, kind: ItemKind) -> frozenset[bytes]:
-        """Return the beginnings of the ids of a set, by which 0.5.0 compares."""
+        """Return the id prefixes of a record set, by which 0.5.0 compares sets."""
         total, known = self.sets.sum(kind), self._prefixes.get(kind)
         if known is None or known[0] != total:
             found = frozenset(each.id[:NAME_BYTES] for each in self._names(kind))
@@ -73,12 +73,13 @@ class HeldCircle:
         return known[1]
 
     def catch_up(self, later: LaterRecords) -> bool:
-        """Take what came later; return False if all has to be read again instead."""
+        """Apply newer records; return False if the circle must be reloaded instead."""
         if later.statements:
             known = self.sets.membership.statements.values()
             statements = [*known, *map(decode_statement, later.statements)]
             self.sets.change_membership(_membership(self.circle, statements))
-        if later.former_members & self.sets.members:  # back, without their records
+        # Rejoined, but their records were deleted.
+        if later.former_members & self.sets.members:
             return False
         places = (
             LwwEntry(

@@ -1,7 +1,6 @@
-"""Reads the map of an open circle: its nodes, their members, and what is near them.
+"""Reads an open circle's topics, with their posts and neighbours.
 
-Each function answers for many nodes by one query, and returns at most as many rows for
-each as it is told.
+Each function reads many topics in one query, with a row limit for each.
 """
 
 from collections import defaultdict
@@ -25,7 +24,7 @@ class MapCircle(msgspec.Struct, frozen=True):
     contributions: int
     nodes: int
     fingerprint: bytes | None
-    """Of the contributions from which the map was computed. None before the first."""
+    """A hash of the posts from which the topics were computed; None before that."""
     result_hash: bytes | None
     computed_at: datetime | None
 
@@ -77,7 +76,7 @@ class MapChange(msgspec.Struct, frozen=True):
 
 
 class PageStart(msgspec.Struct, frozen=True):
-    """The place of the last node of a page; the next one follows it."""
+    """A pagination cursor: the position of the previous page's last node."""
 
     score: int
     key: bytes
@@ -132,7 +131,7 @@ async def read_page(
 async def read_nodes(
     connection: PostgresConnection, circle: CircleId, keys: Sequence[bytes]
 ) -> dict[bytes, MapNode]:
-    """Return the nodes with these keys that are there."""
+    """Return the nodes in `keys` that exist."""
     rows = await connection.fetch(
         f"SELECT {_NODE} FROM consensus_node"
         " WHERE circle_id = $1 AND node_key = ANY($2::bytea[])",
@@ -190,7 +189,7 @@ async def read_evolution(
     since: datetime,
     limit: int,
 ) -> Mapping[bytes, list[MapMoment]]:
-    """Return the history of nodes by hour, and what held when the time began.
+    """Return each node's hourly history, beginning with its state at `since`.
 
     The oldest moment comes first. There are at most `limit` of all nodes together.
     """

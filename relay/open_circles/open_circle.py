@@ -1,11 +1,8 @@
-"""Takes in the records of one circle that this relay may read.
+"""Validates and stores the records of one open circle.
 
-Rules of this file:
-
-1. Records pass the same checks as on a device, and stand by the same rules.
-2. A record is in memory only after it is in the database. So if writing fails, it can
-   be brought again.
-3. Other processes write, too. So each question begins by reading what they changed.
+1. Records pass the same checks and conflict rules as on a device.
+2. A record enters memory only after it is stored, so it can be resent if writing fails.
+3. Other processes write, too. So each request first reads their changes.
 """
 
 import asyncio
@@ -45,19 +42,19 @@ _HARMLESS: Final = frozenset(
 
 
 class KeptRecords(msgspec.Struct, frozen=True):
-    """What became of records that somebody brought."""
+    """The counts of stored and refused records of an upload."""
 
     new: int
     refused: Counter[RecordFault]
 
     @property
     def left_out(self) -> int:
-        """How many the relay has neither stored nor replaced by newer ones."""
+        """The number of records that are neither stored nor superseded."""
         return sum(n for fault, n in self.refused.items() if fault not in _HARMLESS)
 
 
 class CircleSums(msgspec.Struct, frozen=True):
-    """The sums of the shared sets of a circle at one revision."""
+    """The checksums of a circle's shared record sets at one revision."""
 
     revision: CircleRevision
     sums: tuple[SetSum, ...]
@@ -72,20 +69,20 @@ class OpenCircle:
         self._held: HeldCircle | None = None
         self._changing = asyncio.Lock()
         self.weight = 1
-        """About how much memory it takes, counted in contributions."""
+        """The approximate memory use, in units of one post."""
 
     async def has_member(self, author: AuthorKey) -> bool:
-        """Whether somebody belongs to the circle, as far as the relay was told."""
+        """Whether `author` is a member according to the relay's copy of the roster."""
         async with self._changing:
             return author in (await self._present()).sets.members
 
     async def inspect(self, look: Callable[[HeldCircle], Found]) -> Found:
-        """Return what `look` finds in the present records."""
+        """Call `look` on the circle's current records, and return its result."""
         async with self._changing:
             return look(await self._present())
 
     async def sums(self) -> CircleSums:
-        """Return the sums of the sets that members bring."""
+        """Return the checksums of the record sets that members upload."""
         async with self._changing:
             held = await self._present()
             return CircleSums(held.revision, tuple(map(held.sets.sum, SHARED)))
@@ -93,21 +90,21 @@ class OpenCircle:
     async def compare(
         self, kind: ItemKind, ranges: Sequence[NameRange]
     ) -> list[NameRange]:
-        """Return the next step of a comparison. Raises `MalformedError`, too."""
+        """Answer one step of set reconciliation. May raise `MalformedError`."""
         async with self._changing:
             held = await self._present()
             names = await asyncio.to_thread(held.sorted_names, kind)
         return (await asyncio.to_thread(answer_ranges, names, ranges)).ranges
 
     async def lacking(self, kind: ItemKind, prefixes: Sequence[bytes]) -> list[int]:
-        """Return the places of those beginnings of ids with which no item begins."""
+        """Return the indexes of the id `prefixes` that match no stored item."""
         async with self._changing:
             held = await self._present()
             known = await asyncio.to_thread(held.prefixes, kind)
         return [at for at, prefix in enumerate(prefixes) if prefix not in known]
 
     async def keep(self, kind: ItemKind, contents: Sequence[bytes]) -> KeptRecords:
-        """Store the valid ones of some records, durably.
+        """Validate records, and store the valid ones durably.
 
         Cards are ignored: they have addresses, which a relay does not need. So are
         excerpts and whole notes, which are for members only.

@@ -38,7 +38,7 @@ ARCHIVE_SECONDS: Final = 86_400.0
 MAX_WEIGHT: Final = 200_000
 """Contributions in memory; the circle that was used least recently is dropped first."""
 MAX_SUMS: Final = 50_000
-"""Circles whose sums are remembered, so that a visit need not load their records."""
+"""Circles whose set checksums are cached, so a poll need not load their records."""
 
 
 class OpenCircles(RunningPart):
@@ -72,7 +72,7 @@ class OpenCircles(RunningPart):
         await run_with(parts, listening, self._keep_archiving())
 
     async def add(self, founding: bytes, sponsor: bytes | None = None) -> CircleId:
-        """Begin to keep the circle that a statement founded; return its id.
+        """Register the circle of a founding statement; return its id.
 
         With a `sponsor` it is on the collective map. Raises a `PeerError` if it is
         no founding statement, or `StoreError`.
@@ -86,7 +86,7 @@ class OpenCircles(RunningPart):
         return circle
 
     async def sums(self, circle: CircleId) -> Sequence[SetSum]:
-        """Return the sums of the shared sets, in the order of `SHARED`.
+        """Return the checksums of the shared record sets, in the order of `SHARED`.
 
         Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
         """
@@ -102,7 +102,7 @@ class OpenCircles(RunningPart):
     async def compare(
         self, circle: CircleId, kind: ItemKind, ranges: Sequence[NameRange]
     ) -> list[NameRange]:
-        """Return the next step of a comparison by ranges.
+        """Answer one step of range-based set reconciliation.
 
         Raises `MalformedError`, `NotFoundError` or `StoreError`.
         """
@@ -111,7 +111,7 @@ class OpenCircles(RunningPart):
     async def lacking(
         self, circle: CircleId, kind: ItemKind, prefixes: Sequence[bytes]
     ) -> list[int]:
-        """Return the places of those beginnings of ids with which no item begins.
+        """Return the indexes of the id `prefixes` that match no stored item.
 
         Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
         """
@@ -120,7 +120,7 @@ class OpenCircles(RunningPart):
     async def inspect(
         self, circle: CircleId, look: Callable[[HeldCircle], Found]
     ) -> Found:
-        """Return what `look` finds in the present records, which it must not keep.
+        """Return the result of `look` on the current records, which it must not retain.
 
         Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
         """
@@ -131,7 +131,9 @@ class OpenCircles(RunningPart):
         return await self.tables.has(circle)
 
     async def has_member(self, circle: CircleId, author: AuthorKey) -> bool:
-        """Whether the relay keeps a circle and knows this member; or `StoreError`."""
+        """Whether the circle is stored here and has this member.
+        Raises `StoreError`.
+        """
         if not await self.is_kept(circle):
             return False
         return await self._with(circle, lambda found: found.has_member(author))
@@ -139,7 +141,7 @@ class OpenCircles(RunningPart):
     async def keep(
         self, circle: CircleId, kind: ItemKind, contents: Sequence[bytes]
     ) -> KeptRecords:
-        """Store the valid ones of some records of a circle, durably.
+        """Validate records of a circle, and store the valid ones durably.
 
         Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
         """
@@ -158,7 +160,7 @@ class OpenCircles(RunningPart):
                 del self._watchers[circle]
 
     def _tell(self, changed: str | None) -> None:
-        """Wake who watches a circle; all of them if notices may have been missed."""
+        """Wake the subscribers of circle `changed`; of all circles if it is None."""
         watched = self._watchers
         for circle in watched if changed is None else [bytes.fromhex(changed)]:
             for watcher in watched.get(CircleId(circle), ()):
@@ -169,7 +171,7 @@ class OpenCircles(RunningPart):
         circle: CircleId,
         work: Callable[[OpenCircle], Coroutine[None, None, Found]],
     ) -> Found:
-        """Return what `work` returns. It goes on if the caller is cancelled.
+        """Run `work` on a circle, shielded from the caller's cancellation.
 
         Otherwise a thread could still change a circle when a member has hung up.
         """

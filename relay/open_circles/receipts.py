@@ -18,11 +18,11 @@ _PROOF_BYTES: Final = 16
 
 
 class CircleAdmission(msgspec.Struct, frozen=True):
-    """The terms on which the relay has taken a circle."""
+    """The terms on which the relay admitted a circle."""
 
     circle: CircleId
     sponsor: bytes | None
-    """Whose map code has brought it to the collective map, if it is there."""
+    """The owner of the circle's map code; None if it is not on the collective map."""
 
 
 def receipt_of(keys: RelayKeys, admission: CircleAdmission) -> str:
@@ -35,7 +35,7 @@ def receipt_of(keys: RelayKeys, admission: CircleAdmission) -> str:
 def admission_by(
     keys: RelayKeys, circle: CircleId, code: str
 ) -> CircleAdmission | None:
-    """Return what a code proves, None unless it is the receipt for this circle."""
+    """Return the admission that `code` proves, if it is this circle's receipt."""
     try:
         sponsor = bytes.fromhex(code)[_PROOF_BYTES : _PROOF_BYTES + KEY_BYTES]
     except ValueError:
@@ -48,7 +48,7 @@ def admission_by(
 async def read_admission(
     connection: PostgresConnection, circle: CircleId
 ) -> CircleAdmission | None:
-    """Return how a circle came to the relay, None if it does not keep it."""
+    """Return a circle's terms of admission; None for an unknown circle."""
     row = await connection.fetchrow(
         "SELECT sponsor FROM open_circle WHERE circle_id = $1", circle
     )

@@ -29,20 +29,20 @@ class KeptCircle(msgspec.Struct, frozen=True):
     founding: bytes
     statements: Sequence[bytes]
     entries: Sequence[LwwEntry]
-    """The places of its contributions."""
+    """The last-writer-wins entries of the circle's posts."""
     votes: Sequence[bytes]
     moderation: Sequence[bytes] = ()
 
 
 class NewCircle(msgspec.Struct, frozen=True):
-    """A request to keep an open circle."""
+    """A request to register an open circle."""
 
     circle: CircleId
     founding: bytes
     name: str
     preset: int
     sponsor: bytes | None = None
-    """Whose map code has brought it to the collective map, if it is there."""
+    """The owner of the circle's map code; None if it is not on the collective map."""
     guest_link: str | None = None
 
 
@@ -59,7 +59,7 @@ class NewRecords(msgspec.Struct, frozen=True):
 
 
 async def add_circle(connection: PostgresConnection, new: NewCircle) -> None:
-    """Begin to keep a circle, or do nothing if it is kept."""
+    """Register a circle, unless it exists."""
     await connection.execute(
         "INSERT INTO open_circle (circle_id, founding, name, preset, sponsor)"
         " VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
@@ -80,7 +80,7 @@ async def add_circle(connection: PostgresConnection, new: NewCircle) -> None:
 
 
 async def store_records(connection: PostgresConnection, records: NewRecords) -> None:
-    """Store records; those that are there stay."""
+    """Store records, skipping already stored ones."""
     match records.kind:
         case ItemKind.STATEMENT:
             await _store(connection, records, "circle_statement", "hash")
@@ -240,5 +240,5 @@ async def read_contributions(
 
 
 def numbers_of(vector: bytes) -> list[int]:
-    """Return the numbers of a vector as records have it: signed bytes."""
+    """Decode a record's vector from signed bytes."""
     return memoryview(vector).cast("b").tolist()

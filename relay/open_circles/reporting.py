@@ -1,4 +1,4 @@
-"""Makes the report of an open circle from its tables, when somebody asks.
+"""Builds the report of an open circle from its tables, on demand.
 
 Rules of this file:
 
@@ -30,7 +30,7 @@ _KEPT: Final = 64
 
 
 class CircleReports:
-    """The reports that were asked for last."""
+    """A cache of the most recently requested reports."""
 
     def __init__(self) -> None:
         self._known: dict[CircleId, tuple[object, CircleReport | None]] = {}

@@ -47,7 +47,7 @@ class NodeState(msgspec.Struct, frozen=True):
 
     @property
     def figures(self) -> tuple[int, int, int, int]:
-        """What the history of a node has."""
+        """The values that are recorded in the node's history."""
         return (
             self.score,
             self.counted_authors,
@@ -62,16 +62,16 @@ class NewResult(msgspec.Struct, frozen=True):
     circle: CircleId
     result_hash: bytes
     fingerprint: bytes
-    """Of the set of contributions from which it was computed."""
+    """A hash of the set of posts from which the result was computed."""
     members: int
     contributions: int
     computed_at: datetime
     changed: Sequence[NodeState]
     moved: frozenset[bytes]
-    """Keys of the changed nodes of which a figure changed."""
+    """Keys of the changed nodes whose `figures` differ."""
     gone: Sequence[bytes]
     continued: Mapping[bytes, bytes]
-    """By the keys of some gone nodes, those of the nodes that continue them."""
+    """The successor's key for each removed node that has one."""
     hidden: Sequence[bytes] = ()
     """The ids of hidden texts, sorted."""
 
@@ -84,7 +84,7 @@ async def store_result(connection: PostgresConnection, result: NewResult) -> Non
     is_on_map = await connection.fetchval(
         "UPDATE open_circle SET result_hash = $2, fingerprint = $3, members = $4,"
         " contributions = $5, computed_at = $6,"
-        # A long array that is kept is not written again.
+        # Avoids rewriting a long array that is unchanged.
         " hidden = CASE WHEN hidden = $7::bytea[] THEN hidden ELSE $7 END"
         " WHERE circle_id = $1 RETURNING sponsor IS NOT NULL",
         result.circle,
@@ -160,7 +160,7 @@ async def _add_nodes(
 
 
 async def _note_changes(connection: PostgresConnection, result: NewResult) -> None:
-    """Add to the history of each node that changed; a gone node has nobody in it."""
+    """Append to the history of each changed node; a removed node has zero authors."""
     circle, now = result.circle, result.computed_at
     await ensure_month(connection, now)
     if result.continued:
@@ -198,7 +198,7 @@ async def _note_changes(connection: PostgresConnection, result: NewResult) -> No
 async def _continue_history(
     connection: PostgresConnection, circle: CircleId, continued: Mapping[bytes, bytes]
 ) -> None:
-    """Give the history of nodes to the nodes that continue them.
+    """Transfer the histories of removed nodes to their successors.
 
     If a key was used before, that history ends: nobody could tell the two apart.
     """

@@ -19,7 +19,7 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.map_reader import TEXT_COLUMNS, MapContribution
 
 INDEX_FROM: Final = 10_000
-"""Contributions of a circle. Up to here, comparing all takes about 30 ms."""
+"""The posts per circle from which an index is used; a scan then takes about 30 ms."""
 INDEX_AT_ONCE: Final = 200
 """So that one transaction takes less than a second, and envelopes do not wait."""
 _SETTINGS: Final = (
@@ -30,7 +30,7 @@ _SETTINGS: Final = (
 
 
 class SimilarityQuery(msgspec.Struct, frozen=True):
-    """A question for the contributions closest to a vector."""
+    """A query for the posts closest to a vector."""
 
     circle: CircleId
     model: bytes
@@ -77,7 +77,7 @@ async def nearest(
 
 
 def _matches(dimension: int) -> str:
-    """Return the condition for the contributions that can be compared."""
+    """Return the SQL condition for the posts that are comparable with the query."""
     return (
         "circle_id = $1 AND model = $2 AND author_id <> $3"
         " AND contribution_id <> ALL($4::bytea[])"
@@ -96,7 +96,7 @@ async def _count(
 
 
 async def index_some(connection: PostgresConnection, circle: CircleId) -> None:
-    """Bring some contributions of a circle into the approximate index."""
+    """Add one batch of a circle's posts to the approximate (HNSW) index."""
     dimension = await connection.fetchval(
         "SELECT vector_dims(embedding) FROM contribution"
         " WHERE circle_id = $1 AND embedding IS NOT NULL LIMIT 1",

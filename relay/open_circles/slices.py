@@ -1,4 +1,4 @@
-"""Divides the queue into slices, each of which lies with its circles on Citus.
+"""Partitions the job queue into slices, which Citus colocates with their circles.
 
 Citus cuts the range of PostgreSQL's hash into equal shards. A slice is a 64th of that
 range, and is named by a value whose own hash is in it. So with up to 64 shards (a power

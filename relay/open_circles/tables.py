@@ -38,12 +38,12 @@ _ADD_ANCHOR: Final = one_by_one(anchor_tables.add_anchor)
 _INDEX: Final = one_by_one(similarity.index_some)
 _STORE_RESULT: Final = one_by_one(result_tables.store_result)
 _NODE_BYTES: Final = 8_000
-"""About what a consensus node takes, with its members, edges and history."""
+"""The approximate size of a stored topic, with its members, edges and history."""
 _ARCHIVE_LOCK: Final = 0x61726368697665
 
 
 class OpenCircleTables(RunningPart):
-    """Reads and writes by connections that envelopes do not need."""
+    """Accesses the open circles' tables, on connections that envelopes do not use."""
 
     def __init__(
         self,
@@ -56,7 +56,7 @@ class OpenCircleTables(RunningPart):
         self.dsn: Final = writer.dsn
         self.reader: Final = reader
         self.maps: Final = standby or reader
-        """Answers questions about maps, perhaps with what was a moment ago."""
+        """The reader for map queries, which may be slightly stale."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Make or migrate the tables. Raises `StoreError` if pgvector is missing."""
@@ -68,7 +68,7 @@ class OpenCircleTables(RunningPart):
         return await self.reader.read(record_tables.is_kept, circle)
 
     async def admission(self, circle: CircleId) -> CircleAdmission | None:
-        """Return how a circle came to the relay, None if it does not keep it."""
+        """Return a circle's terms of admission; None for an unknown circle."""
         return await self.reader.read(read_admission, circle)
 
     async def revision(self, circle: CircleId) -> CircleRevision:
@@ -76,7 +76,7 @@ class OpenCircleTables(RunningPart):
         return await self.reader.read(change_tables.last_revision, circle)
 
     async def add(self, new: NewCircle) -> None:
-        """Begin to keep a circle, or do nothing if it is kept."""
+        """Register a circle, unless it exists."""
         await self._writer.write(_ADD, new)
 
     async def read(self, circle: CircleId) -> tuple[KeptCircle, CircleRevision]:
@@ -86,7 +86,7 @@ class OpenCircleTables(RunningPart):
     async def later(
         self, circle: CircleId, known: CircleRevision
     ) -> LaterRecords | None:
-        """Return what came after a revision, None if that is not known any more."""
+        """Return the records added after revision `known`; None if it is gone."""
         return await self.reader.read(change_tables.read_later, circle, known)
 
     async def contributions(self, circle: CircleId) -> Sequence[Contribution]:
@@ -99,7 +99,7 @@ class OpenCircleTables(RunningPart):
         await self._writer.write(change_tables.store_changes, change, size)
 
     async def store_records(self, records: NewRecords) -> None:
-        """Store records on top of whatever is there, without any check."""
+        """Store records on top of the current revision, without validation."""
         last = await self.reader.read(change_tables.last_revision, records.circle)
         await self.store(NewChange(records, last, last.following()))
 

@@ -1,12 +1,10 @@
-"""A queue of work in a table, in slices; and the locks on that work.
+"""A job queue in a table, partitioned into slices, and the locks on its jobs.
 
-Rules of this file:
-
-1. Work is asked for in the transaction that makes it necessary. So none is forgotten.
-2. A worker holds a lock of its connection on the work, and writes by that connection.
-   If it dies, the lock is free, and what it had begun is rolled back.
-3. A job brings something up to date. It may be done again at any time.
-4. Work waits for a worker that prefers it, but not for long, and not for a dead one.
+1. A job is queued in the transaction that makes it necessary, so none is lost.
+2. A worker locks a job and writes on the same connection. If it dies, the lock is
+   released and its changes are rolled back.
+3. Jobs are idempotent, and may be repeated at any time.
+4. A job waits briefly for a worker that prefers it, unless that worker is dead.
 """
 
 import hashlib
@@ -22,12 +20,12 @@ QueuedJob: TypeAlias = Callable[[PostgresConnection, bytes], Awaitable[None]]
 PREFERENCE_SECONDS: Final = 15.0
 """How long work waits for a busy worker that prefers it."""
 CHANNEL: Final = "relay_work"
-"""A notice is the kind of some work and its slices, in hex."""
+"""The NOTIFY channel for new jobs. A payload has their kind and slices, in hex."""
 _RETRY_SECONDS: Final = 5.0
 
 
 class WorkKind(IntEnum):
-    """What is brought up to date; the most urgent comes first."""
+    """The kinds of job, named for the data that they update; the most urgent first."""
 
     UPGRADE = 0
     """The tables of an earlier release. Its key is empty."""
@@ -38,11 +36,11 @@ class WorkKind(IntEnum):
     SPLIT = 3
     """A cell that may be full, or whose voices are moving; by its id in four bytes."""
     BRANCH = 4
-    """The size and highlights of a branch of the tree of centres, likewise."""
+    """The size and highlights of a branch of the tree of centres, by its 4-byte id."""
     CELL = 5
-    """The collective nodes of a cell, likewise."""
+    """The collective nodes of a cell, by its 4-byte id."""
     VOTES = 6
-    """The votes that the nodes of a cell show, likewise."""
+    """The votes that the nodes of a cell show, by its 4-byte id."""
     INDEX = 7
     """The approximate index of the contributions of a large circle, by its id."""
 
@@ -50,7 +48,7 @@ class WorkKind(IntEnum):
 async def ask_for(
     connection: PostgresConnection, kind: WorkKind, keys: Iterable[bytes]
 ) -> None:
-    """Ask for work, as the last step of a transaction: it locks rows that all need."""
+    """Queue jobs. Call this last in a transaction, since it locks contended rows."""
     # In order, so that two transactions cannot deadlock.
     rows = sorted((slice_of(key), key) for key in set(keys))
     if not rows:
@@ -70,7 +68,7 @@ async def ask_for(
 
 
 async def measure_queue(connection: PostgresConnection) -> tuple[int, float]:
-    """Return how much work is not done, and the seconds since the oldest was asked."""
+    """Return the number of pending jobs, and the age of the oldest in seconds."""
     (row,) = await connection.fetch(
         "SELECT count(*), min(asked_at), clock_timestamp() FROM job"
     )
@@ -79,23 +77,20 @@ async def measure_queue(connection: PostgresConnection) -> tuple[int, float]:
 
 
 async def prefer(connection: PostgresConnection, kind: WorkKind, key: bytes) -> bool:
-    """Let other workers leave a key to this one; return False if one was earlier."""
+    """Claim affinity for a job's key; return False if another worker has it."""
     taken = "SELECT pg_try_advisory_lock($1)"
     return bool(await connection.fetchval(taken, -_lock(kind, key)))
 
 
 async def give_up(connection: PostgresConnection, kind: WorkKind, key: bytes) -> None:
-    """End a preference."""
+    """Release this worker's affinity for a job's key (see `prefer`)."""
     await connection.execute("SELECT pg_advisory_unlock($1)", -_lock(kind, key))
 
 
 async def hold_off(
     connection: PostgresConnection, kind: WorkKind, keys: Sequence[bytes]
 ) -> list[bytes]:
-    """Keep workers from some jobs until the transaction ends; return their keys.
-
-    The jobs that a worker is doing now are left out.
-    """
+    """Lock jobs until the transaction ends, except running ones; return their keys."""
     rows = await connection.fetch(
         "SELECT key FROM unnest($1::bytea[], $2::bigint[]) AS wanted (key, lock)"
         " WHERE pg_try_advisory_xact_lock(lock)",
@@ -106,7 +101,7 @@ async def hold_off(
 
 
 def _lock(kind: int, key: bytes) -> int:
-    """Return the number of the lock on some work; its negative is the preference."""
+    """Return a job's advisory lock number; its negative is the lock for `prefer`."""
     # One job at a time writes or checks the nodes of a cell.
     subject = WorkKind.CELL if kind in (WorkKind.SPLIT, WorkKind.VOTES) else kind
     return int.from_bytes(hashlib.sha256(bytes([subject]) + key).digest()[:7])
@@ -119,7 +114,7 @@ async def try_job(
     key: bytes,
     waited_seconds: float,
 ) -> bool:
-    """Do some work, unless another worker does or prefers it; return whether it did."""
+    """Run a job, unless another worker runs or prefers it; return whether it ran."""
     lock = _lock(kind, key)
     if not await connection.fetchval(
         "SELECT CASE WHEN $2 OR pg_try_advisory_xact_lock_shared(-$1::bigint)"

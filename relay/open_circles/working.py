@@ -29,11 +29,11 @@ logger = logging.getLogger(__name__)
 _SURVEYED: Final = 256
 _CANDIDATES: Final = 16
 _IDLE_SECONDS: Final = 1.0
-"""No notice tells that a worker has died, or that work has become due."""
+"""The poll interval: dead workers and jobs that become due send no notification."""
 _SILENT_SECONDS: Final = 600
-"""No job computes for so long: the worker hangs, and another one gets its work."""
+"""A worker that is silent this long is hung, and another one gets its job."""
 TURN_SECONDS: Final = 5.0
-"""Once in so long, the map gets a job done even if circles wait."""
+"""At least this often, a job of the collective map runs even if circles wait."""
 _OF_THE_MAP: Final = (
     WorkKind.VOICES,
     WorkKind.SPLIT,
@@ -45,7 +45,7 @@ _DUE: Final = "kind = ANY($1::smallint[]) AND due_at <= now()"
 
 
 class QueueCursor:
-    """What one worker knows of the queue: in which slices it is worth looking."""
+    """One worker's view of which queue slices may have jobs."""
 
     def __init__(
         self, connection: PostgresConnection, jobs: Mapping[WorkKind, QueuedJob]
@@ -57,13 +57,13 @@ class QueueCursor:
         self._surveyed_at = -_IDLE_SECONDS
 
     def hear(self, notice: str) -> None:
-        """Note the slices that a notice names."""
+        """Mark the slices in a NOTIFY payload as having jobs."""
         kind, *slices = notice.split()
         for name in slices:
             self._note(bytes.fromhex(name), int(kind))
 
     async def work_once(self) -> bool:
-        """Do the most urgent work that nobody else does; return if there was any."""
+        """Run the most urgent unclaimed job; return whether there was one."""
         is_recent = time.monotonic() - self._surveyed_at < _IDLE_SECONDS
         if is_recent and await self._work_in_slices():
             return True
@@ -126,7 +126,7 @@ class QueueCursor:
 async def work_once(
     connection: PostgresConnection, jobs: Mapping[WorkKind, QueuedJob]
 ) -> bool:
-    """Do the most urgent work that nobody else does; return whether there was any."""
+    """Run the most urgent unclaimed job; return whether there was one."""
     return await QueueCursor(connection, jobs).work_once()
 
 
@@ -135,7 +135,7 @@ async def keep_working(
     jobs: Mapping[WorkKind, QueuedJob],
     has_room: Callable[[], bool] = lambda: True,
 ) -> None:
-    """Do work as it comes, whatever fails, while the disk of the database has room."""
+    """Run queued jobs forever, despite errors, while the database's disk has space."""
     while True:
         has_begun = False
         try:

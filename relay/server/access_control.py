@@ -29,12 +29,12 @@ GUESSES: Final = 10
 """Codes that one address may try at once; afterwards `GUESSES_PER_SECOND`."""
 GUESSES_PER_SECOND: Final = 0.01
 KNOCKS: Final = 30
-"""Visits of one address to inviting devices at once; afterwards `KNOCKS_PER_SECOND`."""
+"""The burst of pairing requests per address; then `KNOCKS_PER_SECOND` applies."""
 KNOCKS_PER_SECOND: Final = 0.1
 
 
 class AccessControl(Confidential, frozen=True):
-    """What the relay decides about visitors."""
+    """The relay's rules for admitting clients."""
 
     keys: RelayKeys
     code: str
@@ -52,15 +52,16 @@ class AccessControl(Confidential, frozen=True):
     )
 
     def policy(self, address: str, stun_port: int = 0) -> "ClientPolicy":
-        """Return what decides about a visitor from this address."""
+        """Return the access policy for a client at `address`."""
         return ClientPolicy(self, address, stun_port)
 
     def judge_code(
         self, address: str, code: str, *, is_right: bool = False
     ) -> RefusalCause | None:
-        """Return why a visitor may not add anything, None if the code is right.
+        """Check an access code, rate-limited; return the cause of a refusal, or None.
 
-        With `is_right` the visitor has shown another code, which counts as a try, too.
+        `is_right` means that the client has another valid code; that counts as a try,
+        too.
         """
         if not self.guesses.take(address, self.steady_ms()):
             return RefusalCause.BUSY
@@ -69,7 +70,7 @@ class AccessControl(Confidential, frozen=True):
 
 
 class ClientPolicy(msgspec.Struct, frozen=True):
-    """Decides about one visitor."""
+    """The access decisions for one client."""
 
     access_control: AccessControl
     address: str
@@ -102,7 +103,7 @@ class ClientPolicy(msgspec.Struct, frozen=True):
     async def join(
         self, space: SpaceId, person_public_key: bytes, code: str
     ) -> bytes | RefusalCause:
-        """Begin to keep a space; return the signature of `consent_message`."""
+        """Register a space; return the signature of `consent_message`, or a refusal."""
         access_control = self.access_control
         refusal = access_control.judge_code(self.address, code)
         if refusal is not None:
@@ -134,7 +135,7 @@ class ClientPolicy(msgspec.Struct, frozen=True):
         return await self.access_control.spaces.is_member(space, device)
 
     def meet(self, seat: MeetingSeat) -> MeetingEntered | RefusalCause:
-        """Return what the relay offers in a meeting, or why the seat is refused."""
+        """Return the relay's terms for a rendezvous, or the cause of a refusal."""
         access_control, network = self.access_control, network_of(self.address)
         if seat.is_guest and not access_control.knocks.take(
             network, access_control.steady_ms()
@@ -146,9 +147,9 @@ class ClientPolicy(msgspec.Struct, frozen=True):
         return entered if refusal is None else refusal
 
     async def open_box(self, place: BoxPlace, *, is_own: bool) -> RefusalCause | None:
-        """Begin to keep a box, or go on; return why it is refused, None if not."""
+        """Open a box, creating it if needed; return the cause of a refusal, or None."""
         return await self.access_control.boxes.open(place, is_own=is_own)
 
     async def open_attachments(self, place: BoxPlace) -> RefusalCause | None:
-        """Begin to keep a box for attachments, or go on; return why it is refused."""
+        """Open or create an attachment box; return the cause of a refusal, or None."""
         return await self.access_control.boxes.open_attachments(place)

@@ -1,7 +1,7 @@
-"""Brings each visitor to the process that has the state that it needs.
+"""Routes each client to the relay process that has the state that it needs.
 
-A proxy cannot do that: a visitor says what it wants only inside its encrypted
-connection. So the process that it reaches greets it, and passes on the rest.
+A proxy cannot do that, since the client's request is inside its encrypted connection.
+So the first process does the handshake, and forwards the rest.
 """
 
 import asyncio
@@ -33,16 +33,16 @@ from transport.streams.connection import MessageSocket
 _log: Final = logging.getLogger(__name__)
 
 Serve: TypeAlias = Callable[[GreetedVisit, str], Awaitable[None]]
-"""Serves a visitor from an address here, until it has gone."""
+"""Serves a client, given its address, in this process until it disconnects."""
 ServePhone: TypeAlias = Callable[[MessageSocket, BoxPlace], Awaitable[None]]
 _TRIES: Final = 3
-"""A lease may move while a visitor is on the way to it."""
+"""A lease may move while a client is being forwarded to its holder."""
 _PAUSE_SECONDS: Final = 0.1
 _TAKEN: Final = b"taken"
 
 
 class _PassedVisit(msgspec.Struct, frozen=True, array_like=True, tag=0):
-    """Asks a process to serve a visitor."""
+    """Asks another process to serve a client."""
 
     exporter: bytes
     wish: Visit
@@ -66,17 +66,17 @@ _DECODER: Final[msgspec.msgpack.Decoder[_Passed]] = msgspec.msgpack.Decoder(_Pas
 
 
 class Dispatcher:
-    """One of the processes of a relay, as far as the others matter to it."""
+    """Forwards clients to the relay's other processes, and accepts theirs."""
 
     def __init__(self, keys: RelayKeys, leases: Leases, passing: PassedLinks) -> None:
         self._keys = keys
         self._leases = leases
         self._passing = passing
         self.relayed = 0
-        """How many visitors other processes serve through this one."""
+        """The number of clients that this process forwards to others."""
 
     async def dispatch(self, visit: GreetedVisit, address: str, serve: Serve) -> None:
-        """Serve a visitor here, or let the process do that has its lease."""
+        """Serve a client here, or forward it to the process that holds its lease."""
         key = _lease_key(self._keys, visit.wish)
         if key is None:
             await serve(visit, address)
@@ -95,7 +95,7 @@ class Dispatcher:
     async def dispatch_phone(
         self, socket: MessageSocket, place: BoxPlace, serve: ServePhone
     ) -> None:
-        """Serve a phone in the process in which its daemon visits its box."""
+        """Serve a phone in the process that has its daemon's mailbox connection."""
         key = _account_key(self._keys, place.account)
         here = partial(serve, socket, place)
         with suppress(OSError, StoreError):
@@ -108,7 +108,7 @@ class Dispatcher:
         socket: MessageSocket,
         here: Callable[[], Awaitable[None]],
     ) -> bool:
-        """Return whether some process has served a visitor."""
+        """Serve a client in the process with the lease `key`; return success."""
         for _ in range(_TRIES):
             async with self._leases.holding(key) as holder:
                 if holder is None:
@@ -130,7 +130,7 @@ class Dispatcher:
     async def receive(
         self, socket: MessageSocket, serve: Serve, serve_phone: ServePhone
     ) -> None:
-        """Serve the visitor that another process brings, if it belongs here."""
+        """Serve a client that another process forwards, if it belongs here."""
         with suppress(OSError, StoreError, msgspec.DecodeError):
             there = await receive_process(self._keys, socket)
             async with aclosing(there):
@@ -161,7 +161,7 @@ class Dispatcher:
                 await self._join(own, there)
 
     async def _ask(self, address: str, request: _Passed) -> PacketSocket | None:
-        """Return the connection to a process if it takes a visitor."""
+        """Offer a client to another process; return the connection if accepted."""
         there, is_taken = None, False
         try:
             with suppress(OSError):
@@ -184,7 +184,7 @@ class Dispatcher:
 
 
 def _lease_key(keys: RelayKeys, wish: Visit) -> bytes | None:
-    """Return what all visits have in common that must meet; None if none must."""
+    """Return the lease key that routes related clients to one process, if needed."""
     match wish:
         case greeting.EnterSpace():
             name = b"space" + wish.space

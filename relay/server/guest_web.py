@@ -24,19 +24,19 @@ from relay.server.web import Routes, visitor_address
 from transport.rate_limit import TokenBucket, TokenBuckets
 
 ADDRESS_BURST: Final = 10_000
-"""Requests or votes of one address at once; afterwards `ADDRESS_PER_SECOND`."""
+"""The burst of requests or votes per address; then `ADDRESS_PER_SECOND` applies."""
 ADDRESS_PER_SECOND: Final = 500
 ALL_BURST: Final = 20_000
-"""The same for all addresses together."""
+"""The burst of requests or votes for all addresses together."""
 ALL_PER_SECOND: Final = 1_000
 MAX_WAITING: Final = 2_048
 """Requests that are being answered; one address can have half of them."""
 MAX_SENT_VOTES: Final = 100
 MAX_BODY_BYTES: Final = 64 * 1024
 BODY_SECONDS: Final = 10
-"""So that slow senders cannot keep the places of `MAX_WAITING`."""
+"""The timeout for a body, so that slow senders cannot use up `MAX_WAITING`."""
 LISTED_BY_DEFAULT: Final = 50
-"""So many listed texts count as one request."""
+"""Listing this many texts counts as one request for the rate limit."""
 _HEADERS: Final = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff"}
 _RETRIED: Final = (GuestFault.TOO_FAST, GuestFault.BUSY)
 

@@ -1,7 +1,7 @@
 """Connections between two processes of one relay.
 
-Rule: nothing is said, and nothing believed, before the other end has proved that it has
-the secret keys of the relay. The proofs hold only for this encrypted connection.
+No data is sent or trusted before the other end has proved that it has the relay's
+secret keys. The proofs are bound to this encrypted connection.
 """
 
 import asyncio
@@ -49,7 +49,7 @@ class PacketSocket:
 
 
 def inner_token(keys: RelayKeys) -> str:
-    """Return the end of the path. Who does not know it costs no handshake."""
+    """Return the secret URL suffix without which no inter-process handshake runs."""
     return derive(keys.hpke_seed, "door of processes").hex()
 
 
@@ -65,7 +65,7 @@ async def call_process(keys: RelayKeys, address: str) -> PacketSocket:
 
 
 async def receive_process(keys: RelayKeys, socket: MessageSocket) -> PacketSocket:
-    """Return the connection of another process, or close it and raise `OSError`."""
+    """Authenticate another process's connection, or close it and raise `OSError`."""
     return await _proved(keys, socket, _CALLED, _CALLER)
 
 
@@ -95,7 +95,7 @@ def _check(proof: bytes, expected: bytes) -> None:
 
 
 async def join_sockets(one: MessageSocket, other: MessageSocket) -> None:
-    """Give each what the other sends, until either has gone."""
+    """Forward messages between two sockets in both directions, until either closes."""
     tasks = [asyncio.create_task(_copy(*each)) for each in ((one, other), (other, one))]
     try:
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -106,13 +106,13 @@ async def join_sockets(one: MessageSocket, other: MessageSocket) -> None:
 
 
 async def _copy(source: MessageSocket, target: MessageSocket) -> None:
-    """Read a message only when the one before has left, so that none pile up."""
+    """Forward messages one at a time, so that none pile up."""
     with suppress(ConnectionError):
         try:
             while True:
                 await target.send(await source.receive())
         except ConnectionError:
-            # A link tells an end that says goodbye from one that is lost.
+            # A link distinguishes a clean close from a lost connection.
             if isinstance(source, PacketSocket) and isinstance(target, PacketSocket):
                 there = target.connection
                 if source.connection.tls.is_closed:

@@ -48,7 +48,7 @@ class MapForDevices(msgspec.Struct, frozen=True):
         cells = await self.reader.read(reading.count_cells, [request.model])
         if request.as_tree:
             return await self._branches([root_of(request.model)], cells)
-        if cells >= MAX_LISTED_CELLS:  # it would fetch 10 MB, and then give up
+        if cells >= MAX_LISTED_CELLS:  # the device would fetch 10 MB, and then give up
             return SharingRefused(RefusalCause.MALFORMED)
         page = await self.reader.read(
             read_cell_page, request.model, request.after, MAP_PAGE
@@ -77,7 +77,7 @@ class MapForDevices(msgspec.Struct, frozen=True):
         for node in later[:MAP_PAGE]:
             shown = _shown(node, holders, now_ms)
             size += len(_ENCODER.encode(shown))
-            # Without holders, a page that is not full is taken for the last.
+            # Clients that request no holders treat a short page as the last one.
             if request.with_holders and size > MAX_ITEMS_BYTES:
                 break
             page.append(shown)

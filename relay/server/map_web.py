@@ -1,4 +1,4 @@
-"""The addresses of the collective map: its pages, its search, and inputs of nodes."""
+"""The HTTP routes of the collective map: its pages, search and node inputs."""
 
 import asyncio
 import re
@@ -23,15 +23,15 @@ from relay.server.web import Routes, html_response
 FOUND: Final = 20
 """Nodes on a page of a search."""
 _KEPT_MS: Final = 2_000
-"""So long all visitors get the same overview, and the same page of the whole map."""
+"""How long the overview and the page of the whole map are cached."""
 _COST_OF_INPUTS: Final = 20
-"""In questions: they can have some megabytes."""
+"""The rate-limit cost of a node's inputs, in requests: they can be megabytes."""
 _COST_OF_DRAWING: Final = 4
 _COST_OF_SEARCH: Final = 2
 _ID: Final = re.compile(r"[0-9a-f]{32}")
 _NUMBER: Final = "{number:[0-9]{1,10}}"
 _NUMBERS: Final = range(2**31)
-"""Those that a branch or a cell can have."""
+"""The valid ids of branches and cells."""
 _Handler = Callable[[web.Request], Awaitable[web.Response]]
 
 
@@ -45,7 +45,7 @@ class MapWeb:
         wall_ms: Callable[[], int],
         charge: Callable[[web.Request], None],
     ) -> None:
-        """`charge` counts a question of a visitor, and raises if they are too many."""
+        """`charge` counts a request against the rate limit, and raises above it."""
         self._reader = reader
         self._cells = cells
         self._wall_ms = wall_ms

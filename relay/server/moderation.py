@@ -51,7 +51,7 @@ async def take_down_circle(place: RelayPlace, given: str) -> Takedown:
 async def revoke_code(
     place: RelayPlace, given: str, *, takes_circles: bool
 ) -> tuple[Takedown, int]:
-    """Revoke a map code, given as such or by its name; say how many circles it has."""
+    """Revoke a map code (or its name); return the takedown and its circle count."""
     async with _map_of(place) as connection:
         keys, name = RelayHome(place.folder).keys(), given.partition(".")[0]
         sponsor = sponsor_of(keys, given if "." in given else map_code(keys, name))
@@ -68,7 +68,7 @@ async def revoke_code(
 
 
 async def undo_takedown(place: RelayPlace, decision_id: str) -> Takedown:
-    """Undo a decision. What another one covers too stays off the map."""
+    """Undo a takedown. Content that another takedown covers stays off the map."""
     async with _map_of(place) as connection:
         former = await _active(connection, decision_id)
         if former is None:
@@ -101,7 +101,7 @@ async def _decide(
 
 @asynccontextmanager
 async def _map_of(place: RelayPlace) -> AsyncIterator[PostgresConnection]:
-    """Yield a connection to tables of this version, which no restore replaces."""
+    """Yield a database connection after checking its version; lock out restores."""
     check_place(place)
     async with relay_database(place, is_alone=False) as (connection, _):
         await share(connection)

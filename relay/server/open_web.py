@@ -1,4 +1,4 @@
-"""The addresses for open circles: members bring records, everybody reads the map."""
+"""The HTTP routes of open circles: members upload records, anyone reads the map."""
 
 import asyncio
 from collections import Counter
@@ -56,15 +56,14 @@ from transport.relay.sharing_messages import (
 from transport.relay.websocket import WebSocket
 
 QUESTIONS: Final = 100
-"""Questions about maps that one address may ask at once; afterwards
-`QUESTIONS_PER_SECOND`."""
+"""The burst of map queries per address; then `QUESTIONS_PER_SECOND` applies."""
 QUESTIONS_PER_SECOND: Final = 10
 MAX_ASKING: Final = 1024
-"""Questions at the same time. Who watches a circle is one, too."""
+"""Concurrent map queries, including subscriptions."""
 MAX_MEMBERS: Final = 64
-"""Members who bring records at the same time."""
+"""Members who may upload records at the same time."""
 MAX_MEMBERS_AT_ADDRESS: Final = 16
-"""Of them, so that nobody keeps out all others."""
+"""Concurrent uploaders per address, so that one address cannot take all slots."""
 
 
 class OpenWeb:
@@ -86,7 +85,7 @@ class OpenWeb:
             QUESTIONS, QUESTIONS_PER_SECOND
         )
         self._members = Counter[str]()
-        """By address, how many members bring records now."""
+        """The number of members who are uploading records, by address."""
         self._asking = 0
         self._cells = CellDirectory()
 
@@ -155,7 +154,7 @@ class OpenWeb:
     async def _answer(
         self, member: "SharingMember", address: str, request: SharingRequest
     ) -> SharingAnswer:
-        """Answer everybody about the map, and pass other requests on."""
+        """Answer requests about the collective map; pass the rest to `member`."""
         if not isinstance(request, AskCells | AskBranches | AskNodes):
             return await member.answer(request)
         while not self._questions.take(address, self._access_control.steady_ms()):  # noqa: ASYNC110  # tokens come by the clock
@@ -175,7 +174,7 @@ class OpenWeb:
 
 
 class SharingMember:
-    """Somebody who brings records of an open circle."""
+    """The relay's side of a connection on which a member uploads a circle's records."""
 
     def __init__(
         self,
@@ -192,7 +191,6 @@ class SharingMember:
         self._founder: FounderVisit | None = None
 
     async def answer(self, request: SharingRequest) -> SharingAnswer:
-        """Do what a request asks for."""
         try:
             return await self._answer(request)
         except (NotFoundError, PeerError):
@@ -226,7 +224,7 @@ class SharingMember:
                 return SharingRefused(RefusalCause.MALFORMED)
 
     async def _open(self, founding: bytes, code: str) -> SharingAnswer:
-        """Take a circle whose founder chose this relay to read it."""
+        """Admit a circle whose founding statement names this relay as its reader."""
         statement, keys = decode_founding(founding), self._access_control.keys
         reader = reading_relay(statement)
         if reader is None or reader.key != keys.public_key:
@@ -247,7 +245,7 @@ class SharingMember:
     async def _admit(
         self, circle: CircleId, code: str, *, is_on_map: bool
     ) -> CircleAdmission | RefusalCause:
-        """Judge the code that comes with a circle that the relay does not keep."""
+        """Check the code presented for a circle that the relay does not store yet."""
         keys = self._access_control.keys
         if (earlier := admission_by(keys, circle, code)) is not None:
             return earlier
@@ -255,7 +253,7 @@ class SharingMember:
         if sponsor is not None:
             is_over = await self._circles.tables.reader.read(is_revoked, sponsor)
             sponsor = None if is_over else sponsor
-        # Many have the access code, so it brings no circle to the map.
+        # The access code is widely known, so it admits no circle to the map.
         given = "" if is_on_map else code
         refusal = self._access_control.judge_code(
             self._address, given, is_right=bool(sponsor)
@@ -270,7 +268,7 @@ class SharingMember:
         return statements, contributions, votes, moderation
 
     async def _anchor(self, request: BringAnchor) -> SharingAnswer:
-        """Keep an anchor of a member of a circle here, or of who has the code.
+        """Store an anchor from an open circle's member or an access code holder.
 
         Otherwise strangers could fill the disk, as everybody can make pseudonyms.
         """

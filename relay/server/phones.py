@@ -1,4 +1,4 @@
-"""Serves phones: keeps what they leave for their daemons, and calls these for them.
+"""Stores the items that phones leave for their daemons, and connects the two.
 
 Specification: docs/protocol/phone.md. Rule: a phone has no key that the relay knows. It
 shows the place of its box, and can only add to it, as long as its daemon reserves room.
@@ -27,7 +27,7 @@ _NO, _YES = b"\x00", b"\x01"
 async def greet_phone(
     access_control: AccessControl, socket: MessageSocket
 ) -> BoxPlace | None:
-    """Return the box that a visitor names first, None if no phone may use it."""
+    """Return the mailbox in a phone's first message; None if phones may not use it."""
     with suppress(OSError, FractalityError):
         async with asyncio.timeout(SILENT_SECONDS):
             named = await socket.receive()

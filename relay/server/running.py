@@ -33,11 +33,11 @@ from relay.server.workers import WorkerOrder, running_workers
 
 _SWITCH_SECONDS: Final = 0.001
 _LOOPBACKS: Final = {"0.0.0.0": "127.0.0.1", "::": "::1"}  # noqa: S104  # not bound here
-"""By the hosts that mean all addresses of a machine."""
+"""The loopback address for each wildcard host."""
 
 
 class RelayOptions(msgspec.Struct, frozen=True):
-    """What the operator of a relay chooses."""
+    """The operator's settings for a relay."""
 
     folder: Path
     """For keys, access code and the embedded database."""
@@ -46,21 +46,21 @@ class RelayOptions(msgspec.Struct, frozen=True):
     host: str
     port: int
     quota_bytes: int
-    """What one space may store."""
+    """The storage limit per space."""
     is_behind_proxy: bool
     programs: Path | None = None
     """Folder of the embedded database's programs; None looks for them."""
     standby: StandbyOptions | None = None
-    """A copy of the database at `dsn`, which answers what may be a little old."""
+    """A replica of the database at `dsn`, for queries that tolerate lag."""
     attachment_bytes: int = 0
-    """What the attachments of one space may take; 0 takes none."""
+    """The storage limit for one space's attachments; 0 disables them."""
     has_open_circles: bool = False
     """Whether members may bring circles that the relay can read."""
     pass_limits: PassLimits = PassLimits()
     stun_host: str | None = None
     """Where it answers STUN; None for `host`."""
     stun_port: int | None = None
-    """None for the number of `port`; 0 answers no STUN."""
+    """None uses the same number as `port`; 0 disables STUN."""
     workers: int = 1
     """Processes that compute for open circles."""
     inner_address: str | None = None
@@ -72,7 +72,7 @@ class RelayOptions(msgspec.Struct, frozen=True):
 
 
 class RunningRelay(Confidential, frozen=True):
-    """Where a relay answers."""
+    """The connection details of a running relay."""
 
     port: int
     code: str
@@ -84,7 +84,7 @@ def run_relay(options: RelayOptions, welcome: Callable[[RunningRelay], None]) ->
 
     Raises `StoreError`.
     """
-    # The usual soft limit of 1,024 is less than the browsers of one hall connect.
+    # The usual soft limit of 1,024 is too low for a hall full of browsers.
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     asyncio.run(_run(options, welcome))
@@ -101,7 +101,7 @@ def run_workers(dsn: str, count: int, welcome: Callable[[], None]) -> None:
 async def _run(options: RelayOptions, welcome: Callable[[RunningRelay], None]) -> None:
     stopped = _stop_signal()
     async with serving_relay(options) as relay:
-        # Neither a thread that checks records nor the collector holds up an envelope.
+        # So that neither a validation thread nor garbage collection delays an envelope.
         sys.setswitchinterval(_SWITCH_SECONDS)
         gc.freeze()
         welcome(relay)
@@ -166,7 +166,7 @@ async def serving_relay(options: RelayOptions) -> AsyncIterator[RunningRelay]:
 async def _listen(
     stack: AsyncExitStack, web: RelayWeb, options: RelayOptions
 ) -> tuple[int, int]:
-    """Begin to answer; return the port, and that for STUN."""
+    """Start listening; return the HTTP port and the STUN port."""
     serving = web.serving(options.host, options.port, options.phone_app)
     port = await stack.enter_async_context(serving)
     stun_port = port if options.stun_port is None else options.stun_port
@@ -177,7 +177,9 @@ async def _listen(
 
 
 async def _inner_address(options: RelayOptions, port: int, leases: Leases) -> str:
-    """Return where other processes reach this one; the database may know."""
+    """Return this process's address for other processes, by default as the database
+    sees it.
+    """
     if options.inner_address is not None:
         return options.inner_address
     host = options.host
@@ -220,7 +222,7 @@ async def _open_circles(
 
 
 async def _check_database(dsn: str, folder: Path) -> None:
-    """Mend or tell what an upgrade, or a restore by other tools, has left undone."""
+    """Reapply takedowns after a restore, and warn of undistributed tables."""
     from relay.upkeep.distributing import warn_of_undistributed
     from relay.upkeep.takedown_file import settle_takedowns
 

@@ -17,7 +17,7 @@ from transport.dialing.endpoint import network_of
 from transport.rate_limit import TokenBuckets
 
 REQUESTS: Final = 100
-"""Of one address at once; afterwards `REQUESTS_PER_SECOND`."""
+"""The burst limit per address; the sustained rate is `REQUESTS_PER_SECOND`."""
 REQUESTS_PER_SECOND: Final = 10
 _MAGIC_COOKIE: Final = stun.COOKIE.to_bytes(4)
 
@@ -54,7 +54,6 @@ class StunService(asyncio.DatagramProtocol):
         self._rates: TokenBuckets[str] = TokenBuckets(REQUESTS, REQUESTS_PER_SECOND)
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        """Note where answers go."""
         self._transport = cast("asyncio.DatagramTransport", transport)
 
     def datagram_received(self, data: bytes, addr: tuple[str | Any, int]) -> None:

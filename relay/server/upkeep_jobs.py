@@ -47,7 +47,7 @@ _RUNS: Final = (
 
 
 class RelayPlace(msgspec.Struct, frozen=True):
-    """Where a relay keeps everything, as `relay run` is told."""
+    """The location of a relay's files and database, as given to `relay run`."""
 
     folder: Path
     dsn: str | None = None
@@ -56,7 +56,7 @@ class RelayPlace(msgspec.Struct, frozen=True):
 
 
 def check_place(place: RelayPlace) -> None:
-    """Raise `StoreError` unless a relay of this account has run there."""
+    """Raise `StoreError` unless a relay of this system account has run at `place`."""
     home = RelayHome(place.folder)
     with _file_errors():
         _check_owner(place.folder)
@@ -86,7 +86,7 @@ async def back_up(place: RelayPlace, target: Path) -> BackupContents:
 async def restore(
     place: RelayPlace, backup: Path, *, may_replace: bool
 ) -> BackupContents:
-    """Make a relay that is stopped, or a new one, what a backup says.
+    """Restore a backup into a stopped or new relay.
 
     Takedowns that the folder or the replaced database knows stay in force.
     """
@@ -152,7 +152,7 @@ async def relay_database(
 
 @contextmanager
 def _in_todays_format(backup: Path, place: RelayPlace) -> Iterator[Path]:
-    """Yield a backup as it is, or a copy of it if `pg_dump` made it."""
+    """Yield the backup's folder, or a converted copy if `pg_dump` made it."""
     if (backup / CONTENTS_FILE).exists():
         yield backup
         return
@@ -171,7 +171,7 @@ def _in_todays_format(backup: Path, place: RelayPlace) -> Iterator[Path]:
 
 
 def _pg_restore(empty: Path, programs: Path | None) -> Path:
-    """Return the newest program that reads dumps; a machine may have no server."""
+    """Return the path of the newest `pg_restore`, even without a local server."""
     try:
         return server_programs(empty, server_account(), programs) / "pg_restore"
     except StoreError:
@@ -193,7 +193,9 @@ def _put_files(backup: Path, contents: BackupContents, folder: Path) -> None:
 
 
 def _check_owner(folder: Path) -> None:
-    """Refuse another account, also root: the relay could not use what that writes."""
+    """Refuse any account but the folder's owner, even root: the relay could not use the
+    files that it would write.
+    """
     if folder.exists() and folder.stat().st_uid != platform.user_id():
         raise StoreError(
             f"{folder} belongs to another account. Nothing was changed: run this as"
@@ -209,7 +211,7 @@ def _in_the_way(what: str) -> StoreError:
 
 @contextmanager
 def _file_errors(*, only_files: bool = False) -> Iterator[None]:
-    """Say which file failed; with `only_files`, let errors of connections pass."""
+    """Name the file in I/O errors; with `only_files`, let connection errors through."""
     try:
         yield
     except OSError as error:

@@ -1,4 +1,4 @@
-"""The HTTP side of a relay: addresses for links, for phones and for its operator."""
+"""The relay's HTTP server, with routes for devices, phones and the operator."""
 
 import asyncio
 import hmac
@@ -40,15 +40,15 @@ _NO_LOG: Final = logging.getLogger(f"{__name__}.aiohttp")
 """aiohttp's log would name the address of each visitor whose request fails."""
 _NO_LOG.disabled = True
 Routes: TypeAlias = Sequence[web.RouteDef]
-"""Addresses and who answers there."""
+"""HTTP paths with their handlers."""
 
 VISITS: Final = 60
-"""Connections of one address at once; afterwards `VISITS_PER_SECOND`."""
+"""The burst of connections per address; then `VISITS_PER_SECOND` applies."""
 VISITS_PER_SECOND: Final = 2.0
 MAX_VISITORS: Final = 4096
-"""Connections together. Each link of a device is one."""
+"""The limit on concurrent connections, including the links of devices."""
 MAX_REQUEST_BYTES: Final = 16 * 1024
-"""Of a question to an open circle; other requests have no content."""
+"""The body limit for a query on an open circle; other requests have no body."""
 STOP_SECONDS: Final = 5.0
 HEALTH_SECONDS: Final = 5.0
 NOBODY: Final = bytes(32)
@@ -56,10 +56,10 @@ NOBODY: Final = bytes(32)
 
 
 class MoreWeb(msgspec.Struct, frozen=True):
-    """What open circles add."""
+    """The routes and metrics that open circles add to the server."""
 
     routes: Routes
-    """The front page is among them."""
+    """These routes include the front page."""
     figures: Callable[[], Awaitable[dict[str, float]]]
     """Returns more counts for `/metrics`, or raises `StoreError`."""
 
@@ -224,7 +224,7 @@ class RelayWeb:
             await self._serve(visit, address)
 
     async def _serve(self, visit: GreetedVisit, address: str) -> None:
-        """Do what a visitor wants, until it has gone."""
+        """Serve a client's request after the handshake, until it disconnects."""
         policy = self._access_control.policy(address, self._stun_port)
         try:
             entered = await answer_visit(visit, self._access_control.keys, policy)

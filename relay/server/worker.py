@@ -22,7 +22,7 @@ from relay.open_circles.working import keep_working
 from relay.server.workers import WorkerOrder
 
 _NICENESS: Final = 10
-"""Envelopes come first."""
+"""Lowers a worker's CPU priority, so that envelopes come first."""
 
 
 def _work() -> None:

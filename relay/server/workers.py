@@ -1,4 +1,4 @@
-"""Starts the processes that compute, and starts them again when they end."""
+"""Starts the worker processes, and restarts them when they exit."""
 
 import asyncio
 import logging
@@ -19,11 +19,11 @@ _PAUSE_SECONDS: Final = 1.0
 ONE_THREAD: Final = dict.fromkeys(
     ("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS", "MKL_NUM_THREADS"), "1"
 )
-"""More cores are used by more workers."""
+"""Limits numeric libraries to one thread; more cores are used by more workers."""
 
 
 class WorkerOrder(Confidential, frozen=True):
-    """What a worker is told."""
+    """The configuration that a worker process receives."""
 
     dsn: str
     disk: str | None = None
@@ -32,7 +32,7 @@ class WorkerOrder(Confidential, frozen=True):
 
 @asynccontextmanager
 async def running_workers(order: WorkerOrder, count: int) -> AsyncIterator[None]:
-    """Keep some workers while the context is open."""
+    """Keep `count` worker processes running while the context is open."""
     async with AsyncExitStack() as parts:
         await run_with(parts, *(_keep_one(order) for _ in range(count)))
         try:

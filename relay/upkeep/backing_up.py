@@ -33,7 +33,7 @@ from relay.upkeep.catalog import (
 
 HISTORY: Final = f"{OPEN_SCHEMA}.activity"
 OF_PROCESSES: Final = frozenset({"process", "lease"})
-"""Their rows say who runs at the moment, which is not true after a restore."""
+"""Tables about running processes, whose rows would be wrong after a restore."""
 
 
 async def back_up(
@@ -66,7 +66,7 @@ async def back_up(
                 connection, table, folder, is_remote=is_remote
             )
         months = await _months(connection) if HISTORY in saved else []
-    # After the tables: a month leaves these only when its file is there.
+    # After the tables: a month is deleted from them only once its file exists.
     _copy_archive(archive, folder)
     return write_contents(folder, versions, saved, months)
 
@@ -78,7 +78,7 @@ async def read_rows(
     *,
     is_remote: bool,
 ) -> RowSum:
-    """Pass the rows of a table to `write`, as text; return their sum.
+    """Pass a table's rows to `write`, as text; return their count and checksum.
 
     `is_remote` says that all its shards are on other machines.
     """
@@ -106,7 +106,7 @@ async def read_rows(
 async def _take_snapshots(
     connection: PostgresConnection, tables: Sequence[RelayTable]
 ) -> None:
-    """Ask each machine something: it answers all later questions as of now."""
+    """Query every machine once, which fixes its snapshot for this transaction."""
     for table in tables:
         if table.path != HISTORY:
             await connection.execute(f"SELECT FROM {table.sql} LIMIT 1")

@@ -32,7 +32,7 @@ _MODULUS: Final = 2**256
 
 
 class SavedTable(msgspec.Struct, frozen=True):
-    """What a backup has of one table."""
+    """The entry for one table in a backup's list of contents."""
 
     columns: list[str]
     rows: int
@@ -41,7 +41,7 @@ class SavedTable(msgspec.Struct, frozen=True):
 
 
 class BackupContents(msgspec.Struct, frozen=True):
-    """What a backup has, and how to tell that it came back."""
+    """A backup's list of contents, with checksums to verify a restore."""
 
     versions: dict[str, int]
     """The last migration of each schema."""
@@ -73,7 +73,7 @@ class RowSum:
 
     @property
     def digest(self) -> str:
-        """The sum of the rows so far."""
+        """The sum of the hashes of the rows so far."""
         return f"{self._total % _MODULUS:064x}"
 
 
@@ -136,7 +136,7 @@ def write_contents(
     tables: dict[str, SavedTable],
     months: list[datetime],
 ) -> BackupContents:
-    """Finish a backup by the list of what it has."""
+    """Finish a backup by writing its list of contents."""
     files = {
         path.relative_to(folder).as_posix(): _hash_of(path)
         for path in sorted(folder.rglob("*"))
@@ -149,7 +149,7 @@ def write_contents(
 
 
 def checked_contents(folder: Path) -> BackupContents:
-    """Return what a backup has, if each file is as it was written.
+    """Verify the files of a backup, and return its list of contents.
 
     Raises `DamagedError`, or `NewerStoreError` for a later format.
     """
@@ -179,7 +179,7 @@ def damaged(name: str) -> DamagedError:
 
 
 def newer_backup() -> NewerStoreError:
-    """Return the error for a backup that this program cannot know."""
+    """Return the error for a backup from a newer version."""
     return NewerStoreError(
         "A newer version of Fractality made this backup. Nothing was changed: restore"
         " it with that version."

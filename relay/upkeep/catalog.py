@@ -41,7 +41,7 @@ WHERE nspname = ANY($1::name[]) AND relkind IN ('r', 'p') AND NOT relispartition
     AND relname <> 'migration' AND relname !~ '_[0-9]+$'
 ORDER BY nspname DESC, relname
 """
-"""The names of shards and of partitions end with a number."""
+"""Lists the relay's tables. Names of shards and partitions end with a number."""
 
 
 class RelayTable(msgspec.Struct, frozen=True):
@@ -55,12 +55,12 @@ class RelayTable(msgspec.Struct, frozen=True):
 
     @property
     def path(self) -> str:
-        """Its name with that of its schema, for people and as the name of a file."""
+        """The schema-qualified name, for messages and file names."""
         return f"{self.schema}.{self.name}"
 
     @property
     def sql(self) -> str:
-        """Its name in a statement."""
+        """The table's name as an SQL identifier."""
         return f"{self.schema}.{quoted(self.name)}"
 
     @property
@@ -71,12 +71,12 @@ class RelayTable(msgspec.Struct, frozen=True):
 
 
 def quoted(name: str) -> str:
-    """Return the name of a table or column for a statement."""
+    """Quote a table or column name for SQL."""
     return '"' + name.replace('"', '""') + '"'
 
 
 async def read_tables(connection: PostgresConnection) -> list[RelayTable]:
-    """Return the tables of the relay, but those that note its migrations."""
+    """Return the relay's tables, except those that record migrations."""
     return [RelayTable(*row) for row in await connection.fetch(_TABLES, [*PACKAGES])]
 
 

@@ -25,20 +25,20 @@ logger = logging.getLogger(__name__)
 
 
 class Distribution(msgspec.Struct, frozen=True):
-    """What is distributed, after the command."""
+    """The result of distributing the tables over Citus."""
 
     tables: int
     new: int
-    """How many of these tables were not distributed before."""
+    """How many tables were newly distributed."""
     machines: int
 
 
 async def distribute(
     connection: PostgresConnection, *, has_open_circles: bool
 ) -> Distribution:
-    """Make the tables that are missing, and distribute all in one transaction.
+    """Create missing tables, and distribute all tables in one transaction.
 
-    The caller has the database alone. Raises `StoreError`.
+    Requires exclusive access to the database. Raises `StoreError`.
     """
     if not await has_citus(connection):
         raise StoreError(
@@ -85,7 +85,7 @@ async def count_machines(connection: PostgresConnection) -> int:
 
 
 async def distribute_tables(connection: PostgresConnection) -> int:
-    """Distribute the tables that are not, inside a transaction; return how many."""
+    """Distribute the remaining tables, inside a transaction; return their number."""
     done = await read_distributed(connection)
     tables = [each for each in await read_tables(connection) if each.distributed_by]
     beside = {_group(each): each.sql for each in tables if each.path in done}
@@ -109,5 +109,5 @@ async def distribute_tables(connection: PostgresConnection) -> int:
 
 
 def _group(table: RelayTable) -> str | None:
-    """Return a name for the tables that are colocated with one."""
+    """Return the name of a table's colocation group."""
     return "circle_id" if table.distributed_by == "slice" else table.distributed_by

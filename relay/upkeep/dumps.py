@@ -1,4 +1,4 @@
-"""Turns a backup by `pg_dump`, as releases up to 0.3.0 told to make, into one of today.
+"""Converts a `pg_dump` backup, as advised up to 0.3.0, to the current format.
 
 `pg_restore` would bring back the tables of that time as plain ones, and cannot drop a
 schema that has newer tables. So only the rows are taken from it.

@@ -64,10 +64,10 @@ async def has_rows(connection: PostgresConnection) -> bool:
 async def restore(
     connection: PostgresConnection, folder: Path, contents: BackupContents
 ) -> None:
-    """Restore the tables of a backup that was checked, and migrate them.
+    """Restore the tables of a verified backup, and migrate them.
 
-    The caller has the database alone. With workers of Citus, they are distributed.
-    Raises `StoreError`; nothing is changed then.
+    Requires exclusive access to the database. If Citus has workers, the tables are
+    distributed. Raises `StoreError`; nothing is changed then.
     """
     is_spread = await count_machines(connection) > 0
     async with connection.transaction():
@@ -97,7 +97,9 @@ async def restore(
 async def _empty_tables(
     connection: PostgresConnection, contents: BackupContents
 ) -> list[RelayTable]:
-    """Return the tables of a backup with its columns, empty and in its version."""
+    """Prepare empty tables at the backup's schema version; return them with the
+    backup's columns.
+    """
     for schema, version in (await read_versions(connection)).items():
         if version > contents.versions.get(schema, -1):
             await connection.execute(f"DROP SCHEMA {schema} CASCADE")

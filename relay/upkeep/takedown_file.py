@@ -39,7 +39,7 @@ class _TakedownFile(msgspec.Struct, frozen=True):
 async def settle_takedowns(
     connection: PostgresConnection, folder: Path, new: Takedown | None = None
 ) -> None:
-    """Merge the file, the table and a new decision, and bring the map in line.
+    """Merge the takedown file, the table and `new`, and apply them to the map.
 
     Raises `StoreError`.
     """
@@ -70,7 +70,7 @@ async def settle_takedowns(
 
 
 async def save_takedowns(connection: PostgresConnection, folder: Path) -> None:
-    """Add what only the table has to the file, before the tables are replaced."""
+    """Copy takedowns from the table to the file, before the tables are replaced."""
     filed = read_file(folder)
     query = f"SELECT to_regclass('{OPEN_SCHEMA}.takedown') IS NOT NULL"
     if await connection.fetchval(query):
@@ -107,6 +107,6 @@ def _write_file(folder: Path, decisions: Sequence[Takedown]) -> None:
 
 
 def _after(decisions: Iterable[Takedown], new: Takedown) -> Takedown:
-    """Return a decision dated after its former state, whatever the clock says."""
+    """Return `new`, dated after its previous version even if the clock went back."""
     former = [each.changed_ms + 1 for each in decisions if each.id == new.id]
     return msgspec.structs.replace(new, changed_ms=max([new.changed_ms, *former]))
