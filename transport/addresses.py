@@ -85,7 +85,7 @@ class Address(msgspec.Struct, frozen=True, order=True):
 
     @property
     def is_outer(self) -> bool:
-        """Whether it may lead into a home from outside: a name, or public IPv4.
+        """Whether this may reach a home network from outside: a name, or public IPv4.
 
         Most machines have public IPv6 addresses, and their routers let nobody in.
         """

@@ -28,7 +28,7 @@ Message = TypeVar("Message")
 VersionText: TypeAlias = Annotated[
     str, msgspec.Meta(pattern=r"^[0-9A-Za-z.+!-]{0,32}\Z")
 ]
-"""The version of a program, as people read it; empty if it does not say."""
+"""A human-readable software version; empty if unknown."""
 
 
 class UnknownVersionError(MalformedError):

@@ -20,10 +20,10 @@ MAX_FRAME_BYTES: Final = 8 * 1024 * 1024
 STALL_MS: Final = 60_000
 """A session reports a stall after this time without progress on pending work."""
 GIVE_UP_MS: Final = 180_000
-"""After this time without progress it ends its link, so that a new one is made."""
+"""After this time without progress a session closes its link, to get a new one."""
 
 LinkKind: TypeAlias = Literal["webrtc", "tcp", "relay"]
-"""The best one first. `relay` is a link with a relay, or one that a relay passes on."""
+"""The transports, best first. `relay` is a link to a relay, or through one."""
 
 
 class LinkEnd(StrEnum):
@@ -37,7 +37,7 @@ class LinkEnd(StrEnum):
 
 
 class UnconnectedError(Exception):
-    """No connection came about, or somebody else than the peer answered on it."""
+    """Connecting failed, or a device other than the expected peer answered."""
 
 
 class LinkClosedError(FractalityError):

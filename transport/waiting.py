@@ -24,9 +24,9 @@ async def wait_at_most(event: asyncio.Event, seconds: float | None) -> bool:
 async def first_answer(
     questions: Iterable[Coroutine[Any, Any, Answer | None]],
 ) -> Answer | None:
-    """Ask all at the same time; return the first answer that is not None, if any.
+    """Run coroutines concurrently; return the first result that is not None, if any.
 
-    The other questions have ended when this returns.
+    The others have ended when this returns.
     """
     asked = {asyncio.ensure_future(each) for each in questions}
     try:

@@ -27,7 +27,7 @@ from transport.circle_sync.sorted_names import SortedNames
 
 QUIET_MS: Final = 1000
 RESTLESS_MS: Final = 30_000
-"""A set that differs for so long is compared even if it keeps changing."""
+"""A set that has differed this long is compared even if it keeps changing."""
 MAX_BACK_OFF_MS: Final = 600_000
 MAX_ROUNDS: Final = 4096
 LEAST_ROUNDS: Final = 64
@@ -65,7 +65,7 @@ class _SetHistory(msgspec.Struct, frozen=True):
     active_ms: int = _NEVER_MS
     """When the set last changed, here or at the peer."""
     last_difference: tuple[Difference, int] | None = None
-    """The difference and the number of refused items at the start of the last one."""
+    """The difference and the number of refused items when the last comparison began."""
     attempts: int = 0
     """The number of useless comparisons in a row."""
 
@@ -190,7 +190,7 @@ class SetComparison:
         )
         self._number += 1
         self._running = _RunningComparison(kind)
-        # Somebody who chooses ids can give two of them the same last bytes.
+        # Use full ids: an attacker can craft two ids with the same suffix.
         if is_useless:
             self._running.id_bytes = ID_BYTES
         return [LoadNames(kind)]

@@ -51,7 +51,7 @@ class Kept(msgspec.Struct, frozen=True):
 
 
 class CirclePort(Protocol):
-    """What a session needs from the records of a circle and from the daemon."""
+    """The interface through which a session accesses a circle's records and daemon."""
 
     def hello(self) -> CircleSetState:
         """Return the state of this device's sets.

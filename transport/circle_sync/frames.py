@@ -31,7 +31,7 @@ class CircleFarewell(IntEnum):
 
     CLOSING = 0
     RESERVED = 1
-    """Said by no program any more; who is told this takes it for `CLOSING`."""
+    """No longer sent; a receiver treats it as `CLOSING`."""
     REMOVED = 2
     """The member who receives this farewell was removed, or left the circle."""
     BROKEN_RULES = 3
@@ -86,9 +86,9 @@ class CircleSetState(_Frame, frozen=True):
     moderation: ModerationState | None = None
     """None if the sender does not know that set: then no frame may name it."""
     excerpts: SetSummary | None = None
-    """The same for excerpts, which 0.7.0 does not know."""
+    """None if the sender does not know excerpts, like 0.7.0."""
     whole_notes: SetSummary | None = None
-    """The same for whole notes, which 0.8.0 does not know."""
+    """None if the sender does not know whole notes, like 0.8.0."""
 
     def summary(self, kind: ItemKind) -> SetSummary | None:
         """Return the summary of a set, None if the sender does not know it."""
@@ -168,7 +168,7 @@ class Compare(_Frame, frozen=True, tag=2):
 
 
 class Give(_Frame, frozen=True, tag=3):
-    """A payload: items that the records of the circle have sealed."""
+    """A frame with an encrypted batch of items."""
 
     kind: ItemKind
     payload: Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_PAYLOAD_BYTES)]

@@ -71,7 +71,7 @@ class SyncStatus:
         return [Send(StateChanged(self.here))]
 
     def compare_results(self) -> list[CircleAction]:
-        """Report once for each pair of results that equal sets gave different ones."""
+        """Report different results from equal sets, once for each pair of results."""
         here, there = self.here.result, self.there.result
         if here is None and self.here.moderation and self.there.moderation:
             here, there = self.here.moderation.result, self.there.moderation.result

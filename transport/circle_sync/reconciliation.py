@@ -36,7 +36,7 @@ MAX_LISTED: Final = 48
 SHORT_ID_BYTES: Final = 8
 MAX_STEP_BYTES: Final = 60 * 1024
 _RANGE_BYTES: Final = 2 * KEY_BYTES + 32
-"""The most that a range takes besides its ids and fingerprints."""
+"""The maximum size of a range, excluding its ids and fingerprints."""
 
 _Bounds: TypeAlias = tuple[bytes, bytes]
 """Lower bound, included, and upper bound, excluded. An empty upper bound has no end."""

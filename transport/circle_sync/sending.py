@@ -136,7 +136,7 @@ class Sender:
         return [Send(Give(kind, payload), is_bulk=True)]
 
     def acknowledged(self, frame: Acknowledge) -> CircleEnd | None:
-        """Note what the peer acknowledged; return what is wrong with it."""
+        """Record an acknowledgement; return a cause to end if it is invalid."""
         if not self._acknowledged_bytes <= frame.received <= self._sent_bytes:
             return CircleEnd.OVERACKNOWLEDGED
         if frame.refused < self._refused:

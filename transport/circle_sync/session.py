@@ -52,7 +52,7 @@ from transport.circle_sync.sorted_names import SortedNames, key_of
 HELLO_MS: Final = 15_000
 TICK_MS: Final = 1000
 REST_MS: Final = 60_000
-"""The same while neither device says anything or waits for the other."""
+"""The timer interval, instead of `TICK_MS`, while the session is idle."""
 _OF_POSTS: Final = frozenset({ItemKind.CONTRIBUTION, ItemKind.MODERATION})
 """The sets that decide which posts can have an excerpt."""
 _OF_EXCERPTS: Final = frozenset({ItemKind.EXCERPT})
@@ -226,7 +226,7 @@ class CircleSession:
         return self._follow_up([], now_ms)
 
     def _may_name(self, kind: ItemKind) -> bool:
-        """Whether the peer is known to have a set. Until its Hello it may be 0.5.0."""
+        """Whether the peer is known to support a set; before Hello it may be 0.5.0."""
         if kind < ItemKind.MODERATION:
             return True
         return self.greeted is not None and self._status.there.summary(kind) is not None
@@ -286,7 +286,7 @@ class CircleSession:
         return actions
 
     def expire(self, now_ms: int) -> list[CircleAction]:
-        """Do what is due by now: report stalls, and end a session that is stuck."""
+        """Handle the timer: report stalls, and end a session that is stuck."""
         if self.phase is CirclePhase.ENDED:
             return []
         self._expired_ms = now_ms
@@ -301,7 +301,7 @@ class CircleSession:
         return actions
 
     def _wake(self, now_ms: int) -> None:
-        """Go on as if this had never ceased to look each second."""
+        """Leave the idle state, as if the timer had kept ticking every second."""
         if self._is_at_rest:
             self._is_at_rest = False
             self._expired_ms = now_ms - (now_ms - self._expired_ms) % TICK_MS

@@ -28,7 +28,7 @@ StoredAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
 MAX_PER_DEVICE: Final = 8
 """Addresses that are kept for one device."""
 MAX_SECOND_HAND: Final = 3
-"""Addresses among them that may be second-hand."""
+"""How many of a device's addresses may come from third devices."""
 MAX_ANNOUNCED: Final = 4
 """Addresses of one device that are announced to others."""
 _DAY_MS: Final = 24 * 60 * 60 * 1000
@@ -106,7 +106,7 @@ class AddressBook(msgspec.Struct):
         *,
         is_alone: bool,
     ) -> set[DeviceId]:
-        """Add the addresses that a linked peer names; return devices with other ones.
+        """Add addresses that a peer reports; return the devices with changes.
 
         `claims` has to contain members only. What the peer says of itself counts as
         first-hand. `is_alone`: this machine has no network but loopback.
@@ -123,7 +123,7 @@ class AddressBook(msgspec.Struct):
             if self.learn(device, [address], now_ms, origin):
                 news.add(device)
         if any(map(_is_outer_ip, own)):
-            # The provider has given the former ones to somebody else.
+            # The provider has reassigned the previous addresses.
             known = self._known[peer]
             for former in set(filter(_is_outer_ip, known)).difference(own):
                 del known[former]
@@ -152,7 +152,7 @@ class AddressBook(msgspec.Struct):
         return told
 
     def stored(self, now_ms: int) -> StoredAddresses:
-        """Return what to store: all but second-hand addresses, which peers repeat."""
+        """Return the addresses to persist; peers resend the second-hand ones."""
         return {
             device: [
                 (str(address), self._known[device][address].last_ms)

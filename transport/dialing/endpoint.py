@@ -34,24 +34,26 @@ from transport.lifetime import RunningPart
 from transport.rate_limit import TokenBuckets
 
 MAX_CONNECTIONS: Final = 64
-"""If there are as many, a new one takes the place of the longest silent one."""
+"""At this limit, a new connection replaces the one that has been silent longest."""
 MAX_CONNECTIONS_PER_ADDRESS: Final = 8
 BURST: Final = 20
-"""Requests of one address at once; afterwards `PER_SECOND`."""
+"""The burst of requests per address; the sustained rate is `PER_SECOND`."""
 PER_SECOND: Final = 2
 READ_SECONDS: Final = 5
 HANDLE_SECONDS: Final = 20
 CONNECT_SECONDS: Final = 3
 ANSWER_SECONDS: Final = 15
 STREAM_LIMIT_BYTES: Final = 1024 * 1024
-"""What the reader of a stream buffers."""
+"""The size of a stream's read buffer."""
 
 Handler: TypeAlias = Callable[[bytes, str], Awaitable[bytes | None]]
 """Takes a body and the sender's address; returns the answer, None for an empty 404."""
 Stream: TypeAlias = Callable[
     [asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]
 ]
-"""Uses a connection, after an empty answer; it is closed when this returns."""
+"""A handler that takes over a connection after an empty response. The connection is
+closed when it returns.
+"""
 
 
 class PostFailure(StrEnum):
@@ -76,7 +78,7 @@ class _Connection(msgspec.Struct, eq=False):
     is_silent: bool = True
     """Whether its request is not complete yet."""
     is_stream: bool = False
-    """Whether a known device uses it as a stream. Such a connection takes no place."""
+    """Whether a known device uses it as a stream, exempt from `MAX_CONNECTIONS`."""
 
 
 class Endpoint(RunningPart):

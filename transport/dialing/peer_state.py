@@ -27,11 +27,11 @@ MAX_WAIT_MS: Final = 30_000
 """The longest wait between two dials."""
 FIRST_BETTER_MS: Final = 20_000
 MAX_BETTER_MS: Final = 300_000
-"""The first and the longest wait after a dial for a better link has failed."""
+"""The longest wait after a failed dial for a better link."""
 MIN_GAP_MS: Final = 500
 """The shortest time between the starts of two dials to one device."""
 NEWS_GAP_MS: Final = 2_000
-"""The same after news of a device, such as a new address: news may be false."""
+"""The least gap between dials after a possibly false hint, such as a new address."""
 
 
 class Attempt(msgspec.Struct, frozen=True):
@@ -42,7 +42,7 @@ class Attempt(msgspec.Struct, frozen=True):
     """The number of addresses that it tries."""
     started_ms: int
     is_for_better: bool = False
-    """Whether there was a sound link when it began."""
+    """Whether a working link existed when the dial began."""
 
 
 class EndedDial(msgspec.Struct, frozen=True):
@@ -77,9 +77,9 @@ class PeerState(msgspec.Struct):
     """Whether an offer by the device itself has postponed the next dial."""
 
     kind: LinkKind = "webrtc"
-    """Of the current link."""
+    """The kind of the current link."""
     is_at_relay: bool = False
-    """Whether the device is in a meeting with this one, so that offers get there."""
+    """Whether both devices are at a relay's rendezvous, which can forward offers."""
 
     @property
     def longest_wait_ms(self) -> int:

@@ -35,7 +35,7 @@ MAX_DIALS: Final = 4
 MAX_ADDRESSES: Final = 8
 """Addresses of a device that one dial tries: the first ones."""
 FIRST_ADDRESSES: Final = 3
-"""Addresses that are tried before the way through a third."""
+"""Addresses that are tried before signalling through a relay or a common peer."""
 STAGGER_MS: Final = 300
 """If no address has answered after this time, the next one is tried as well."""
 DIAL_MS: Final = 20_000
@@ -47,9 +47,9 @@ HOLD_MS: Final = 15_000
 STABLE_MS: Final = 10_000
 """A link that ends sooner counts as a failed dial."""
 RETRY_MS: Final = 1_000
-"""So long after a link over a stream began, WebRTC is tried with all its time."""
+"""The delay from a stream link's start to a WebRTC retry with the full timeout."""
 HANDOVER_MS: Final = 3_000
-"""A link that ends so soon after a better one was dialled may be replaced by that."""
+"""If a link ends this soon after a better one was dialled, that dial may replace it."""
 
 
 class DialStep(msgspec.Struct, frozen=True):
@@ -141,7 +141,7 @@ class DialPolicy:
     def set_at_relay(
         self, present: Container[DeviceId], arrived: Container[DeviceId], now_ms: int
     ) -> list[DialAction]:
-        """Note which devices are in a meeting with this one, and which just came."""
+        """Record which devices are at a relay's rendezvous, and which just arrived."""
         for peer, state in self._peers.items():
             is_new = peer in arrived or (peer in present and not state.is_at_relay)
             state.is_at_relay = peer in present
@@ -348,7 +348,7 @@ class DialPolicy:
         return running < places or self._is_relay(peer)
 
     def _give_up_better(self, peer: DeviceId, begun_ms: int) -> list[DialAction]:
-        """Abandon a dial for a better link that began by then: any link will do."""
+        """Abandon a dial for a better link begun by `begun_ms`: any link will do."""
         attempt = self._peers[peer].attempt
         is_late = attempt and attempt.is_for_better and attempt.started_ms <= begun_ms
         return self._abandon(peer) if is_late else []

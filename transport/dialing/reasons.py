@@ -147,10 +147,7 @@ class NoRoute(msgspec.Struct, frozen=True):
 
 
 class DialFailed(msgspec.Struct, frozen=True):
-    """The last dial reached something at an address, but failed afterwards.
-
-    With a relay also if it reached nothing.
-    """
+    """A dial failed after reaching an endpoint; for a relay, at any stage."""
 
     cause: FailureCause | RelayFailure
     ago_ms: int
@@ -310,7 +307,7 @@ def _skew(skew_ms: int | None) -> str:
 
 
 def _again(failed: str, in_ms: int) -> str:
-    """Return what failed, and when it is tried again."""
+    """Return the text `failed`, followed by the time until the next attempt."""
     if in_ms >= _SECOND_MS:
         return Message(
             "connection.retry_later",
@@ -432,4 +429,4 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
         " other.",
     ),
 }
-"""What a person can do about a failure."""
+"""Advice for the user on each failure."""

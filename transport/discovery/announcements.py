@@ -21,7 +21,7 @@ MAX_TXT_BYTES: Final = 256
 MAX_ADDRESSES: Final = 8
 """Addresses of one announcement that are used: the first ones."""
 MAX_NAMEPLATE: Final = 9_999
-"""Codes have 99 at most today; the format leaves room for more."""
+"""The limit for a pairing code's number. Codes use at most 99 today."""
 LABEL_CHARACTERS: Final = 2 * TOKEN_BYTES
 _LABEL: Final = re.compile(rf"[0-9a-f]{{{LABEL_CHARACTERS}}}")
 _NAMEPLATE: Final = re.compile(rb"[1-9][0-9]{0,3}")

@@ -299,7 +299,7 @@ async def _opened(local: Sequence[LocalNetwork]) -> AsyncIterator[list["Multicas
     """Open all networks that can multicast; raises `MulticastError` if none can."""
     await asyncio.to_thread(
         import_module, "transport.discovery.multicast"
-    )  # it is slow
+    )  # the import is slow
     from transport.discovery.multicast import Multicast
 
     opened: list[Multicast] = []

@@ -54,12 +54,12 @@ class LocalNetwork(msgspec.Struct, frozen=True):
 
     interface: str
     addresses: tuple[IpAddress, ...]
-    """Those of this machine there, IPv4 first; link-local ones if it has no others."""
+    """This machine's addresses, IPv4 first; link-local ones if it has no others."""
     is_vpn: bool = False
 
     @property
     def is_link_local(self) -> bool:
-        """Whether nobody gives out addresses there, as on a plain cable."""
+        """Whether this network has only link-local addresses, as on a direct cable."""
         return self.addresses[0].is_link_local
 
 
@@ -107,14 +107,13 @@ def is_any_nearby(addresses: Iterable[IpAddress]) -> bool:
 
 
 class AddressWatch:
-    """Notices that this machine has other addresses; costs nothing while it has not.
+    """Detects changes of this machine's IP addresses.
 
-    To ask for all of them takes milliseconds. So it asks after the system has told of a
-    change, as Linux does, and elsewhere each time.
+    Listing them takes milliseconds. So where the system reports changes, as Linux does,
+    they are listed only after a report; elsewhere on every check.
     """
 
     def __enter__(self) -> Self:
-        """Begin to listen."""
         self._news = platform.address_news()
         self._known = set(local_networks())
         self._is_due = False
@@ -126,12 +125,11 @@ class AddressWatch:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Stop listening."""
         if self._news is not None:
             self._news.close()
 
     async def wait(self, seconds: float) -> None:
-        """Return when the addresses may be others, or after so many seconds."""
+        """Wait until the addresses may have changed, for at most `seconds`."""
         if self._news is None:
             await asyncio.sleep(seconds)
             return
@@ -145,7 +143,7 @@ class AddressWatch:
             await asyncio.sleep(_SETTLE_SECONDS)
 
     def has_changed(self) -> bool:
-        """Return whether the addresses are others than at the last call."""
+        """Return whether the addresses have changed since the last call."""
         self._is_due = self._has_news() or self._is_due
         before = self._known
         if self._is_due:
@@ -162,7 +160,7 @@ class AddressWatch:
                 self._news.recv(1)
             except BlockingIOError:
                 return count > 0
-            except OSError:  # more was told than the system keeps
+            except OSError:  # the system's notification buffer overflowed
                 return True
         return True
 

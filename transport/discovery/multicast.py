@@ -80,7 +80,7 @@ class Multicast:
         return self
 
     def _keep_to_network(self, zeroconf: Zeroconf) -> None:
-        """Hear no other network."""
+        """Restrict zeroconf's sockets to packets from this network."""
         for each in zeroconf.engine.readers if self.network.interface else ():
             platform.keep_to_interface(each.sock, self.network.interface)
 

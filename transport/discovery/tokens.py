@@ -46,7 +46,7 @@ class TokenSecrets:
 def token_secrets(
     me: DeviceId, members: Iterable[DeviceId], keys: SpaceKeys
 ) -> TokenSecrets:
-    """Return what the device `me` needs to compute the tokens of the `members`."""
+    """Return the secrets with which device `me` computes the tokens of `members`."""
     newest = reversed(keys.epochs[-MAX_EPOCHS:])
     secrets = tuple(derive(epoch.secret, _LABEL) for epoch in newest)
     return TokenSecrets(me, frozenset(members) - {me}, secrets)

@@ -1,14 +1,14 @@
-"""Decides which pieces of which files are asked of which device: a state machine.
+"""Decides which file pieces to request from which device: a state machine.
 
-Specification: docs/protocol/files.md. Rules of this file:
+Specification: docs/protocol/files.md.
 
-1. Each piece is asked of one device at a time. If that device is silent for
+1. Each piece is requested from one device at a time. If that device is silent for
    `SILENT_MS`, or its link ends, others are asked.
-2. At most `WINDOW` pieces of a device are under way or not stored yet: that bounds the
-   memory. As many more may be late: a device that owes them is asked for no others. A
-   piece that nobody asked for breaks the rules.
-3. Files that somebody reads now come first, from the place where they are read. Of the
-   others `AT_ONCE` are fetched at the same time, in turns.
+2. At most `WINDOW` pieces per device are in flight or unstored, which bounds memory.
+   The same number may be overdue; a device that owes them gets no further requests. An
+   unrequested piece is a protocol violation.
+3. Files that are being read come first, starting at the read position. Of the others,
+   `AT_ONCE` are fetched concurrently, round-robin.
 """
 
 from collections import Counter
@@ -35,12 +35,12 @@ RUN: Final = 8
 """Pieces that one frame asks for."""
 AT_ONCE: Final = 4
 MAX_OPEN: Final = 64
-"""Files that are here in part and open on the disk."""
+"""The limit on partly downloaded files that are open on disk."""
 SILENT_MS: Final = 60_000
 REST_MS: Final = 10_000
 """A silent device is asked again after this time, and a full disk is tried again."""
 MAX_HELD: Final = 250_000
-"""Files of one device that are noted; others count as not held."""
+"""The most files that are tracked per device; further ones count as unavailable."""
 
 _MISSING: Final = 0
 _ASKED: Final = 1
@@ -63,7 +63,7 @@ class Prepare(msgspec.Struct, frozen=True):
 
 
 class Suspend(msgspec.Struct, frozen=True):
-    """Close a file that no linked device has: others need its place."""
+    """Close a file that no connected device has, to free its slot."""
 
     file: FileHash
 
@@ -76,7 +76,7 @@ class Ask(msgspec.Struct, frozen=True):
 
 
 class Store(msgspec.Struct, frozen=True):
-    """Check a piece and store it; then say how it went: `stored`, `full`, `unfit`."""
+    """Verify and store a piece; then call `stored`, `full` or `unfit` of `Fetching`."""
 
     peer: DeviceId
     file: WantedFile
@@ -98,7 +98,7 @@ class _File(msgspec.Struct):
 
     @property
     def lacks_more(self) -> bool:
-        """Whether a device can be asked for something."""
+        """Whether the file has pieces that can be requested now."""
         if self.pieces is None:
             return not self.is_preparing
         return _MISSING in self.pieces
@@ -118,35 +118,36 @@ class _File(msgspec.Struct):
 
 class _Peer(msgspec.Struct):
     heard_ms: int
-    """When it last gave a piece, or was asked while nothing was under way."""
+    """When the peer last sent a piece, or got a request while none was pending."""
     held: set[FileHash] = set()
     unfit: set[FileHash] = set()
-    """Wanted files of which it gave a wrong piece. It may hold what it likes."""
+    """Wanted files of which the peer sent an invalid piece; its claim is ignored."""
     keeps_all: bool = False
     useful: dict[FileHash, None] = {}
-    """Wanted files that it holds, and that are not open yet."""
+    """Wanted files that the peer has, and that are not open yet."""
     begun: dict[FileHash, None] = {}
-    """Open files that it holds, and of which pieces can be asked for."""
+    """Open files that the peer has, with pieces left to request."""
     asked: set[_Place] = set()
     storing: set[_Place] = set()
     """Pieces that came and are not stored yet."""
     late: Counter[_Place] = msgspec.field(default_factory=Counter)
-    """Pieces that will still come, although nobody waits for them; each as often as it
-    was asked for. They count for the window."""
+    """Pieces in flight that are no longer awaited, counted once per request. They count
+    against the window.
+    """
     given_up: Counter[_Place] = msgspec.field(default_factory=Counter)
-    """Pieces of which nobody knows whether they were lost."""
+    """Requested pieces that may have been lost, but may still arrive."""
     rests_until_ms: int = 0
     turn: int = 0
 
 
 class Fetching:
-    """The files that this device wants, and what others hold and were asked for."""
+    """Schedules downloads from the wanted files, peers' files and pending requests."""
 
     def __init__(self) -> None:
         self._files: dict[FileHash, _File] = {}
         self._peers: dict[DeviceId, _Peer] = {}
         self._hurried: dict[FileHash, None] = {}
-        """Files that somebody reads now."""
+        """Files that are being read, and so have priority."""
         self._open: set[FileHash] = set()
         self._preparing = 0
 
@@ -174,7 +175,7 @@ class Fetching:
         return self._ask(now_ms)
 
     def forget(self, file: FileHash) -> None:
-        """Fetch a file no longer."""
+        """Stop fetching a file."""
         self._files.pop(file, None)
         self._hurried.pop(file, None)
         self._open.discard(file)
@@ -188,7 +189,7 @@ class Fetching:
             peer.late.update(dropped)
 
     def hurry(self, file: FileHash, index: int, now_ms: int) -> list[FetchAction]:
-        """Fetch a file before others, from this piece on: somebody waits for it."""
+        """Prioritise a file from piece `index` on, because a reader waits for it."""
         known = self._files.get(file)
         if known is None:
             return []
@@ -197,7 +198,7 @@ class Fetching:
         return self._ask(now_ms)
 
     def calm(self, file: FileHash) -> None:
-        """Note that nobody waits for a file any more."""
+        """End the priority that `hurry` gave to a file."""
         self._hurried.pop(file, None)
 
     def is_wanted(self, file: FileHash) -> bool:
@@ -226,14 +227,14 @@ class Fetching:
 
     @property
     def is_busy(self) -> bool:
-        """Whether a linked device has something to give: `expire` is to be called."""
+        """Whether a connected device has wanted pieces, so `expire` must be called."""
         return any(
             peer.asked or peer.storing or peer.useful or peer.begun
             for peer in self._peers.values()
         )
 
     def has_holder(self, file: FileHash, besides: Collection[DeviceId] = ()) -> bool:
-        """Whether a linked device holds a file, `besides` some that do not count."""
+        """Whether a connected device outside `besides` has the file."""
         return any(
             file in peer.held
             for device, peer in self._peers.items()
@@ -241,12 +242,12 @@ class Fetching:
         )
 
     def linked(self, peer: DeviceId, now_ms: int) -> None:
-        """Note a new link; the device says what it holds."""
+        """Register a newly connected peer, which will then report its files."""
         self.unlinked(peer, now_ms)
         self._peers[peer] = _Peer(now_ms)
 
     def unlinked(self, peer: DeviceId, now_ms: int) -> list[FetchAction]:
-        """Note that a link ended, and ask others for what was under way."""
+        """Remove a disconnected peer, and request its pending pieces from others."""
         gone = self._peers.pop(peer, None)
         if gone is None:
             return []
@@ -289,7 +290,7 @@ class Fetching:
     def receive(
         self, peer: DeviceId, piece: PieceGiven, now_ms: int
     ) -> list[FetchAction]:
-        """Return what to do with a piece; raise `MalformedError` if nobody asked."""
+        """Handle a received piece; raise `MalformedError` if it was not requested."""
         known, place = self._peers[peer], (piece.file, piece.index)
         known.heard_ms = now_ms
         if place in known.asked:
@@ -319,7 +320,7 @@ class Fetching:
         return self._ask(now_ms)
 
     def full(self, peer: DeviceId, piece: PieceGiven, now_ms: int) -> None:
-        """Note that there was no room for a piece; everything rests for a while."""
+        """Record that a piece did not fit on the disk; pause downloads briefly."""
         self._take_out(peer, piece)
         self._release([(piece.file, piece.index)])
         for each in self._peers.values():
@@ -348,7 +349,7 @@ class Fetching:
             self._peers[peer].storing.discard((piece.file, piece.index))
 
     def pipe_ended(self, peer: DeviceId, now_ms: int) -> list[FetchAction]:
-        """Ask again for what was under way: some of it may be lost."""
+        """Request pending pieces again, which a closed TCP pipe may have lost."""
         known = self._peers.get(peer)
         if known is None:
             return []
@@ -359,7 +360,7 @@ class Fetching:
         return self._ask(now_ms)
 
     def expire(self, now_ms: int) -> list[FetchAction]:
-        """Ask others for what a silent device does not give.
+        """Request the pending pieces of silent devices from other devices.
 
         Call this each second while this `is_busy`.
         """
@@ -372,7 +373,7 @@ class Fetching:
         return self._ask(now_ms)
 
     def _note_missing(self, file: FileHash) -> None:
-        """Let devices be asked for a file of which pieces are missing."""
+        """Queue a file with missing pieces at each peer that has it."""
         known = self._files.get(file)
         if known is not None and known.lacks_more:
             for peer in self._peers.values():
@@ -381,7 +382,7 @@ class Fetching:
                     place.setdefault(file)
 
     def _release(self, places: Iterable[_Place]) -> None:
-        """Let pieces be asked for again."""
+        """Mark requested pieces as missing, so that they are requested again."""
         for file, index in places:
             known = self._files.get(file)
             pieces = None if known is None else known.pieces
@@ -399,7 +400,7 @@ class Fetching:
     def _ask_one(
         self, name: DeviceId, peer: _Peer, now_ms: int
     ) -> Iterator[FetchAction]:
-        """Yield what to ask a device for, as far as its window allows."""
+        """Yield requests for pieces to a device, as far as its window allows."""
         while (
             len(peer.asked) + len(peer.storing) <= WINDOW - RUN
             and peer.late.total() < WINDOW
@@ -432,7 +433,7 @@ class Fetching:
         yield Prepare(file.wanted)
 
     def _rest(self, file: FileHash) -> None:
-        """Ask no device for a file for now."""
+        """Remove a file from the request queues of all peers."""
         for peer in self._peers.values():
             peer.useful.pop(file, None)
             peer.begun.pop(file, None)

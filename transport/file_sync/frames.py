@@ -39,7 +39,7 @@ class FilesHeld(_Frame, frozen=True, tag=0):
 
     files: _Files
     is_first: bool
-    """Whether the receiver forgets what it was told before."""
+    """Whether this frame replaces the sender's earlier list of files."""
     keeps_all: bool
     """Whether the sender removes no file as long as the graph has it."""
 

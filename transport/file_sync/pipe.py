@@ -28,7 +28,7 @@ class PipeSeal:
         return len(sealed).to_bytes(SIZE_BYTES) + sealed
 
     def open(self, sealed: bytes) -> bytes:
-        """Return the frame in the next record; raise `ForgedError` if it is another."""
+        """Decrypt the next record to its frame, or raise `ForgedError`."""
         return open_once(self._next_key(), sealed)
 
     def _next_key(self) -> bytes:

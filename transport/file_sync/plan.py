@@ -1,8 +1,8 @@
-"""Plans the exchange of attachments through a place that keeps them: a box or a folder.
+"""Plans the exchange of attachments through a relay's mailbox or a transfer folder.
 
 Specification: docs/protocol/files.md, "By a relay", and docs/protocol/folder.md. A
-device says what it lacks, takes that as soon as it is there, leaves what others lack,
-and removes what nobody lacks. How files are named and sealed is up to the place.
+device lists its missing files, downloads them once available, uploads the files that
+others lack, and removes the rest. Naming and encryption are up to the caller.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -14,34 +14,33 @@ from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_TOLD, FileHash
 
 MAX_LEFT_BYTES: Final = 64 * 1024 * 1024
-"""Larger files wait for a link."""
+"""The largest file for a mailbox or folder; larger ones need a connection."""
 ROOM_BYTES: Final = 256 * 1024 * 1024
-"""A device asks for so much at a time, and a folder holds no more: clouds have little
-room."""
+"""The limit per request and per transfer folder: cloud storage is scarce."""
 
 
 class FileNeeds(msgspec.Struct, frozen=True):
     """Who lacks which files, as far as this device knows."""
 
     lacking: Collection[WantedFile]
-    """Files that shall be here, and that no linked device can give."""
+    """Files that this device wants, and that no connected device can send."""
     wished: Sequence[FileHash]
-    """Files that other devices ask for at the place."""
+    """Files that other devices request through the mailbox or folder."""
     awaited: Sequence[FileHash] = ()
-    """Files that are left without being asked for."""
+    """Files to upload without a request."""
     elsewhere: Collection[FileHash] = ()
-    """Files that a device lacks, but for which nothing has to be left."""
+    """Files that a device lacks, but that need no upload."""
 
 
 class FilePlan(msgspec.Struct, frozen=True):
-    """What this device does at a place now."""
+    """The attachment transfers to make at a mailbox or transfer folder."""
 
     ask: tuple[FileHash, ...]
     take: Sequence[WantedFile]
     leave: Mapping[FileHash, int]
-    """Files that shall be there, with their sizes, the most urgent first."""
+    """Files to upload, with their sizes, the most urgent first."""
     keep: frozenset[FileHash]
-    """All other files are removed from the place."""
+    """Files to retain in the mailbox or folder; all others are removed."""
 
 
 def plan_files(
@@ -49,10 +48,10 @@ def plan_files(
     held_size: Callable[[FileHash], int | None],
     is_there: Callable[[WantedFile], bool],
 ) -> FilePlan:
-    """Return what to do.
+    """Plan the attachment transfers for one mailbox or transfer folder.
 
-    `held_size` returns None for a file that is not whole on this device. `is_there`
-    says whether all of a file is at the place.
+    `held_size` returns None for a file that is incomplete on this device. `is_there`
+    returns whether the mailbox or folder has the whole file.
     """
     needed = (*needs.wished, *needs.awaited)
     sizes = ((file, held_size(file)) for file in needed)
@@ -67,7 +66,7 @@ def plan_files(
 
 
 def files_to_ask(lacking: Iterable[WantedFile]) -> tuple[FileHash, ...]:
-    """Return as many files as a place has room for, the smallest first."""
+    """Return the files to request, the smallest first, up to `ROOM_BYTES` in total."""
     files: list[FileHash] = []
     room = ROOM_BYTES
     for size, file in sorted((each.size, each.hash) for each in lacking):

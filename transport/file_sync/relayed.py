@@ -1,4 +1,4 @@
-"""Names and seals what devices leave at a relay about attachments.
+"""Names and encrypts the attachment pieces and file lists stored at a relay.
 
 Specification: docs/protocol/files.md, "By a relay". Rule: the relay must not be able to
 recognise a file that it knows. So names depend on a secret, and sizes are few: one for
@@ -37,16 +37,16 @@ class LeftKind(IntEnum):
 
 
 def news_name(keys: BoxKeys, kind: LeftKind, device: DeviceId) -> bytes:
-    """Return the name of what a device says about its files."""
+    """Return the mailbox item name for a device's list of received or missing files."""
     return keys.name(kind, device, is_lasting=False)
 
 
 def seal_news(
     keys: BoxKeys, name: bytes, kind: LeftKind, said: FileFrame
 ) -> SealedItem:
-    """Return what a device says about its files, as an item.
+    """Encrypt a device's list of received or missing files as a mailbox item.
 
-    Its size seldom changes: at a full relay, new words fit into the room of the old.
+    Its size seldom changes, so a new list can replace the old one at a full relay.
     """
     return keys.seal(name, kind, encode(said), _LEAST_BYTES)
 
@@ -60,7 +60,7 @@ def piece_names(keys: BoxKeys, file: FileHash, size: int) -> tuple[bytes, ...]:
 
 
 def seal_piece(keys: BoxKeys, name: bytes, piece: PieceGiven, size: int) -> SealedItem:
-    """Return a piece of a file of `size` bytes, as an item."""
+    """Encrypt a piece of a file of `size` bytes as a mailbox item."""
     content = encode(piece)
     small = max(_LEAST_BYTES, 1 << (len(content) + 1).bit_length())
     step = FULL_BYTES if size > PIECE_BYTES else min(small, FULL_BYTES)
@@ -68,7 +68,7 @@ def seal_piece(keys: BoxKeys, name: bytes, piece: PieceGiven, size: int) -> Seal
 
 
 def open_left(keys: BoxKeys, item: SealedItem) -> FileFrame:
-    """Return what an item says, or raise a `PeerError`."""
+    """Decrypt a mailbox item to its frame, or raise a `PeerError`."""
     said = decode(keys.open(item).content)
     if said is None:
         detail = "A relay has something about files that a later program has left."

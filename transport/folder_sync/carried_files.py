@@ -21,12 +21,12 @@ from crdt.keys.space_keys import EpochKey
 from transport.folder_sync.sealed_file import FILE_BYTES, NONCE_BYTES, FolderKeys
 
 FILES_FOLDER: Final = "files"
-"""The folder inside the shared one. Without it a listing of the latter took longer."""
+"""The subfolder for attachments, which keeps listing the transfer folder fast."""
 MAX_WISHES: Final = 1_024
 RENEWED_MS: Final = 7 * 86_400_000
-"""A list is written again after this time, so that it does not look abandoned."""
+"""A list of missing files is rewritten at this age, so it does not look abandoned."""
 ABANDONED_MS: Final = 30 * 86_400_000
-"""An older list does not count: its device is lost, or was removed."""
+"""An older list of missing files is ignored: its device is lost, or was removed."""
 
 
 class Wishes(msgspec.Struct, frozen=True, array_like=True):
@@ -39,19 +39,19 @@ class Wishes(msgspec.Struct, frozen=True, array_like=True):
 
 
 def encode_wishes(wishes: Wishes) -> bytes:
-    """Return the only record of a file with wishes."""
+    """Encode a list of missing attachments as the only record of its file."""
     return msgspec.msgpack.encode(wishes)
 
 
 def read_wishes(records: Sequence[bytes]) -> Wishes:
-    """Return the wishes in a file, or raise `MalformedError`."""
+    """Decode a list of missing attachments, or raise `MalformedError`."""
     if len(records) != 1:
         raise MalformedError(_NO_FORMAT)
     return read_msgpack(_DECODER, records[0], _NO_FORMAT)
 
 
 def is_current(own: Wishes, wanted: Wishes) -> bool:
-    """Whether the list that a device has in the folder can stay."""
+    """Whether the stored list `own` has the `wanted` files and needs no renewal."""
     return own.files == wanted.files and wanted.time_ms - own.time_ms < RENEWED_MS
 
 
@@ -75,7 +75,7 @@ def part_nonce(keys: FolderKeys, file: bytes, index: int) -> bytes:
 
 
 def by_nonce(names: Iterable[bytes]) -> dict[bytes, bytes]:
-    """Return names by their nonces. What follows one is different on each device."""
+    """Index file names by their nonce prefix; the rest differs between devices."""
     return {name[:NONCE_BYTES]: name for name in names}
 
 
@@ -90,7 +90,7 @@ def found_parts(
 
 
 def seal_part(epoch: EpochKey, file: bytes, index: int, content: bytes) -> list[bytes]:
-    """Return the records of a part's file."""
+    """Encrypt a part of an attachment; return the records for its file."""
     return [epoch.id, seal_once(_part_key(epoch, file, index), content)]
 
 

@@ -54,7 +54,7 @@ class CheckpointFiles(msgspec.Struct, frozen=True, array_like=True):
     """A checkpoint, whose parts are in several files, in order."""
 
     covered: HeldVector
-    """It covers at least these envelopes."""
+    """The checkpoint covers at least this version vector."""
     files: Annotated[
         tuple[StoredFile, ...], msgspec.Meta(min_length=1, max_length=MAX_FILES)
     ]
@@ -66,7 +66,7 @@ class CheckpointFiles(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Manifest(msgspec.Struct, frozen=True, array_like=True):
-    """What one device holds, and the files that it keeps in the folder."""
+    """A device's version vector, and the list of its files in the transfer folder."""
 
     version: Literal[1]
     space: Bytes16
@@ -74,7 +74,7 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
     number: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
     """Larger in each later manifest of the device: the time in ms, or one more."""
     held: HeldVector
-    """The envelopes that the device has stored durably, at home."""
+    """The envelopes that the device has durably in its own store."""
     epoch: Bytes16
     digest: Bytes32 | None
     """`digest_tag` of its graph by the key of `epoch`; None if changes are unsealed."""
@@ -86,7 +86,7 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
     checkpoint: CheckpointFiles | None
     envelopes: Annotated[tuple[EnvelopeFile, ...], msgspec.Meta(max_length=MAX_FILES)]
     missing: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_FILES)]
-    """Files that others list, and that did not come to this device for a long time."""
+    """Files that other devices list, but that are long overdue at this device."""
 
     @property
     def device(self) -> DeviceId:
@@ -101,12 +101,12 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
 
 
 def held_vector(manifest: Manifest) -> VersionVector:
-    """Return the envelopes that a device says it holds."""
+    """Return the version vector that a manifest reports."""
     return {DeviceId(each): count for each, count in manifest.held.items()}
 
 
 def confirmation_of(manifest: Manifest) -> Confirmation:
-    """Return what a device says of itself in its manifest."""
+    """Return the confirmation that a device's manifest implies."""
     held = dict(held_vector(manifest))
     return Confirmation(
         manifest.number, held, manifest.roster, manifest.epoch, manifest.digest

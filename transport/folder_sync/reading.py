@@ -1,10 +1,7 @@
-"""Decides which files of a folder a device should read next.
+"""Decides which files of a transfer folder a device should read next.
 
-Rules of this file:
-
-1. A device reads only files that bring something: opening a file can mean that the
-   carrier has to download it first.
-2. A checkpoint is read only if envelopes do not suffice, also not those on their way.
+1. Only files with new data are read: opening one may make the sync service download it.
+2. A checkpoint is read only if the envelopes, including those in transit, fall short.
 """
 
 from collections.abc import Collection, Iterable
@@ -42,7 +39,7 @@ def next_statements(
 def next_envelopes(
     view: FolderView, held: VersionVector, tried: Collection[bytes]
 ) -> tuple[DeviceId, EnvelopeFile] | None:
-    """Return the file that continues what is held by most envelopes, and its writer."""
+    """Return the writer and file that advance the vector `held` furthest, if any."""
     wanted = [
         (each.last - held.get(DeviceId(each.device), 0), each.name, writer, each)
         for writer, manifest in view.manifests.items()
@@ -55,7 +52,7 @@ def next_envelopes(
 
 
 def needed_checkpoint(view: FolderView, held: VersionVector) -> CheckpointFiles | None:
-    """Return a checkpoint that brings what no envelopes in the folder can bring."""
+    """Return a checkpoint with missing changes that the folder's envelopes lack."""
     found = view.checkpoint(is_here=True)
     if found is None or covers(reached(view.envelopes(), held), covered(found)):
         return None

@@ -1,4 +1,4 @@
-"""The files of a shared folder: names that tell nothing, and sealed contents.
+"""The file format of a transfer folder: opaque names and encrypted contents.
 
 Specification: docs/protocol/folder.md. Rules of this file:
 
@@ -87,10 +87,10 @@ def new_name(keys: FolderKeys, randomness: Randomness, *, is_manifest: bool) -> 
 
 
 def read_name(keys: FolderKeys, text: str) -> FileName | None:
-    """Return the name in the text of a directory entry, None for somebody else's file.
+    """Parse the name of a directory entry; return None for a foreign file.
 
-    Carriers write names in capitals, and add something to the names of conflict copies
-    and of files that are on their way. None of that matters.
+    Ignores case, and the affixes that sync services add to conflict copies and to files
+    in transit.
     """
     try:
         name = parse_id(text.lstrip("~.").lower()[:_NAME_LENGTH])
@@ -143,7 +143,7 @@ def bundles(records: Sequence[bytes]) -> list[list[bytes]]:
 
 
 def file_text(name: bytes) -> str:
-    """Return how the file is called in the folder."""
+    """Return a binary name as the file name used on disk."""
     return format_id(name)
 
 

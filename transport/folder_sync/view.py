@@ -30,18 +30,18 @@ class FolderView(msgspec.Struct, frozen=True):
     manifests: Mapping[DeviceId, Manifest]
     """The newest one of each member, this device included."""
     found: frozenset[tuple[bytes, int]] = frozenset()
-    """Name and size of each file that is there."""
+    """The name and size of each file in the folder."""
     lost: frozenset[bytes] = frozenset()
-    """Names of own files that are not there, or that do not come to others."""
+    """Names of this device's files that are missing, or that do not reach others."""
     late: frozenset[bytes] = frozenset()
-    """Names of others' files that did not come for a long time."""
+    """Names of other devices' files that are long overdue."""
 
     def is_here(self, file: StoredFile | EnvelopeFile) -> bool:
         """Whether the file is there in its full size."""
         return (file.name, file.size) in self.found and file.name not in self.lost
 
     def is_kept(self, file: StoredFile | EnvelopeFile) -> bool:
-        """Whether the file is there, or on its way."""
+        """Whether the file is in the folder, or still expected to arrive."""
         return self.is_here(file) or file.name not in self.lost | self.late
 
     def envelopes(self) -> list[EnvelopeFile]:
@@ -103,7 +103,7 @@ def view_of(
 
 
 def _counted(manifest: Manifest, chainless: Collection[DeviceId]) -> Manifest:
-    """Return a manifest without the files that do not count any more."""
+    """Return a manifest without the files that involve forked (`chainless`) devices."""
     if not chainless:
         return manifest
     checkpoint = manifest.checkpoint
@@ -120,7 +120,7 @@ def _counted(manifest: Manifest, chainless: Collection[DeviceId]) -> Manifest:
 
 
 def reached(files: Iterable[EnvelopeFile], start: VersionVector) -> VersionVector:
-    """Return how far the envelopes of each device go on from `start` without a gap."""
+    """Return the version vector that `files` reach from `start` without a gap."""
     found = dict(start)
     for each in sorted(files, key=lambda file: file.first):
         device = DeviceId(each.device)
@@ -130,12 +130,12 @@ def reached(files: Iterable[EnvelopeFile], start: VersionVector) -> VersionVecto
 
 
 def available(view: FolderView) -> VersionVector:
-    """Return what a device that has nothing yet can get from the folder alone."""
+    """Return the vector that an empty device can reach from the folder alone."""
     checkpoint = view.checkpoint()
     start = EMPTY_VECTOR if checkpoint is None else covered(checkpoint)
     return reached(view.envelopes(), start)
 
 
 def covered(checkpoint: CheckpointFiles) -> VersionVector:
-    """Return the envelopes that a checkpoint covers."""
+    """Return the version vector that a checkpoint covers."""
     return {DeviceId(each): count for each, count in checkpoint.covered.items()}

@@ -1,12 +1,10 @@
-"""Decides what a device should write into a folder, and which of its files may go.
+"""Decides which files a device writes to a transfer folder, and which it deletes.
 
-Rules of this file:
-
-1. The folder alone brings everything to a device that has nothing: a checkpoint and all
-   envelopes after it, or all envelopes. So a person can begin anew with the 24 words.
+1. The folder alone can restore an empty device: it has a checkpoint and all later
+   envelopes, or all envelopes. So the recovery phrase is enough to start over.
 2. A device deletes only its own files, and envelopes only if a checkpoint covers them.
-3. Several devices may do the same at once. That costs room for a while, nothing else.
-4. Files that may hold erased content go as soon as a checkpoint replaces them.
+3. Several devices may write the same data at once, which only costs space for a while.
+4. Files that may hold erased content are deleted once a checkpoint replaces them.
 """
 
 from collections.abc import Mapping, Sequence
@@ -22,29 +20,28 @@ from transport.folder_sync.sealed_file import FILE_BYTES
 from transport.folder_sync.view import FolderView, available, covered
 
 MANY_BYTES: Final = 4 * 1024 * 1024
-"""So many envelopes may lie in the folder, whatever the size of the checkpoint."""
+"""Bytes of envelopes that a folder may always hold, however small its checkpoint."""
 SMALL_BYTES: Final = 4 * 1024
-"""A smaller file costs a disk and a carrier as much as one of this size."""
+"""A smaller file costs the disk and the sync service as much as one of this size."""
 PATIENCE: Final = 4
-"""So many times more may lie there before a device replaces another's checkpoint."""
+"""The factor on the envelope limit before another device's checkpoint is replaced."""
 
 
 class ErasedFiles(msgspec.Struct, frozen=True):
     """Says which files may hold erased content."""
 
     envelopes: VersionVector
-    """The envelopes up to these may."""
+    """Envelopes up to this vector may hold erased content."""
     erasures: VersionVector
-    """A checkpoint may, unless it covers these."""
+    """A checkpoint may hold erased content unless it covers this vector."""
 
     def has(self, file: EnvelopeFile) -> bool:
-        """Whether a file with envelopes is one of them."""
+        """Whether an envelope file may hold erased content."""
         return file.first <= self.envelopes.get(DeviceId(file.device), 0)
 
     def to_replace(self, manifest: Manifest) -> VersionVector | None:
-        """Return what a checkpoint must cover to replace those that a manifest lists.
-
-        Returns None if it lists none.
+        """Return the vector that a checkpoint must cover to replace the manifest's
+        files that may hold erased content; None if there are no such files.
         """
         parts: list[VersionVector] = [
             {DeviceId(each.device): each.last}
@@ -65,7 +62,7 @@ def is_covered(view: FolderView, vector: VersionVector) -> bool:
 
 
 def lacking(view: FolderView, held: VersionVector) -> Mapping[DeviceId, int]:
-    """Return after which number the folder lacks envelopes, for each such device."""
+    """Return the folder's last sequence for each device where it trails `held`."""
     there = available(view)
     return {
         device: there.get(device, 0)
@@ -120,7 +117,7 @@ def kept_envelopes(
 def mergeable(
     files: Sequence[EnvelopeFile], device: DeviceId, after: int, new_bytes: int
 ) -> tuple[EnvelopeFile, ...]:
-    """Return the last files of a device that should be written anew with what follows.
+    """Return a device's newest envelope files to merge with `new_bytes` of new ones.
 
     A file is joined with newer ones as soon as these are half as large. So their number
     grows only with the logarithm of their size, and each envelope is seldom rewritten.

@@ -31,9 +31,9 @@ from transport.links.rtc_parts import Certificate, Ice
 from transport.links.webrtc import LOW_WATER_BYTES, RtcConnection
 
 MAX_CALLS: Final = 16
-"""With one password at the same time."""
+"""Concurrent connections per ICE password."""
 MAX_SOURCES: Final = 8
-"""Addresses from which one browser calls."""
+"""The maximum number of source addresses per browser."""
 MAX_WAITING: Final = 1024
 """Packets, or messages, of one browser that nobody has read yet."""
 CONNECT_SECONDS: Final = 10.0
@@ -41,7 +41,7 @@ _FINGERPRINT: Final = re.compile("[0-9A-F]{64}")
 _LAST_STUN_BYTE: Final = 3
 _Source: TypeAlias = tuple[Any, ...]
 Visitor: TypeAlias = Callable[["DataChannel"], Awaitable[None]]
-"""Talks on a channel until it is to be closed."""
+"""A handler for a data channel, which is closed when the handler returns."""
 
 
 def public_certificate() -> Certificate:
@@ -102,7 +102,7 @@ class DataChannel:
 
 
 class _Call(Ice):
-    """The packets of one browser. It answers where the last of them came from."""
+    """One browser's ICE connection. Replies go to the source of its latest packet."""
 
     task: asyncio.Task[None]
 
@@ -151,7 +151,7 @@ class IceLiteListener(RunningPart):
         visitors: Callable[[], Mapping[str, Visitor]],
         may_knock: Callable[[str], bool],
     ) -> None:
-        """`visitors` are those who talk, by password; `may_knock` limits an address."""
+        """`visitors` returns handlers by password; `may_knock` is the rate limit."""
         self._port = port
         self._visitors = visitors
         self._may_knock = may_knock
@@ -162,7 +162,7 @@ class IceLiteListener(RunningPart):
         self._sources: dict[_Source, _Call] = {}
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        visitors, self._visitors = self._visitors, dict  # nobody, until there are tasks
+        visitors, self._visitors = self._visitors, dict  # none until tasks can run
         parts.callback((await self._listen(socket.AF_INET)).close)
         with suppress(OSError):  # the machine may lack IPv6
             parts.callback((await self._listen(socket.AF_INET6)).close)
@@ -201,7 +201,7 @@ class IceLiteListener(RunningPart):
                     at.transport.sendto(answer, source)
 
     def _answer(self, check: stun.Message, source: _Source) -> bytes | None:
-        """Return the answer to a check with a known password; the first one calls."""
+        """Answer an ICE check with a known password; the first opens a connection."""
         name = check.attributes["USERNAME"].partition(":")[0]
         is_check = check.message_class is stun.Class.REQUEST
         if not (is_check and _FINGERPRINT.fullmatch(name)):

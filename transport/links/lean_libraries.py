@@ -1,7 +1,7 @@
-"""Imports aiortc and aioice without what a link never uses: sound, pictures and mDNS.
+"""Imports aiortc and aioice without their unused audio, video and mDNS parts.
 
-These parts would take 19 MB and more than half of the time of the import. aiortc's own
-`__init__` imports all of them. So small modules stand for them during the import.
+These would take 19 MB and more than half of the import time. aiortc's `__init__`
+imports them all, so stub modules replace them during the import.
 """
 
 import sys
@@ -33,7 +33,7 @@ def lean_libraries() -> Iterator[None]:
     stubs = _stubs()
     sys.modules.update(stubs)
     try:
-        import_module("aiortc.rtcdatachannel")  # first: it is part of a circle
+        import_module("aiortc.rtcdatachannel")  # first: it is in an import cycle
         yield
     finally:
         for name in stubs:
@@ -41,7 +41,7 @@ def lean_libraries() -> Iterator[None]:
 
 
 def _stubs() -> dict[str, ModuleType]:
-    """Return the modules by their names."""
+    """Return the stub modules by name."""
     package = ModuleType("aiortc")
     package.__spec__ = spec = find_spec("aiortc")
     package.__path__ = list((spec and spec.submodule_search_locations) or ())

@@ -10,12 +10,12 @@ from typing import Final
 IDLE_MS: Final = 5_000
 """Ping after this time without a message of the peer."""
 REPLY_MS: Final = 1_000
-"""The same, if we sent something and the peer has not replied yet."""
+"""The ping interval while a sent message awaits the peer's reply."""
 MISSES_UNTIL_SUSPECT: Final = 2
 DROP_MS: Final = 15_000
 """Drop the link after this time without a message. ICE may end it sooner."""
 LATE_MS: Final = 5_000
-"""If `expire` is called later than its deadline by this, this machine was asleep."""
+"""If `expire` is called this long after its deadline, the machine was asleep."""
 GRACE_MS: Final = 3_000
 """The time that a peer has to answer after our sleep."""
 
@@ -81,7 +81,7 @@ class Liveness:
         self._unanswered = 0
 
     def owes_sign(self, now_ms: float) -> bool:
-        """Whether to show the peer that we listen, while a long frame comes slowly.
+        """Whether to send the peer a keepalive while its long frame arrives slowly.
 
         Its pings wait behind that frame, if both share a stream.
         """

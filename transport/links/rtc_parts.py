@@ -45,11 +45,11 @@ _APPLICATION_DATA: Final = b"\x17"
 """The type of DTLS records with data (RFC 6347)."""
 _DTLS_1_2: Final = 0xFEFD
 CONSENT_SECONDS: Final = 4.0
-"""A peer is asked so often whether it is there, on average."""
+"""The average interval between ICE consent checks."""
 ANSWER_SECONDS: Final = 4.0
-"""It has this time to answer: a busy line may take more than a second."""
+"""The timeout of a consent check: a busy link may take more than a second."""
 REPEATED_QUESTIONS: Final = 3
-"""If no answer comes, it is asked again after 0.5, 1.5 and 3.5 s."""
+"""Retries of an unanswered consent check, after 0.5, 1.5 and 3.5 s."""
 _PADDING: Final = " " * 20
 _ask_stun_server: Final = aioice.ice.server_reflexive_candidate
 
@@ -68,7 +68,7 @@ def configure_libraries() -> None:
 
 
 class _Padding:
-    """A socket of aioice whose requests are as long as their answers."""
+    """Wraps an aioice socket to pad STUN requests to the size of their responses."""
 
     def __init__(self, protocol: aioice.ice.StunProtocol) -> None:
         self._protocol = protocol
@@ -84,7 +84,9 @@ class _Padding:
 async def _outer_candidate(
     protocol: aioice.ice.StunProtocol, stun_server: tuple[str, int]
 ) -> tuple[aioice.Candidate, None]:
-    """Ask a STUN server. A relay answers strangers no more bytes than they sent."""
+    """Get our public address by STUN. The request is padded, since a relay sends
+    strangers no more bytes than it got.
+    """
     padding = cast("aioice.ice.StunProtocol", _Padding(protocol))
     return await _ask_stun_server(padding, stun_server)
 

@@ -47,12 +47,11 @@ DELAY_SECONDS: Final = 0.05
 SACK_BYTES: Final = 16
 MAX_GROWTH_BYTES: Final = 8 * USERDATA_MAX_LENGTH
 LATE_SECONDS: Final = 0.2
-"""An acknowledgement may come so much later than usual before all is sent again."""
+"""The least margin of the retransmission timeout over the round-trip time."""
 MAX_WINDOW_BYTES: Final = 1024 * 1024
 """The receive window that aiortc offers."""
 _PATIENCE: Final = 0.25
-"""A packet may be overtaken by those that were sent this part of a way there and back
-later."""
+"""The reordering window, as a fraction of the round-trip time."""
 
 
 def use_eager_sockets() -> None:
@@ -90,7 +89,7 @@ class EagerProtocol(StunProtocol):
 
 
 class _WithSack(Chunk):
-    """A chunk behind an acknowledgement of all packets up to a number."""
+    """An SCTP chunk bundled behind a cumulative acknowledgement."""
 
     def __init__(self, chunk: DataChunk, last_tsn: int | None, room: int) -> None:
         self._chunk = chunk
@@ -118,9 +117,9 @@ class FastSctp(Sctp):
         self._lost: deque[DataChunk] = deque()
         """Chunks to send again."""
         self._room = MAX_WINDOW_BYTES
-        """What the other side can store behind a lost chunk, before it comes."""
+        """The peer's advertised receive window."""
         self._gaps: dict[int, int] = {}
-        """Rows of chunks that arrived behind a lost one: first number and length."""
+        """Runs of chunks that arrived after a lost one: first number and length."""
 
     async def _send_sack(self) -> None:
         """Acknowledge at once after losses, duplicates or many packets, else soon."""
@@ -177,7 +176,7 @@ class FastSctp(Sctp):
         await super()._receive_data_chunk(chunk)
 
     async def _send_chunk(self, chunk: Chunk) -> None:
-        """Send a chunk; a small one takes along the acknowledgement that waits."""
+        """Send a chunk; a small one carries the pending acknowledgement along."""
         if (
             self._delayed is not None
             and isinstance(chunk, DataChunk)
@@ -236,9 +235,9 @@ class FastSctp(Sctp):
         return self._note_arrived(arrived)
 
     def _take_gaps(self, gaps: Sequence[tuple[int, int]]) -> int:
-        """Mark chunks that arrived behind a lost one; return their bytes.
+        """Mark chunks that arrived after a lost one; return their size in bytes.
 
-        `gaps` has the first and last place of each row of them, the next chunk being 1.
+        `gaps` has the first and last offset of each run; the next expected chunk is 1.
         """
         arrived = []
         before, self._gaps = self._gaps, {}
@@ -246,7 +245,7 @@ class FastSctp(Sctp):
         for first, last in gaps:
             number = (self._last_sacked_tsn + first) % SCTP_TSN_MODULO
             self._gaps[number] = length = last - first + 1
-            # Most rows only grow at their end.
+            # Most runs only grow at their end.
             start = max(end, first - 1 + min(before.get(number, 0), length))
             end = max(end, last)
             for place in range(start, min(last, len(self._sent_queue))):
@@ -256,7 +255,7 @@ class FastSctp(Sctp):
         return self._note_arrived(arrived)
 
     def _note_arrived(self, arrived: Sequence[DataChunk]) -> int:
-        """Note chunks of which this is the first sign; return their bytes."""
+        """Record newly acknowledged chunks; return their size in bytes."""
         for done in arrived:
             done._acked = True
             self._flight_size_decrease(done)
@@ -269,7 +268,7 @@ class FastSctp(Sctp):
         return sum(done._book_size for done in arrived)
 
     def _find_lost(self) -> None:
-        """Plan to send again what was lost, and send less if the line is full."""
+        """Queue lost chunks for retransmission, and slow down on congestion."""
         for chunk in self._losses.found((self._srtt or 0.0) * _PATIENCE):
             self._flight_size_decrease(chunk)
             self._lost.append(chunk)
@@ -280,7 +279,7 @@ class FastSctp(Sctp):
                 self._fast_recovery_exit = self._sent_queue[-1].tsn
 
     def _update_rto(self, R: float) -> None:  # noqa: N803 - aiortc's name
-        """Note a time there and back. If all take the same time, one may be later."""
+        """Update the retransmission timeout, keeping a margin over the RTT."""
         super()._update_rto(R)
         self._rto = max(self._rto, (self._srtt or 0.0) + LATE_SECONDS)
 
@@ -301,12 +300,12 @@ class FastSctp(Sctp):
         self._cwnd = min(self._cwnd, MAX_WINDOW_BYTES)
 
     def _t3_expired(self) -> None:
-        """Send all again that did not arrive: nothing came for long."""
+        """Handle the retransmission timeout: resend all unacknowledged chunks."""
         super()._t3_expired()
         self._lost = deque(each for each in self._sent_queue if not each._acked)
 
     async def _transmit(self) -> None:
-        """Send as much as the congestion window allows, what was lost first."""
+        """Send as much as the congestion window allows, retransmissions first."""
         window = min(self._flight_size + BURST_BYTES, self._cwnd)
         while self._flight_size < window:
             if self._lost:

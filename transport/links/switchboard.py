@@ -59,9 +59,9 @@ CONNECT_SECONDS: Final = 15
 """Time limit from the offer to the link."""
 BIND_SECONDS: Final = 5
 ROUTE_SECONDS: Final = 1.5
-"""If no packet has come through by then, a stream is tried."""
+"""If no WebRTC packet gets through within this time, a stream is tried."""
 HANDSHAKE_SECONDS: Final = 5.0
-"""The same, if packets come through and still there is no link after this time."""
+"""If packets get through but there is no link within this time, a stream is tried."""
 CROSSING_SECONDS: Final = 2
 """If offers cross and ours wins, a peer's offer waits this long for our dial."""
 MAX_ANSWERING: Final = 16
@@ -98,7 +98,7 @@ class _Dial:
         self.is_superseded = False
         self.outcome_known = asyncio.Event()
         self.has_ended = asyncio.Event()
-        """Whether everything that it used is released."""
+        """Set when all resources of the dial are released."""
         self.answer_timeout: asyncio.Timeout | None = None
 
     def note_outcome(self) -> None:
@@ -141,7 +141,7 @@ class Switchboard:
         self._on_answer = answering
         self._wall_ms = wall_ms
         self._webrtc: asyncio.Future[_WebRtc] | None = None
-        """None before they are needed."""
+        """The WebRTC libraries; None until they are needed."""
         turn = self._servers.turn
         self._turn_transports = list(turn.transports) if turn is not None else []
         self._admission = OfferAdmission()
@@ -170,7 +170,7 @@ class Switchboard:
             if self._webrtc is not None:
                 await asyncio.wait([self._webrtc])
         finally:
-            # Told of an error of the body, the group would wrap it.
+            # Hide the body's error from the task group, which would wrap it.
             await self._tasks.__aexit__(None, None, None)
 
     def prepare(self) -> "asyncio.Future[_WebRtc]":
@@ -224,11 +224,11 @@ class Switchboard:
 
     @property
     def takes_streams(self) -> bool:
-        """Whether links may go another way than by WebRTC."""
+        """Whether links over TCP or a relay are allowed besides WebRTC."""
         return not (self._servers.is_relay_only or self._is_closed)
 
     async def hand_in(self, link: Link) -> bool:
-        """Let `accept` return a link over a stream, or close it; return which."""
+        """Queue a stream link for `accept`, or close it and return False."""
         if not self.takes_streams or self._accepted.full():
             await link.aclose()
             return False

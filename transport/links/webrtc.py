@@ -63,7 +63,7 @@ def new_certificate() -> Certificate:
 
 
 class MessageReceiver(Protocol):
-    """Gets what happens on a connection; a `ChunkedLink` is one."""
+    """Receives the messages and events of a connection, as `ChunkedLink` does."""
 
     def deliver(self, channel: Channel, message: bytes, /) -> None:
         """Take a message, without raising or waiting."""
@@ -266,7 +266,7 @@ class RtcConnection:
 def _server_arguments(
     servers: IceServers, turn_transport: str | None
 ) -> dict[str, Any]:
-    """Return aioice's arguments for the servers; without TURN if that is None."""
+    """Return aioice's STUN and TURN arguments; no TURN if `turn_transport` is None."""
     arguments: dict[str, Any] = {}
     if servers.stun is not None:
         arguments["stun_server"] = (servers.stun.host, servers.stun.port)

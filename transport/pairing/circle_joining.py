@@ -52,7 +52,7 @@ class ApplicantStatus(Enum):
 
 
 class IssuedTicket(msgspec.Struct, frozen=True):
-    """What the inviter stores about a ticket."""
+    """The inviter's stored record of a ticket."""
 
     uses_left: int
     expires_ms: int
@@ -305,4 +305,4 @@ REFUSAL_TEXTS: Final[Mapping[CircleJoinFault, str]] = {
         " here. Try again; if that fails, ask for another invitation.",
     ),
 }
-"""What the person who was refused is told."""
+"""The message shown to a refused applicant, by cause."""

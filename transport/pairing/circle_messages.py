@@ -33,7 +33,7 @@ MAX_CARD_BYTES: Final = 4 * 1024
 PIECE_BYTES: Final = 12 * 1024
 """Bytes of provisioning data in one answer, which must fit an endpoint's limit."""
 MAX_PIECES: Final = 512
-"""For one joiner: 6 MiB."""
+"""Pieces of provisioning data per joiner: 6 MiB."""
 MAX_STATEMENTS: Final = 16_384
 MAX_CARDS: Final = 2_048
 _REQUEST_INFO: Final = b"fractality/1 circle join\0"

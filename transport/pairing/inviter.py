@@ -173,7 +173,7 @@ class DeviceInvitation(msgspec.Struct):
         return MAX_TRIES - len(self._attempts)
 
     def receive(self, message: bytes, source: str, now_ms: int) -> InviterAction:
-        """Handle a message of a joiner; `source` is the address that has a share.
+        """Handle a joiner's message; tries are limited per `source` address.
 
         Raises a `PeerError` if the message is dropped. It may have counted as a try.
         """
@@ -301,7 +301,7 @@ class DeviceInvitation(msgspec.Struct):
             self.outdated = decode_content(plain, LegacyNewcomer).name
             return self._refuse(request.attempt, message, PairingFault.VERSION)
         if newcomer.role != self.proposal.role:
-            # It would take a shared space for its personal one.
+            # An old joiner would mistake a shared space for its personal one.
             self.outdated = newcomer.name if self.proposal.role else None
             return self._refuse(request.attempt, message, PairingFault.VERSION)
         if newcomer.role and member_of(newcomer.name) != self.proposal.member:

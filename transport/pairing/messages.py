@@ -26,7 +26,7 @@ MAX_ANSWER_BYTES: Final = 16 * 1024
 """Per answer of an inviter. An endpoint carries no more."""
 PIECE_BYTES: Final = 12 * 1024
 MAX_PIECES: Final = 128
-"""For one joiner: 1.5 MiB, enough for a roster of thousands of statements."""
+"""Pieces per joiner: 1.5 MiB, enough for a roster of thousands of statements."""
 MAX_STATEMENTS: Final = 16_384
 MAX_ADDRESSES: Final = 32
 MAX_ADDRESS_CHARACTERS: Final = 300
@@ -45,7 +45,7 @@ _Piece: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=PIECE_BYTES)]
 _Number: TypeAlias = Annotated[int, msgspec.Meta(ge=1, lt=MAX_PIECES)]
 _Name: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_NAME_BYTES)]
 OfferedRole: TypeAlias = Literal["", "admin", "writer", "reader"]
-"""In a shared space; empty for a device of the inviter's own person."""
+"""The joiner's role in a shared space; empty for the inviter's own device."""
 
 
 class PairingFault(StrEnum):
@@ -158,7 +158,7 @@ class Proposal(msgspec.Struct, frozen=True, array_like=True):
     """The inviting device."""
     device_name: _Name
     version: VersionText = ""
-    """Of the inviter's program."""
+    """The inviter's software version."""
     role: OfferedRole = ""
     member: Annotated[str, msgspec.Meta(max_length=MAX_NAME_BYTES)] = ""
     """With a role: the name of the invited person. `person_name` is the space's."""
@@ -173,13 +173,13 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
     consent: Bytes64
     """The new device's signature under the roster statement that adds it."""
     version: VersionText = ""
-    """Of the joiner's program."""
+    """The joiner's software version."""
     role: OfferedRole = ""
-    """That of the proposal. A program that knows no shared spaces sends none."""
+    """The proposal's role. A version without shared spaces sends none."""
 
 
 class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
-    """What release 0.1.0a sends in its place. No roster of today can add it."""
+    """The `Newcomer` message of release 0.1.0a, which current rosters cannot add."""
 
     public_key: Bytes32
     hpke_key: Bytes32

@@ -55,7 +55,7 @@ class PairingLink(msgspec.Struct, frozen=True):
     code: PairingCode
     addresses: Sequence[str] = ()
     relays: Sequence[str] = ()
-    """Those at which the inviter waits, too."""
+    """The relays at which the inviter also waits."""
 
 
 def new_code(randomness: bytes) -> PairingCode:
@@ -137,7 +137,7 @@ def parse_link(text: str) -> PairingLink:
 
 
 def _complete_word(typed: str, place: int) -> str:
-    """Return the word of the list that was typed, or the only one that begins so."""
+    """Return the word-list entry that equals `typed`, or uniquely starts with it."""
     if typed in word_list():
         return typed
     found = [word for word in word_list() if word.startswith(typed)]

@@ -68,7 +68,7 @@ def newcomer(proposal: Proposal, identity: Identity, version: str = "") -> Newco
 def check_provisioning(
     provisioning: DeviceProvisioning, proposal: Proposal, identity: Identity
 ) -> CheckedProvisioning:
-    """Check provisioning data; return what the new device starts with.
+    """Validate provisioning data; return the new device's initial state.
 
     Raises a `PeerError` if anything is missing or differs from the proposal.
     """

@@ -44,7 +44,7 @@ class PairingTranscript:
         return hmac.compare_digest(self.confirmation(side), confirmation)
 
     def seal(self, side: Side, plain: bytes) -> bytes:
-        """Return `plain`, sealed by `side`. Add something before sealing again."""
+        """Encrypt `plain` as `side`. Call `add` before encrypting again."""
         return seal_once(self._box_key(side), plain)
 
     def open(self, side: Side, sealed: bytes) -> bytes:

@@ -1,4 +1,4 @@
-"""The frames on a link with a phone: its proof, its standing, and requests to the API.
+"""The frames on a link with a phone: authentication, status and API requests.
 
 Specification: docs/protocol/phone.md.
 """
@@ -13,16 +13,16 @@ from crdt.decoding import Bytes16, Bytes32, Bytes64
 from crdt.errors import MalformedError
 
 PART_BYTES: Final = 16_000
-"""Of a body in one frame, so that it fits into a message of a data channel."""
+"""Body bytes per frame, so that a frame fits into a data channel message."""
 WINDOW_PARTS: Final = 16
-"""So many parts of a request may be under way that the daemon has not taken."""
+"""Parts of a request that may be in flight before the daemon consumes them."""
 _HEAD_BYTES: Final = 5
 _COMPLAINT: Final = "A message of a phone does not follow its format or its limits."
 _Content = TypeVar("_Content")
 
 
 class FrameKind(IntEnum):
-    """The first byte of a frame. Four more have the number of its request."""
+    """The first byte of a frame. The next four bytes are the request number."""
 
     PROOF = 0
     STANDING = 1
@@ -45,7 +45,7 @@ class PhoneProof(msgspec.Struct, frozen=True):
 
 
 class PhoneStanding(Confidential, frozen=True, omit_defaults=True):
-    """What the daemon says to a phone first, and again when it changes."""
+    """The status that the daemon sends to a phone on connecting, and on each change."""
 
     state: Literal["asking", "paired", "ended"]
     check: str = ""
@@ -53,7 +53,7 @@ class PhoneStanding(Confidential, frozen=True, omit_defaults=True):
     """Only for a phone that has just been confirmed."""
     addresses: tuple[str, ...] = ()
     relays: dict[str, bytes] = msgspec.field(default_factory=dict)
-    """The place of its box, by the URL of a relay; empty while that is not known."""
+    """The phone's mailbox address by relay URL; empty while it is unknown."""
 
 
 class RequestHead(msgspec.Struct, frozen=True):

@@ -1,11 +1,11 @@
-"""Seals what a phone and its daemon send, whoever carries it.
+"""End-to-end encryption between a phone and its daemon.
 
-Specification: docs/protocol/phone.md. Rules of this file:
+Specification: docs/protocol/phone.md.
 
-1. The keys of a link follow from the secret of the two, and from a fresh one that HPKE
-   brings to a one-time key of the phone. So no later theft opens a recorded link.
-2. Each message has a key of its own, by its number. So none can be changed, repeated,
-   left out or sent back unnoticed.
+1. A link's keys derive from the shared secret and from a fresh one, sent by HPKE to a
+   one-time key of the phone. So a later key theft cannot decrypt a recorded link.
+2. Each message has its own key, derived from its number. So none can be changed,
+   replayed, dropped or reflected unnoticed.
 """
 
 from base64 import b32encode
@@ -31,7 +31,7 @@ _TYPED: Final = bytes.maketrans(
 
 
 def new_code(randomness: bytes) -> str:
-    """Return a code to type, such as `k7q2-m9xw-3hfd-p4tb`; it is a first secret."""
+    """Return the initial secret as a code to type, such as `k7q2-m9xw-3hfd-p4tb`."""
     letters = b32encode(randomness).translate(_TYPED).decode()
     return "-".join(letters[at : at + 4] for at in range(0, len(letters), 4))
 
@@ -45,7 +45,7 @@ class LinkCipher:
     """The daemon's end of one link."""
 
     def __init__(self, secret: bytes, hello: bytes, fresh: bytes) -> None:
-        """Answer the first message of a phone; raises `ForgedError` if it is no key."""
+        """Derive keys from the phone's `hello`; `ForgedError` if it is no valid key."""
         self.welcome: Final = seal_to(hello, _WELCOME, fresh)
         self._transcript = sha256(hello + self.welcome).digest()
         self._key = derive(secret, "phone link", context=self._transcript, salt=fresh)
@@ -57,21 +57,21 @@ class LinkCipher:
         return f"{int.from_bytes(self._transcript[:4]) % 1_000_000:06}"
 
     def seal(self, plain: bytes) -> bytes:
-        """Return the next message to the phone."""
+        """Encrypt the next message to the phone."""
         number = next(self._sent).to_bytes(8)
         return seal_once(derive(self._key, "daemon says", context=number), plain)
 
     def open(self, sealed: bytes) -> bytes:
-        """Return the next message of the phone, or raise `ForgedError`."""
+        """Decrypt the phone's next message, or raise `ForgedError`."""
         number = next(self._received).to_bytes(8)
         return open_once(derive(self._key, "phone says", context=number), sealed)
 
     def verify(self, key: bytes, signature: bytes) -> None:
-        """Raise `ForgedError` unless the owner of a key is at this link."""
+        """Raise `ForgedError` unless the owner of `key` signed for this link."""
         verify_signature(Domain.PHONE_LINK, key, signature, self._transcript)
 
 
 def open_item(secret: bytes, name: bytes, sealed: bytes) -> bytes:
-    """Return a part of an entry that was left at a relay, or raise `ForgedError`."""
+    """Decrypt an item that a phone left at a relay, or raise `ForgedError`."""
     salt, rest = sealed[:_SALT_BYTES], sealed[_SALT_BYTES:]
     return open_once(derive(secret, "phone outbox", context=name, salt=salt), rest)

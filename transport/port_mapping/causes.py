@@ -15,17 +15,17 @@ _CARRIERS: Final = (IPv4Network("100.64.0.0/10"), IPv4Network("192.0.0.0/29"))
 
 
 class MappedPort(msgspec.Struct, frozen=True):
-    """What a router has granted."""
+    """A port mapping that a router has granted."""
 
     protocol: Literal["PCP", "NAT-PMP", "UPnP"]
     ip: IPv4Address
     port: int
     seconds: int
-    """For how long."""
+    """The lifetime of the mapping."""
 
 
 class OuterCause(MessageEnum):
-    """The reason why the outer address that the person wants is not there."""
+    """The reason why the requested outer address is unavailable."""
 
     ELSEWHERE = Message(
         "port_mapping.other_network",
@@ -108,4 +108,4 @@ OUTER_FIXES: Final[Mapping[OuterCause, str]] = {
         "No port leads here from the internet. Use a relay: 'fractality relay add'.",
     ),
 }
-"""What a person can do about a cause."""
+"""Advice for the user on each cause."""

@@ -30,10 +30,10 @@ if TYPE_CHECKING:
     from transport.port_mapping.upnp import UpnpGateway
 
 LEASE_SECONDS: Final = 1200
-"""After a crash, the port stays open for so long."""
+"""The lifetime of a mapping, and so how long the port stays open after a crash."""
 ROUTER_PORT: Final = 5351
 _NEWS: Final = ("224.0.0.1", 5350)
-"""Where a router tells that it has restarted, or has another address."""
+"""The multicast address at which a router announces a restart or a new address."""
 _WAITS_SECONDS: Final = (0.25, 0.5, 1.0)
 _MAX_DATAGRAM_BYTES: Final = 1100
 _Answer = TypeVar("_Answer")
@@ -50,7 +50,7 @@ class PortMapper:
         self.router: Final = router
         self._asked = PortRequest(router.client, port, outer_port, LEASE_SECONDS, nonce)
         self._way: _Way | None = None
-        """By which there is a mapping."""
+        """The protocol by which the current mapping was made."""
         self._gateway: UpnpGateway | None = None
 
     def for_udp(self) -> "PortMapper":
@@ -141,7 +141,7 @@ class _News(asyncio.DatagramProtocol):
 
 @asynccontextmanager
 async def hearing(router: HomeRouter, tell: Callable[[], None]) -> AsyncIterator[None]:
-    """Call `tell` whenever the router says that its mappings may be others now."""
+    """Call `tell` whenever the router announces that its mappings may have changed."""
     loop, listening = asyncio.get_running_loop(), None
     with suppress(OSError, ValueError):  # then the next renewal finds it out
         listening, _ = await loop.create_datagram_endpoint(

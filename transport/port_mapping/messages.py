@@ -28,21 +28,21 @@ _PMP_MAPS: Final = {"TCP": 2, "UDP": 1}
 
 
 class PortRequest(msgspec.Struct, frozen=True):
-    """What a router is asked for."""
+    """A request for a port mapping."""
 
     client: IPv4Address
     port: int
     outer_port: int
-    """A wish; the router may give another one."""
+    """The preferred port; the router may assign another."""
     seconds: int
     """0 removes the mapping."""
     nonce: bytes
-    """Only who knows it can change a mapping of PCP."""
+    """The secret that is required to change a PCP mapping."""
     protocol: Literal["TCP", "UDP"] = "TCP"
 
 
 def pcp_request(asked: PortRequest) -> bytes:
-    """Return a request MAP."""
+    """Encode a PCP MAP request."""
     return _PCP_REQUEST.pack(
         _PCP,
         _PCP_MAP,

@@ -155,7 +155,7 @@ class UpnpGateway:
 
 
 async def _outer_ip(service: UpnpService) -> IPv4Address:
-    """Return the address of a connection; 0.0.0.0 if it has none."""
+    """Return the external IP address of a WAN service; 0.0.0.0 if it has none."""
     try:
         answer = await service.action("GetExternalIPAddress").async_call()
         return IPv4Address(answer.get("NewExternalIPAddress"))
@@ -164,7 +164,7 @@ async def _outer_ip(service: UpnpService) -> IPv4Address:
 
 
 async def _add(service: UpnpService, asked: PortRequest) -> int:
-    """Map the port that is wished, or one of the next; return which."""
+    """Map the preferred outer port or one of the next; return the mapped port."""
     port, seconds = asked.outer_port, asked.seconds
     for _ in range(_OTHER_PORTS):
         try:

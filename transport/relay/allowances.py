@@ -16,12 +16,12 @@ from crdt.keys.identity import Identity
 from transport.link import Link
 
 ALLOWANCES: Final = 16
-"""The relay gives so many to each space. Each has a quota of its own."""
+"""Allowances per space. Each has its own quota."""
 ACCOUNT_BYTES: Final = 16
 
 
 class BoxPlace(msgspec.Struct, frozen=True):
-    """The place of a box at a relay."""
+    """The address of a mailbox (box) at a relay."""
 
     account: bytes
     """The account of the allowance under which the relay keeps it (16 bytes)."""
@@ -37,7 +37,7 @@ class SpaceDevice(Confidential, frozen=True):
 
 
 class EnteredBox(msgspec.Struct, frozen=True):
-    """A box at a relay, and a link to it."""
+    """An open connection to a mailbox (box) at a relay."""
 
     link: Link
     is_own: bool = False

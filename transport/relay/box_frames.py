@@ -1,4 +1,4 @@
-"""The frames with which a device reads and fills a box at a relay.
+"""The frames with which a device reads and writes a mailbox (box) at a relay.
 
 Specification: docs/protocol/circle-box.md. Rule: a device sends one request at a time,
 and gets one answer. Only `BoxChanged` and `PhoneCalled` come without being asked for.
@@ -22,7 +22,7 @@ from transport.file_sync.relayed import FULL_BYTES
 from transport.frame_codec import decode_message, encode_message
 
 MAX_NAMES: Final = 4096
-"""In one frame."""
+"""Item names per frame."""
 MAX_RELEASED: Final = 256
 """Former boxes in one frame; a relay keeps no more boxes of an allowance."""
 MAX_ITEM_BYTES: Final = MAX_STATEMENT_BYTES + 2 * PADDED_BYTES
@@ -30,7 +30,7 @@ MAX_ITEM_BYTES: Final = MAX_STATEMENT_BYTES + 2 * PADDED_BYTES
 MAX_PIECE_BYTES: Final = FULL_BYTES + SEAL_BYTES
 """The largest item in a box for attachments."""
 MAX_ITEMS_BYTES: Final = 256 * 1024
-"""Of all items in one frame. A frame may always contain one item."""
+"""The total size of the items in one frame. A single item is always allowed."""
 _VERSION: Final = 1
 _COMPLAINT: Final = "A frame about a box does not follow its format or its limits."
 
@@ -52,7 +52,7 @@ class FetchItems(msgspec.Struct, frozen=True, array_like=True, tag=1):
 
 
 class StoreItems(msgspec.Struct, frozen=True, array_like=True, tag=2):
-    """Brings items. Those with a known name stay as they are."""
+    """Uploads items. Items whose name is already stored are ignored."""
 
     items: Annotated[
         tuple[SealedItem, ...], msgspec.Meta(min_length=1, max_length=MAX_NAMES)
@@ -60,7 +60,7 @@ class StoreItems(msgspec.Struct, frozen=True, array_like=True, tag=2):
 
 
 class RemoveItems(msgspec.Struct, frozen=True, array_like=True, tag=3):
-    """Removes items that no longer stand. Lasting items stay."""
+    """Removes obsolete items, except permanent ones."""
 
     names: _Names
 
@@ -78,7 +78,7 @@ class ItemsListed(msgspec.Struct, frozen=True, array_like=True, tag=0):
     """The answer to `ListItems`: some names in order of arrival, none at the end."""
 
     digest: Bytes16
-    """Of the names of all items in the box (`xor_of`)."""
+    """The XOR of the names of all items in the box (`xor_of`)."""
     last: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
     """The number of the last item of this page: ask again from there on."""
     names: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_NAMES)]
@@ -114,10 +114,10 @@ class BoxChanged(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
 
 class PhoneCalled(msgspec.Struct, frozen=True, array_like=True, tag=5):
-    """The phone of this box waits for a link that the relay passes on."""
+    """Notifies a daemon that its phone waits for a relayed connection."""
 
     number: Bytes16
-    """The pass."""
+    """The token of the relayed stream."""
 
 
 BoxRequest: TypeAlias = ListItems | FetchItems | StoreItems | RemoveItems | ReserveRoom

@@ -1,4 +1,4 @@
-"""The error of a visit to a relay, and what its refusals mean to a device."""
+"""The error for a failed relay connection, and the meaning of a relay's refusals."""
 
 from typing import Final
 
@@ -8,7 +8,7 @@ from transport.relay.greeting import RefusalCause
 
 
 class RelayError(FractalityError):
-    """A visit to a relay failed; everything of it is closed."""
+    """A request to a relay failed; its connection is closed."""
 
     def __init__(self, failure: RelayFailure) -> None:
         super().__init__(f"No link with the relay: {failure}.")

@@ -1,4 +1,4 @@
-"""Reads at the relay of an open circle what its guests have sent, as a founder.
+"""Fetches guests' votes and proposals from an open circle's relay, as a founder.
 
 Specification: docs/protocol/guests.md. Each function raises `RelayError`.
 """
@@ -36,7 +36,7 @@ _MAX_PAGES: Final = MAX_GUEST_VOTES // VOTES_OF_A_PAGE + 1
 
 
 async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) -> None:
-    """Show that a founder is here, which all other functions need."""
+    """Authenticate as a circle's founder, which the `fetch_…` functions require."""
     asked = await _ask(relay, AskChallenge(), FounderChallenge)
     signature = founder.sign(Domain.FOUNDER, circle + asked.challenge)
     await _ask(relay, ProveFounder(founder.public_key, signature), SharingDone)
@@ -55,7 +55,7 @@ async def fetch_report(relay: "OpenRelay", method: int = 1) -> bytes:
 async def fetch_proposals(
     relay: "OpenRelay", dropped: Sequence[bytes] = ()
 ) -> Sequence[str]:
-    """Delete the proposals with some ids; return those that still wait."""
+    """Delete the proposals with the ids `dropped`; return the pending proposals."""
     return (await _ask(relay, AskProposals(tuple(dropped)), ProposalsHeld)).texts
 
 

@@ -1,11 +1,10 @@
-"""The first messages between a device and a relay: who is there, and what for.
+"""The handshake between a device and a relay: identities, and the device's request.
 
-Specification: docs/protocol/relay-link.md. Rules of this file:
+Specification: docs/protocol/relay-link.md.
 
-1. The encrypted connection proves nothing by itself: its certificate is made for one
-   run of the relay. Each side signs what only the two ends of the connection can
-   derive. So somebody who stands between them is found out.
-2. The relay signs first. A device tells nothing before it has checked that signature.
+1. TLS alone proves nothing, since the relay's certificate is ephemeral. Each side signs
+   the TLS exporter value, which exposes a man in the middle.
+2. The relay signs first. A device reveals nothing before it has checked that signature.
 """
 
 from enum import IntEnum
@@ -23,9 +22,9 @@ from transport.relay.allowances import ALLOWANCES
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
 MAX_VISIT_BYTES: Final = 1024
-"""The largest message before a relay knows who is there."""
+"""The size limit for a message from an unauthenticated client."""
 MAX_PAGE_BYTES: Final = 4 * MAX_STATEMENT_BYTES
-"""Statements in one `StatementPage`."""
+"""The total size of the statements in one `StatementPage`."""
 MAX_PAGE_STATEMENTS: Final = 1024
 MAX_ANSWER_BYTES: Final = MAX_PAGE_BYTES + 16 * 1024
 """The largest answer of a relay: a full page, and the sizes in it."""
@@ -33,7 +32,7 @@ _Nameplate: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=99)]
 
 
 class RefusalCause(IntEnum):
-    """The reason why a relay refuses a visit."""
+    """The reason why a relay refuses a client."""
 
     UNKNOWN = 0
     """The relay does not have the space, or the visitor does not belong to it. It does
@@ -64,8 +63,7 @@ class EnterSpace(msgspec.Struct, frozen=True, array_like=True, tag=0):
     public_key: Bytes32
     signature: Bytes64
     enrolment: Enrolment | None = None
-    """By it a relay lets in a device that was restored, which its roster does not know
-    yet. A paired device has none."""
+    """Admits a recovered device that the relay's roster lacks; None if paired."""
 
 
 class JoinSpace(Confidential, frozen=True, array_like=True, tag=1):
@@ -84,7 +82,7 @@ class RecoverSpaces(msgspec.Struct, frozen=True, array_like=True, tag=2):
 
 
 class SpaceProof(msgspec.Struct, frozen=True, array_like=True):
-    """Shows that a device of a space is at this connection."""
+    """Proves that this connection belongs to a device of a space."""
 
     space: Bytes16
     public_key: Bytes32
@@ -97,10 +95,10 @@ class EnterBox(Confidential, frozen=True, array_like=True, tag=3):
     box: Bytes32
     """The public key of the box, which is its id."""
     signature: Bytes64
-    """By the key of the box."""
+    """A signature by the box's key."""
     allowance: Bytes32
     proof: SpaceProof | None = None
-    """Of a device of the person to whom the relay gave the allowance."""
+    """Proves that the device belongs to the allowance's owner."""
 
 
 class EnterAttachments(msgspec.Struct, frozen=True, array_like=True, tag=4):
@@ -111,37 +109,37 @@ class EnterAttachments(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
 
 class MeetDevices(msgspec.Struct, frozen=True, array_like=True, tag=5):
-    """A device wants to meet the other devices of its space."""
+    """A request to join the rendezvous of a space's devices."""
 
     proof: SpaceProof
 
 
 class MeetMembers(Confidential, frozen=True, array_like=True, tag=6):
-    """A device of a circle wants to meet those that have the key of the same box."""
+    """A request to join a circle's rendezvous, for holders of the same mailbox key."""
 
     box: Bytes32
     signature: Bytes64
-    """By the key of the box."""
+    """A signature by the box's key."""
     allowance: Bytes32
     proof: SpaceProof
-    """By the device's key in the circle; the first half of `box` stands as space."""
+    """Signed by the device's circle key; the first half of `box` is the space id."""
 
 
 class OfferPairing(msgspec.Struct, frozen=True, array_like=True, tag=7):
-    """A device of a space waits for a new one, under the number of its code."""
+    """An inviter waits for a new device, under the number of its pairing code."""
 
     proof: SpaceProof
     nameplate: _Nameplate
 
 
 class SeekPairing(msgspec.Struct, frozen=True, array_like=True, tag=8):
-    """A new device wants to speak with the one that waits under a number."""
+    """A new device asks for the inviter that waits under a pairing code's number."""
 
     nameplate: _Nameplate
 
 
 class MeetingEntered(msgspec.Struct, frozen=True, array_like=True, tag=6):
-    """The answer to who enters a meeting: from now on the connection is a link."""
+    """Admits a device to a rendezvous: from now on the connection is a link."""
 
     stun_port: Annotated[int, msgspec.Meta(ge=0, le=65535)]
     """Where the relay answers STUN; 0 if it does not."""
@@ -176,7 +174,7 @@ class PagesEnd(msgspec.Struct, frozen=True, array_like=True, tag=3):
 
 
 class BoxEntered(msgspec.Struct, frozen=True, array_like=True, tag=5):
-    """The answer to who enters a box: from now on the connection is a link."""
+    """Admits a device to a mailbox: from now on the connection is a link."""
 
     is_own: bool = False
     """Whether the proof is valid, so that the visitor may reserve room for the box."""
@@ -204,7 +202,7 @@ VisitAnswer: TypeAlias = (
 
 
 class Signer(IntEnum):
-    """The part in a greeting of the one who signs."""
+    """The role of the party that signs in the handshake."""
 
     RELAY = 0
     DEVICE = 1
@@ -231,7 +229,7 @@ def verify_exporter(
     exporter: bytes,
     space: bytes = b"",
 ) -> None:
-    """Raise `ForgedError` unless the owner of the key is at this connection."""
+    """Raise `ForgedError` unless the key's owner signed this connection's exporter."""
     message = _statement(signer, exporter, space)
     verify_signature(Domain.RELAY, public_key, signature, message)
 
@@ -248,7 +246,7 @@ def read_welcome(encoded: bytes) -> RelayWelcome:
 
 
 def read_visit(encoded: bytes) -> Visit:
-    """Return the message of a visitor, or raise `MalformedError`."""
+    """Decode a client's opening request, or raise `MalformedError`."""
     return read_msgpack(_VISIT_DECODER, encoded, _COMPLAINT)
 
 

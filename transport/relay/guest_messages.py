@@ -1,4 +1,4 @@
-"""The messages by which a founder reads at a relay what guests have sent.
+"""The messages by which a founder fetches guests' votes and proposals from a relay.
 
 Specification: docs/protocol/guests.md. They belong to the connection of an open circle.
 """
@@ -10,9 +10,9 @@ import msgspec
 from crdt.decoding import Bytes32, Bytes64
 
 MAX_GUEST_VOTES: Final = 1_000_000
-"""Of a round, including withdrawn ones."""
+"""Votes per round, including withdrawn ones."""
 MAX_PROPOSALS: Final = 1_000
-"""That wait for a founder."""
+"""Proposals that may wait for a founder's decision."""
 VOTES_OF_A_PAGE: Final = 2_000
 REPORT_PART_BYTES: Final = 256 * 1024
 MAX_REPORT_PARTS: Final = 512
@@ -25,11 +25,11 @@ class AskChallenge(msgspec.Struct, frozen=True, array_like=True, tag=8):
 
 
 class ProveFounder(msgspec.Struct, frozen=True, array_like=True, tag=9):
-    """Proves to be a founder, which the requests below need."""
+    """Authenticates a founder, as required to read the guests' data."""
 
     author: Bytes32
     signature: Bytes64
-    """Of the circle's id and the challenge."""
+    """A signature over the circle's id and the challenge."""
 
 
 class AskGuestReport(msgspec.Struct, frozen=True, array_like=True, tag=10):
@@ -37,7 +37,7 @@ class AskGuestReport(msgspec.Struct, frozen=True, array_like=True, tag=10):
 
     method: Annotated[int, msgspec.Meta(ge=1)] = 1
     part: Annotated[int, msgspec.Meta(ge=0)] = 0
-    """Part 0 makes the report, of which the connection can then ask for the others."""
+    """Part 0 builds the report; the same connection can then request the rest."""
 
 
 class AskProposals(msgspec.Struct, frozen=True, array_like=True, tag=11):
@@ -48,7 +48,7 @@ class AskProposals(msgspec.Struct, frozen=True, array_like=True, tag=11):
 
 
 class AskGuestVotes(msgspec.Struct, frozen=True, array_like=True, tag=12):
-    """Asks for the guests' votes that follow one, ordered by guest and text."""
+    """Asks for the next page of guest votes, ordered by guest and text."""
 
     after_guest: _Start = b""
     after_text: _Start = b""

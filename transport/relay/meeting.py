@@ -1,7 +1,7 @@
-"""A device in a meeting at a relay: it learns who is there, calls, and is called.
+"""A device's side of a rendezvous (meeting) at a relay: presence and calls.
 
-Specification: docs/protocol/meeting.md. Rule: nothing here is believed. Calls carry
-what a stranger could bring to the endpoint, and pass the same checks.
+Specification: docs/protocol/meeting.md. Calls are untrusted: they carry the same
+requests as the device's public endpoint, and pass the same checks.
 """
 
 import asyncio
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 REPLY_SECONDS: Final = 8.0
 ANSWERED_CALLS: Final = 40
-"""At once; afterwards `ANSWERED_PER_SECOND`. Further ones are dropped."""
+"""The burst of incoming calls; beyond it and `ANSWERED_PER_SECOND` they are dropped."""
 ANSWERED_PER_SECOND: Final = 4
 
 AnswerCall: TypeAlias = Callable[[str, bytes], Awaitable[bytes | None]]
@@ -45,7 +45,7 @@ AnswerCall: TypeAlias = Callable[[str, bytes], Awaitable[bytes | None]]
 
 
 class EnteredMeeting(msgspec.Struct, frozen=True):
-    """A link to a meeting, and what its relay offers."""
+    """A connection to a rendezvous, and the services that its relay offers."""
 
     link: Link
     address: RelayAddress
@@ -59,16 +59,16 @@ async def _refuse(name: str, body: bytes) -> None:
 
 
 class Attendee(msgspec.Struct, frozen=True):
-    """What a device does in a meeting."""
+    """A device's callbacks for the events of a rendezvous."""
 
     answer: AnswerCall = _refuse
     accept_stream: Callable[[bytes], TakeStream | None] = lambda offer: None
     changed: Callable[[frozenset[DeviceId]], None] = lambda arrived: None
-    """Called when devices came or left; it gets those that came."""
+    """Called with the newly arrived devices whenever devices arrive or leave."""
 
 
 class Attendance:
-    """The device's end of a meeting; `run` has to run beside the calls."""
+    """A device's end of a rendezvous; calls work only while `run` is running."""
 
     def __init__(self, entered: EnteredMeeting, attendee: Attendee) -> None:
         self.entered: Final = entered
@@ -145,14 +145,14 @@ class Attendance:
                 await take(socket, "relay")
 
     async def _pass(self, number: bytes) -> "MessageSocket | None":
-        """Return the stream for which the relay expects this pass."""
+        """Open the relayed stream with the token `number`; None on failure."""
         from transport.relay.websocket import WebSocket  # loaded by entering
 
         try:
             socket = await WebSocket.connect(self.entered.address.pass_url)
         except RelayError:
             return None
-        with suppress(ConnectionError):  # who uses the stream learns of that
+        with suppress(ConnectionError):  # the stream's user sees the error
             await socket.send(number)
         return socket
 

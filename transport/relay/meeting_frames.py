@@ -1,4 +1,4 @@
-"""The frames of a meeting: devices that are at a relay call each other through it.
+"""The frames of a rendezvous (meeting), where devices call each other via a relay.
 
 Specification: docs/protocol/meeting.md. In a frame to the relay, `peer` is the device
 that shall get it. The relay puts the sender in its place.
@@ -31,7 +31,7 @@ class MeetingCall(msgspec.Struct, frozen=True, array_like=True, tag=0):
 
     peer: Bytes16
     id: Bytes16
-    """Random. For `LINK` it is also the pass with which both ends get the stream."""
+    """Random. For `LINK` it is also the token with which both ends open the stream."""
     name: Annotated[str, msgspec.Meta(max_length=16)]
     body: _Body
 
@@ -45,13 +45,13 @@ class MeetingReply(msgspec.Struct, frozen=True, array_like=True, tag=1):
 
 
 class DevicesArrived(msgspec.Struct, frozen=True, array_like=True, tag=2):
-    """These devices are there. The first frame of the relay names all."""
+    """Lists devices that joined the rendezvous. The relay's first frame lists all."""
 
     devices: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_PRESENT)]
 
 
 class DeviceLeft(msgspec.Struct, frozen=True, array_like=True, tag=3):
-    """A device is not there any more."""
+    """A device has left the rendezvous."""
 
     device: Bytes16
 
@@ -65,7 +65,7 @@ def encode_meeting_frame(frame: MeetingFrame) -> bytes:
 
 
 def read_meeting_frame(encoded: bytes) -> MeetingFrame | None:
-    """Return a frame, None if a later program made it. Raises `MalformedError`."""
+    """Decode a frame; None if it is from a newer version. Raises `MalformedError`."""
     return decode_frame(_VERSION, _DECODER, encoded, max_bytes=_MAX_FRAME_BYTES)
 
 

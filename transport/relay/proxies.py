@@ -1,4 +1,4 @@
-"""Chooses the HTTP proxy for a relay, as the settings name it, and asks it."""
+"""Selects the configured HTTP proxy for a relay, and requests a tunnel from it."""
 
 import base64
 import re

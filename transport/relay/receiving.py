@@ -1,9 +1,9 @@
-"""Receives visitors: the relay's side of the greeting.
+"""The relay's side of the handshake with a client (visitor).
 
-Specification: docs/protocol/relay-link.md. Rules of this file:
+Specification: docs/protocol/relay-link.md.
 
-1. Until a visitor has proved who it is, it costs little memory and little time.
-2. An `AccessPolicy` decides what a visitor may do; this file only checks who it is.
+1. An unauthenticated client can use only little memory and time.
+2. This module only authenticates; an `AccessPolicy` authorises.
 """
 
 import asyncio
@@ -62,7 +62,7 @@ from transport.streams.connection import MessageSocket, SecureConnection
 from transport.streams.wire import open_link
 
 GREETING_SECONDS: Final = 10
-"""A visitor has this time to say who it is and what it wants."""
+"""The time in which a client must identify itself and send its request."""
 RECOVERY_SECONDS: Final = 120
 """A person has this time to receive all statements."""
 
@@ -99,27 +99,27 @@ class BoxVisit(msgspec.Struct, frozen=True):
     place: BoxPlace
     link: Link
     is_own: bool = False
-    """Whether it is of the person to whom the relay gave the allowance."""
+    """Whether the device belongs to the allowance's owner."""
     has_attachments: bool = False
     """Whether the box has attachments of a space, and not records of a circle."""
 
 
 class MeetingSeat(msgspec.Struct, frozen=True):
-    """The place of a device in a meeting."""
+    """A device's identity and rights at a rendezvous."""
 
     meeting: bytes
     device: DeviceId
-    """By this id the others know it."""
+    """The id by which the other participants know the device."""
     account: bytes = b""
-    """For the limits of relayed links; without one it gets none."""
+    """The account charged for relayed links; if empty, none are allowed."""
     member: tuple[SpaceId, DeviceId] | None = None
-    """It may stay as long as it is this device of this space."""
+    """The membership that must stay valid for the device to remain."""
     is_guest: bool = False
     """Whether it is a stranger that wants to be paired."""
 
 
 class MeetingVisit(msgspec.Struct, frozen=True):
-    """A device that has entered a meeting."""
+    """A device that has joined a rendezvous."""
 
     seat: MeetingSeat
     link: Link
@@ -129,16 +129,16 @@ Entered: TypeAlias = tuple[SpaceId, Link] | BoxVisit | MeetingVisit
 
 
 class GreetedVisit(msgspec.Struct, frozen=True):
-    """A visitor who has said what it wants, and has had no answer yet."""
+    """A client whose opening request was received, but not yet answered."""
 
     connection: SecureConnection
     exporter: bytes
-    """Of the visitor's own connection, which its proofs sign."""
+    """The TLS exporter value of the client's own connection, which its proofs sign."""
     wish: Visit
 
 
 class AccessPolicy(Protocol):
-    """What a relay decides about its visitors."""
+    """The interface by which a relay authorises its clients."""
 
     async def may_enter(
         self, space: SpaceId, device: DeviceId, person_public_key: bytes | None
@@ -152,7 +152,7 @@ class AccessPolicy(Protocol):
     async def join(
         self, space: SpaceId, person_public_key: bytes, code: str
     ) -> bytes | RefusalCause:
-        """Begin to keep a space; return the signature of `consent_message`."""
+        """Register a space; return the signature of `consent_message`, or a refusal."""
 
     def recover(
         self, person_public_key: bytes
@@ -163,24 +163,24 @@ class AccessPolicy(Protocol):
         """Whether a device belongs to a space, and was not removed."""
 
     async def open_box(self, place: BoxPlace, *, is_own: bool) -> RefusalCause | None:
-        """Begin to keep a box, or go on; return why it is refused, None if it is not.
+        """Open a box, creating it if needed; return the cause of a refusal, or None.
 
         The visitor has an allowance of this relay, and the key of the box. `is_own`
         tells whether the allowance was given to the visitor's person.
         """
 
     async def open_attachments(self, place: BoxPlace) -> RefusalCause | None:
-        """Begin to keep a box for attachments, or go on; return why it is refused.
+        """Open or create an attachment box; return the cause of a refusal, or None.
 
         The visitor is a member of the space that has the account.
         """
 
     def meet(self, seat: MeetingSeat) -> MeetingEntered | RefusalCause:
-        """Return what the relay offers in a meeting, or why the seat is refused."""
+        """Return the relay's terms for a rendezvous, or the cause of a refusal."""
 
 
 async def greet_visitor(socket: MessageSocket, keys: RelayKeys) -> GreetedVisit | None:
-    """Prove who we are; return what the visitor wants, or close the socket."""
+    """Prove the relay's identity and read the client's request, or close the socket."""
     connection = SecureConnection(socket, is_server=True)
     greeted = None
     try:
@@ -210,9 +210,9 @@ async def _greet(connection: SecureConnection, keys: RelayKeys) -> GreetedVisit:
 async def answer_visit(
     greeted: GreetedVisit, keys: RelayKeys, policy: AccessPolicy
 ) -> Entered | None:
-    """Do what a visitor wants; return the device, box or meeting that it enters.
+    """Handle a client's request; return its link to a space, mailbox or rendezvous.
 
-    If it enters none, the visit is over, and the socket is closed.
+    Returns None and closes the socket if the request opens no link.
     """
     entered: Entered | None = None
     try:
@@ -225,7 +225,7 @@ async def answer_visit(
 
 
 class _Handshake:
-    """One visit."""
+    """The relay's handshake with one client."""
 
     def __init__(
         self, greeted: GreetedVisit, keys: RelayKeys, policy: AccessPolicy
@@ -237,7 +237,7 @@ class _Handshake:
         self._policy = policy
 
     async def receive(self) -> Entered | None:
-        """Do what the visitor wants."""
+        """Handle the client's request; return the link that it opens, if any."""
         async with asyncio.timeout(GREETING_SECONDS) as limit:
             visit = self._wish
             match visit:
@@ -318,7 +318,7 @@ class _Handshake:
         return None
 
     async def _seat(self, wish: MeetingWish) -> MeetingSeat | None:
-        """Return the seat that a visitor has a right to; raises `ForgedError`."""
+        """Return a client's rights at a rendezvous, if any; raises `ForgedError`."""
         if isinstance(wish, SeekPairing):
             guest = DeviceId(self._exporter[:16])
             return MeetingSeat(bytes([wish.nameplate]), guest, is_guest=True)

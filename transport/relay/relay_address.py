@@ -21,7 +21,7 @@ LINK_PATH: Final = "/v1/link"
 PASS_PATH: Final = "/v1/pass"  # noqa: S105  # no password
 PHONE_PATH: Final = "/v1/phone"
 MAX_RELAY_ADDRESS_BYTES: Final = 255
-"""It is the relay's name in the roster."""
+"""Limited because the address is the relay's name in the roster."""
 MAX_CODE_CHARACTERS: Final = 128
 _HTTPS_PORT: Final = 443
 _PATH: Final = re.compile(r"(/[A-Za-z0-9._~-]+)*")
@@ -33,7 +33,7 @@ class RelayAddress(msgspec.Struct, frozen=True):
 
     host: Address
     path: str
-    """Where a reverse proxy shows the relay; empty without a path."""
+    """The path prefix under a reverse proxy; empty if there is none."""
     is_https: bool
     """Whether a reverse proxy speaks TLS there."""
 
@@ -62,7 +62,7 @@ class RelayAddress(msgspec.Struct, frozen=True):
 
 
 class RelayInvitation(Confidential, frozen=True):
-    """What the operator of a relay gives to a person who may use it."""
+    """A relay's address and access code, as its operator hands them out."""
 
     address: RelayAddress
     code: str

@@ -1,4 +1,4 @@
-"""Brings the records of an open circle to the relay that may read it: both ends.
+"""Both ends of the protocol that uploads an open circle's records to its relay.
 
 Specification: docs/protocol/open-circle.md. Import this only when it is needed: it
 loads OpenSSL.
@@ -67,7 +67,7 @@ from transport.relay.websocket import WebSocket
 from transport.streams.connection import MessageSocket, SecureConnection
 
 ANSWER_SECONDS: Final = 60
-"""The relay has this time to check and store what a request brings."""
+"""The time in which the relay must validate and store an upload."""
 IDLE_SECONDS: Final = 60
 """A member has this time for the next request."""
 MAX_CELL_PAGES: Final = MAX_LISTED_CELLS // MAP_PAGE
@@ -88,7 +88,7 @@ class MapRoot(msgspec.Struct, frozen=True):
     height: int
     children: Mapping[int, bytes]
     cells: int
-    """How many are below it, if the relay is right."""
+    """The number of cells below the root, as the relay claims."""
 
 
 class OpenRelay:
@@ -99,19 +99,19 @@ class OpenRelay:
         self.public_key: Final = relay.public_key
         """The relay has proved that it has this key."""
         self.sums: Mapping[ItemKind, SetSum] = {}
-        """Of the circle's sets, by its last answer. Until 0.5.0 it tells none."""
+        """The relay's latest checksums of the circle's sets; none up to 0.5.0."""
 
     async def open(self, founding: bytes, code: str = "") -> str:
-        """Name the circle; return the relay's receipt for it, if it gives one.
+        """Select or register a circle at the relay; return its receipt, if any.
 
         Raises `RelayError` if the relay does not take the circle.
         """
         return (await self._done(OpenCircleHere(founding, code))).receipt
 
     async def anchor(self, anchor: bytes, code: str = "") -> Sequence[bytes]:
-        """Bring what a member says about a consensus; return what others say.
+        """Upload a member's anchor; return the anchors of others.
 
-        The relay has not checked that they are members. Raises `RelayError`.
+        The relay has not checked that their authors are members. Raises `RelayError`.
         """
         answer = await self.ask(BringAnchor(anchor, code))
         if not isinstance(answer, AnchorsHeld):
@@ -124,7 +124,7 @@ class OpenRelay:
         names: Sequence[ItemName],
         load: Callable[[Sequence[bytes]], Awaitable[Sequence[bytes]]],
     ) -> BroughtItems:
-        """Bring the items that the relay lacks.
+        """Upload the items that the relay lacks.
 
         `load` returns the contents of items by their ids. Raises `RelayError`.
         """
@@ -152,7 +152,7 @@ class OpenRelay:
         return MapRoot(top.height, dict(top.children), answer.cells)
 
     async def branches(self, ids: Sequence[int]) -> list[BranchOnMap]:
-        """Return some branches, in that order. Raises `RelayError`."""
+        """Fetch the branches with these ids, in the same order. Raises `RelayError`."""
         found: list[BranchOnMap] = []
         while wanted := ids[len(found) : len(found) + MAX_BRANCHES]:
             answer = await self.ask(AskBranches(tuple(wanted)))
@@ -258,7 +258,7 @@ async def visiting_open_relay(address: RelayAddress) -> AsyncIterator[OpenRelay]
 
 @asynccontextmanager
 async def greeting_open_relay(socket: MessageSocket) -> AsyncIterator[OpenRelay]:
-    """Do what `visiting_open_relay` does, over an open socket."""
+    """Handshake with a relay over an open socket, and yield the connection."""
     connection = SecureConnection(socket, is_server=False)
     try:
         async with asyncio.timeout(ANSWER_SECONDS):
@@ -281,7 +281,7 @@ async def receive_member(
     keys: RelayKeys,
     answer: Callable[[SharingRequest], Awaitable[SharingAnswer]],
 ) -> None:
-    """Greet a member, and answer its requests until it goes."""
+    """Handshake with a member, and answer its requests until it disconnects."""
     connection = SecureConnection(socket, is_server=True)
     try:
         with suppress(OSError, PeerError):  # a TimeoutError is an OSError

@@ -1,4 +1,4 @@
-"""The messages by which a member brings the records of an open circle to its relay.
+"""The messages by which a member uploads the records of an open circle to its relay.
 
 Specification: docs/protocol/open-circle.md. Rule: the member asks, the relay answers
 each request once. A release ignores further fields at the end of a message.
@@ -24,13 +24,16 @@ SHARED: Final = (
     ItemKind.VOTE,
     ItemKind.MODERATION,
 )
-"""Excerpts and cards, which have addresses, stay among the members. A relay of 0.5.0,
-which tells no sums, would refuse moderation records."""
+"""The record kinds that are uploaded. Excerpts and cards (which have addresses) stay
+among the members. A relay of 0.5.0, which sends no sums, would refuse moderation
+records.
+"""
 NAME_BYTES: Final = 8
-"""Of an id, enough to tell the items of one circle apart. If two begin alike, the
-second is brought when the first is replaced."""
+"""The length of an id prefix that distinguishes a circle's items. If two collide, the
+second is uploaded once the first is replaced.
+"""
 MAX_ITEMS: Final = 4096
-"""In one request."""
+"""Items per request."""
 MAX_ITEMS_BYTES: Final = 256 * 1024
 MAX_REQUEST_BYTES: Final = MAX_ITEMS_BYTES + MAX_STATEMENT_BYTES + 16 * 1024
 MAX_ANCHOR_BYTES: Final = 256
@@ -41,10 +44,10 @@ MAP_PAGE: Final = 400
 MAX_LISTED_CELLS: Final = 64 * MAP_PAGE
 """A device of 0.5.0 fetches a list of all cells, if they are fewer."""
 MAX_BRANCHES: Final = 32
-"""In one request."""
+"""Branches per request."""
 MAX_HEIGHT: Final = 12
 MAX_HOLDERS: Final = 10
-"""Of one collective node."""
+"""Circles listed per collective node."""
 
 _Cell: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
 _Count: TypeAlias = _Cell
@@ -55,7 +58,7 @@ _Ranges: TypeAlias = Annotated[
     tuple[NameRange, ...], msgspec.Meta(max_length=MAX_RANGES)
 ]
 SharedSums: TypeAlias = tuple[SetSummary, SetSummary, SetSummary, SetSummary]
-"""Of the sets in `SHARED`, in that order."""
+"""The summaries of the sets in `SHARED`, in that order."""
 
 
 class OpenCircleHere(Confidential, frozen=True, array_like=True, tag=0):
@@ -68,7 +71,7 @@ class OpenCircleHere(Confidential, frozen=True, array_like=True, tag=0):
 
 
 class CompareItems(msgspec.Struct, frozen=True, array_like=True, tag=1):
-    """Asks which items of one kind the relay lacks, if it tells no sums."""
+    """Asks which items of one kind are missing, at a relay that sends no checksums."""
 
     kind: ItemKind
     names: Annotated[bytes, msgspec.Meta(max_length=MAX_ITEMS * NAME_BYTES)]
@@ -76,21 +79,21 @@ class CompareItems(msgspec.Struct, frozen=True, array_like=True, tag=1):
 
 
 class CompareRanges(msgspec.Struct, frozen=True, array_like=True, tag=6):
-    """One step of comparing a set by ranges, with a relay that tells its sums."""
+    """One step of range-based set reconciliation, with a relay that sends checksums."""
 
     kind: ItemKind
     ranges: _Ranges
 
 
 class BringItems(msgspec.Struct, frozen=True, array_like=True, tag=2):
-    """Brings items of one kind, statements after their parents."""
+    """Uploads items of one kind, statements after their parents."""
 
     kind: ItemKind
     contents: Annotated[tuple[_Statement, ...], msgspec.Meta(max_length=MAX_ITEMS)]
 
 
 class BringAnchor(Confidential, frozen=True, array_like=True, tag=3):
-    """Brings what a member says about the consensus of any circle."""
+    """Uploads a member's anchor for any circle, open or not."""
 
     anchor: Annotated[bytes, msgspec.Meta(max_length=MAX_ANCHOR_BYTES)]
     code: _Code = ""
@@ -132,7 +135,7 @@ class HolderOnMap(msgspec.Struct, frozen=True, array_like=True):
 
 
 class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
-    """What a device learns of a collective node."""
+    """A collective node, as it is sent to devices."""
 
     id: Annotated[bytes, msgspec.Meta(min_length=16, max_length=16)]
     label: Annotated[str, msgspec.Meta(min_length=1, max_length=280)]
@@ -151,7 +154,7 @@ class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
 
 
 class CellsHeld(msgspec.Struct, frozen=True, array_like=True, tag=4):
-    """The answer to `AskCells`: ids and centres, ascending; after a full page, more."""
+    """The answer to `AskCells`: ids and centres, by id. A full page is not the last."""
 
     cells: Annotated[
         tuple[tuple[_Cell, _Vector], ...], msgspec.Meta(max_length=MAP_PAGE)
@@ -172,7 +175,7 @@ class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
 
 
 class BranchesHeld(msgspec.Struct, frozen=True, array_like=True, tag=7):
-    """The answer to `AskBranches`: the first that fit. Or a root, if there is one."""
+    """The requested branches that fit; or the root, if any, in answer to `AskCells`."""
 
     branches: Annotated[tuple[BranchOnMap, ...], msgspec.Meta(max_length=MAX_BRANCHES)]
     cells: _Count = 0
@@ -187,7 +190,7 @@ class NodesHeld(msgspec.Struct, frozen=True, array_like=True, tag=5):
 
 
 class ItemsLacking(msgspec.Struct, frozen=True, array_like=True, tag=0):
-    """The answer to `CompareItems`: the places of the names that are new."""
+    """The answer to `CompareItems`: the indexes of the names that the relay lacks."""
 
     places: Annotated[tuple[int, ...], msgspec.Meta(max_length=MAX_ITEMS)]
 
@@ -206,14 +209,14 @@ class AnchorsHeld(msgspec.Struct, frozen=True, array_like=True, tag=3):
 
 
 class SharingDone(Confidential, frozen=True, array_like=True, tag=1):
-    """The answer to all other requests: what was valid and new is durable now."""
+    """The generic success response: the valid new items of the request are durable."""
 
     sums: SharedSums | None = None
-    """What the relay has now. Until 0.5.0 it does not tell."""
+    """The relay's current set checksums; releases up to 0.5.0 send none."""
     refused: _Count = 0
     """Items of the request that it has neither stored nor replaced by newer ones."""
     receipt: _Code = ""
-    """After `OpenCircleHere`: the code with which it takes this circle again."""
+    """After `OpenCircleHere`: the code with which the relay readmits this circle."""
 
 
 class SharingRefused(msgspec.Struct, frozen=True, array_like=True, tag=2):

@@ -22,7 +22,7 @@ _MAX_HEAD_BYTES: Final = 16 * 1024
 
 
 class TunnelConnector(BaseConnector):
-    """Leads every request to one relay, whatever its URL is."""
+    """Tunnels every request through a proxy to one relay, whatever its URL is."""
 
     def __init__(
         self, proxy: HttpProxy, relay: Address, context: ssl.SSLContext | None

@@ -1,4 +1,4 @@
-"""Visits a relay: to enter a space, to bring one there, or to recover the statements.
+"""A device's side of the relay handshake: to sync, register or recover a space.
 
 Specification: docs/protocol/relay-link.md. Import this only when a relay is needed: it
 loads OpenSSL. Each function closes everything if it fails or is cancelled.
@@ -60,9 +60,9 @@ from transport.streams.wire import open_link
 ANSWER_SECONDS: Final = 15
 """The relay has this time for the handshake and its answer, or for each page."""
 MAX_RECOVERED_BYTES: Final = 64 * 1024 * 1024
-"""Of all statements that a relay may send to somebody who recovers."""
+"""The limit on the total size of the statements received during recovery."""
 NoteAllowances: TypeAlias = Callable[[tuple[bytes, ...]], None]
-"""Is told the allowances that a relay gives."""
+"""A callback for the allowances that a relay grants."""
 
 
 class JoinedRelay(msgspec.Struct, frozen=True):
@@ -96,7 +96,7 @@ async def enter_box(
     key: SigningKey,
     own: SpaceDevice | None = None,
 ) -> EnteredBox:
-    """Enter the box with this key, or raise `RelayError`.
+    """Connect to the mailbox with this key, or raise `RelayError`.
 
     `allowance` is of a person whom the relay at `address` serves; `own` is this device,
     if it belongs to that person.
@@ -108,7 +108,7 @@ async def enter_box(
 async def enter_attachments(
     address: RelayAddress, relay_public_key: bytes, box: bytes, own: SpaceDevice
 ) -> EnteredBox:
-    """Enter the box with this id for attachments, or raise `RelayError`."""
+    """Connect to the attachment mailbox with the id `box`, or raise `RelayError`."""
     socket = await WebSocket.connect(address.url)
     return await enter_attachments_over(socket, relay_public_key, box, own)
 
@@ -116,7 +116,7 @@ async def enter_attachments(
 async def meet_devices(
     address: RelayAddress, relay_public_key: bytes, own: SpaceDevice, nameplate: int = 0
 ) -> EnteredMeeting:
-    """Enter the meeting of a space, or raise `RelayError`.
+    """Join the rendezvous of a space, or raise `RelayError`.
 
     With a `nameplate`, wait for a device that wants to be paired instead.
     """
@@ -133,7 +133,7 @@ async def meet_devices(
 async def meet_members(
     address: RelayAddress, allowance: bytes, key: SigningKey, device: Identity
 ) -> EnteredMeeting:
-    """Enter the meeting of those who have the key of a box, or raise `RelayError`."""
+    """Join the rendezvous for holders of a mailbox key, or raise `RelayError`."""
 
     def wish(visit: _Visit) -> MeetingWish:
         signature = sign_exporter(key, Signer.BOX, visit.exporter)
@@ -144,7 +144,7 @@ async def meet_members(
 
 
 async def meet_inviter(address: RelayAddress, nameplate: int) -> EnteredMeeting:
-    """Meet the device that invites under a number, or raise `RelayError`."""
+    """Join an inviter's rendezvous by its code number, or raise `RelayError`."""
     return await _meet(address, lambda _: SeekPairing(nameplate))
 
 
@@ -187,7 +187,7 @@ async def enter_over(
     identity: Identity,
     note_allowances: NoteAllowances = lambda _: None,
 ) -> Link:
-    """Do what `enter` does, over an open socket."""
+    """Return a sync link to a relay over an open socket; see `enter`."""
     async with _visit(socket) as visit:
         if relay_public_key not in (None, visit.relay.public_key):
             raise RelayError(RelayFailure.NOT_PROVED)
@@ -209,7 +209,7 @@ async def enter_box_over(
     key: SigningKey,
     own: SpaceDevice | None = None,
 ) -> EnteredBox:
-    """Do what `enter_box` does, over an open socket."""
+    """Connect to a mailbox over an open socket; see `enter_box`."""
     async with _visit(socket) as visit:
         signature = sign_exporter(key, Signer.BOX, visit.exporter)
         proof = None if own is None else visit.proof(own.space, own.identity)
@@ -225,7 +225,7 @@ async def enter_box_over(
 async def enter_attachments_over(
     socket: MessageSocket, relay_public_key: bytes, box: bytes, own: SpaceDevice
 ) -> EnteredBox:
-    """Do what `enter_attachments` does, over an open socket."""
+    """Connect to an attachment mailbox over an open socket; see `enter_attachments`."""
     async with _visit(socket) as visit:
         if visit.relay.public_key != relay_public_key:
             raise RelayError(RelayFailure.NOT_PROVED)
@@ -242,7 +242,7 @@ async def enter_attachments_over(
 async def join_over(
     socket: MessageSocket, code: str, space: SpaceId, person_public_key: bytes
 ) -> JoinedRelay:
-    """Do what `join` does, over an open socket."""
+    """Register a space at a relay over an open socket; see `join`."""
     async with _visit(socket) as visit:
         await visit.send(JoinSpace(space, person_public_key, code))
         match await visit.answer():
@@ -259,7 +259,7 @@ async def join_over(
 async def recover_over(
     socket: MessageSocket, person: SigningKey
 ) -> dict[SpaceId, tuple[bytes, ...]]:
-    """Do what `recover` does, over an open socket."""
+    """Fetch the statements of a person's spaces over an open socket; see `recover`."""
     found: dict[SpaceId, tuple[bytes, ...]] = {}
     room = MAX_RECOVERED_BYTES
     async with _visit(socket) as visit:
@@ -286,7 +286,7 @@ class _Visit(msgspec.Struct, frozen=True):
     limit: asyncio.Timeout
 
     def proof(self, space: SpaceId, identity: Identity) -> SpaceProof:
-        """Return the proof that a device of a space is here."""
+        """Return the proof that this connection belongs to a device of `space`."""
         key = identity.signing_key()
         signature = sign_exporter(key, Signer.DEVICE, self.exporter, space)
         return SpaceProof(space, identity.public_key, signature)
@@ -321,7 +321,7 @@ async def _visit(socket: MessageSocket) -> AsyncIterator[_Visit]:
 
 
 def _failure(error: BaseException) -> RelayFailure | None:
-    """Return what an error says about the relay, None if it says nothing."""
+    """Map an exception to a `RelayFailure`; None if it is not about the relay."""
     match error:
         case OSError():  # a TimeoutError and a ConnectionError, too
             return RelayFailure.BROKE_OFF

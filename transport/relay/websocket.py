@@ -103,7 +103,7 @@ class WebSocket:
 
     @classmethod
     async def accept(cls, request: web.Request) -> tuple[Self, web.WebSocketResponse]:
-        """Return the socket of a visitor, and what the handler has to return.
+        """Accept a WebSocket; return it with the response that the handler must return.
 
         Raises an HTTP error if the request does not ask for a WebSocket.
         """
@@ -151,9 +151,9 @@ def chosen_proxy(relay: Address) -> HttpProxy | None:
 
 
 async def _certificates(url: str) -> ssl.SSLContext | None:
-    """Return what proves who the relay is: the certificates that this machine trusts.
+    """Return a TLS context with the certificates that this machine trusts now.
 
-    aiohttp's own context has those that it trusted when the client was imported.
+    aiohttp's default context has only those that were trusted at import time.
     """
     if not url.startswith("wss:"):
         return None

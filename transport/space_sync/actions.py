@@ -47,11 +47,11 @@ class RosterState(msgspec.Struct, frozen=True):
     peer: MemberStatus
     me: MemberStatus
     chainless: frozenset[DeviceId] = frozenset()
-    """Removed devices of which envelopes do not count any more."""
+    """Removed devices whose envelopes no longer count."""
 
 
 class Holdings(msgspec.Struct, frozen=True):
-    """What the replica has stored durably at one moment."""
+    """A summary of the replica's durable state at one moment."""
 
     vector: Mapping[DeviceId, int]
     digest: bytes | None
@@ -60,10 +60,11 @@ class Holdings(msgspec.Struct, frozen=True):
     has_checkpoint: bool = True
     """Whether this side can give a checkpoint. A relay has only what it was given."""
     checkpoint_worth: int | None = None
-    """How many envelopes cost a peer that was away as much as a checkpoint. None if it
-    should get these, however many there are."""
+    """The number of envelopes that cost a returning peer as much as a checkpoint. None
+    to send envelopes, however many there are.
+    """
     unfounded: frozenset[DeviceId] = frozenset()
-    """Authors whose next envelope is refused: it refers to more than its past."""
+    """Authors whose next envelope is refused for depending on undeclared changes."""
     awaited: Mapping[DeviceId, tuple[DeviceId, int]] = {}
     """Per author, the envelope (device, sequence) for which its next one waits."""
     installed_parts: int = 0
@@ -77,7 +78,7 @@ class Checkpoint(msgspec.Struct, frozen=True):
     first_part: int
     """The first part to send: the peer has already stored the ones before it."""
     total: int
-    """How many parts there are so far. Each one that is loaded tells it anew."""
+    """The number of parts so far; each loaded part updates it."""
 
 
 class LoadedPart(msgspec.Struct, frozen=True):
@@ -85,7 +86,7 @@ class LoadedPart(msgspec.Struct, frozen=True):
 
     part: bytes
     total: int
-    """How many parts there are so far; if others follow, at least one of them."""
+    """The number of parts so far, including at least the next one if more follow."""
 
 
 class EndCause(MessageEnum):
@@ -345,7 +346,7 @@ class KeepCheckpointParts(msgspec.Struct, frozen=True):
     first: int
     """Index of the first of these parts."""
     total: int
-    """Of all parts of the checkpoint; if others follow these, that may still change."""
+    """The number of parts in the checkpoint, which may change until the last one."""
     parts: Sequence[bytes]
 
     @property

@@ -32,7 +32,7 @@ class OutgoingCheckpoint(msgspec.Struct, eq=False):
     is_accepted: bool = False
     _checkpoint: Checkpoint | None = None
     _total: int = 0
-    """As the last part said that was loaded."""
+    """The number of parts, as reported with the last loaded part."""
     _next_part: int = 0
     _is_loading_part: bool = False
     _ends: deque[int] = msgspec.field(default_factory=deque)

@@ -17,7 +17,7 @@ REQUEST_MS: Final = 10_000
 
 
 class CheckpointRequests:
-    """Decides when one session asks."""
+    """Decides when a session requests a checkpoint from its peer."""
 
     def __init__(self, peer: DeviceId) -> None:
         self._peer = peer

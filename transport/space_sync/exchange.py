@@ -59,7 +59,7 @@ class StoredEnvelopes(msgspec.Struct, frozen=True):
 
 
 class ReplicaPort(Protocol):
-    """What a session needs from the replica and from the daemon.
+    """The interface through which a session accesses the replica and the daemon.
 
     Everything is durable when a `keep` method returns, but parts of a checkpoint only
     after the last one. These methods raise `DiskFullError`, or `PeerError` for data

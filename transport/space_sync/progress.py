@@ -53,7 +53,7 @@ class ProgressReporter:
         self._reported_ms = 0
 
     def forget(self) -> None:
-        """Let the next report go at once: it shows that the rosters agree again."""
+        """Force the next progress report, which shows that the rosters match again."""
         self._reported = None
 
     def report(
@@ -85,7 +85,7 @@ class DigestComparison:
 
     @property
     def is_told(self) -> bool:
-        """Whether the peer knows our digest, as far as we know it."""
+        """Whether our current digest, if there is one, was sent to the peer."""
         return self._here is None or self._here == self._sent
 
     def take_alarm(self) -> bool:
@@ -224,5 +224,5 @@ class StallWatch:
         return Stalled(pending) if pending is not None else Moving()
 
     def has_given_up(self, now_ms: int) -> bool:
-        """Whether another link should be tried, after so long without progress."""
+        """Whether the stall has lasted long enough to try another link."""
         return now_ms - self._still_since_ms >= GIVE_UP_MS

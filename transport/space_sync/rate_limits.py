@@ -12,7 +12,7 @@ from transport.space_sync.frames import CheckpointPart, Envelopes, Frame, Statem
 
 BURST: Final = 4000
 PER_SECOND: Final = 1000
-"""As many pieces of files are 262 MB, more than any link carries."""
+"""Frames per second. As file pieces that is 262 MB/s, more than any link carries."""
 SIDE_FRAME_BURST: Final = 200
 SIDE_FRAMES_PER_SECOND: Final = 50
 

@@ -26,7 +26,7 @@ class RollbackWatch:
         self._since_ms: int | None = None
 
     def observe(self, here: VersionVector, there: VersionVector, now_ms: int) -> bool:
-        """Return whether the peer has held more of them than we do for `DOUBT_MS`."""
+        """Whether the peer has had more of our own envelopes than we for `DOUBT_MS`."""
         if there.get(self._me, 0) <= here.get(self._me, 0):
             self._since_ms = None
             return False

@@ -38,7 +38,7 @@ class RosterExchange:
     def __init__(self, roster: RosterState) -> None:
         self.roster = roster
         self.hello_roster = roster
-        """The roster of our Hello: by it the peer decides whether to request."""
+        """The roster in our Hello, by which the peer decides to request statements."""
         self.awaits_answer = False
         """Whether the peer has not yet completed its answer to our request."""
         self._is_answering = False

@@ -42,7 +42,7 @@ class SecureConnection:
         self.packets: Final = PacketReader()
 
     async def open(self) -> bytes:
-        """Do the handshake; return what only the two ends can derive (32 bytes).
+        """Run the TLS handshake; return its exporter value (32 bytes).
 
         Raises `ConnectionError`, or a `PeerError` if the other end breaks the rules.
         """
@@ -61,7 +61,7 @@ class SecureConnection:
             await self.socket.send(self.tls.encrypt(part))
 
     async def receive(self, max_bytes: int) -> bytes:
-        """Wait for a packet with at most that much content.
+        """Wait for a packet with at most `max_bytes` of content.
 
         Raises `ConnectionError`, or a `PeerError` if the other end breaks the rules.
         """

@@ -1,12 +1,10 @@
-"""Connects two devices over a stream, where WebRTC fails.
+"""Connects two devices over a TCP or relayed stream, where WebRTC fails.
 
-Specification: docs/protocol/signalling.md, "Connections over a stream". The stream is
-a TCP connection, or a relayed one. Rules of this file:
+Specification: docs/protocol/signalling.md, "Connections over a stream".
 
-1. A stream begins with an offer that has passed all checks. So a stranger gets no
-   handshake.
-2. Both ends sign what only they can derive from the encryption. So whoever carries the
-   stream can neither read it nor take part.
+1. A stream begins with a fully verified offer, so strangers get no handshake.
+2. Both ends sign the TLS exporter value, so an intermediary can neither read the stream
+   nor take part in it.
 """
 
 import asyncio
@@ -48,7 +46,7 @@ async def dial_stream(
 
 
 def accept_stream(switchboard: Switchboard, sealed: bytes) -> TakeStream | None:
-    """Return what takes the stream of an offer, None if the offer is ignored."""
+    """Check a sealed offer; return the handler for its stream, or None to ignore it."""
     offer = switchboard.admit(sealed) if switchboard.takes_streams else None
     if offer is None:
         return None

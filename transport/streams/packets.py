@@ -1,4 +1,4 @@
-"""Puts packets into a stream of bytes, and finds them in it again.
+"""Length-prefixed framing of packets in a byte stream.
 
 Specification: docs/protocol/relay-link.md.
 """

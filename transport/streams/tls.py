@@ -1,7 +1,7 @@
-"""One end of a TLS 1.3 connection whose bytes somebody else carries.
+"""One end of a TLS 1.3 connection, without I/O.
 
-It computes only. The server's certificate is made for one run of its program and proves
-nothing; who is at the other end is proved by signatures inside the connection.
+The server's certificate is ephemeral and proves nothing; the ends authenticate by
+signatures inside the connection.
 """
 
 from contextlib import suppress
@@ -106,7 +106,7 @@ class TlsEnd:
 
 @cache
 def _context(*, is_server: bool) -> SSL.Context:
-    """Return the settings of an end; a server's have a certificate for this run."""
+    """Return a TLS context; a server's has an ephemeral certificate."""
     context = SSL.Context(SSL.TLS_METHOD)
     context.set_min_proto_version(SSL.TLS1_3_VERSION)
     context.set_options(SSL.OP_NO_TICKET)

@@ -22,7 +22,7 @@ from transport.streams.connection import SLICE_BYTES, SecureConnection
 from transport.streams.packets import packed
 
 MAX_WAITING_BYTES: Final = 1024 * 1024
-"""Of control messages. A peer that lets more wait asks and does not read."""
+"""The limit on queued control messages; beyond it, the peer is not reading."""
 FAREWELL_SECONDS: Final = 1
 """The last messages have this time to leave."""
 _CHANNELS: Final = {bytes([channel]): channel for channel in Channel}
@@ -58,7 +58,7 @@ class _Wire:
         self._closing: asyncio.Task[None] | None = None
 
     def start(self, link: ChunkedLink) -> None:
-        """Begin to send, and to deliver to `link` what arrives."""
+        """Start the tasks that send messages and deliver incoming ones to `link`."""
         self._link = link
         self._tasks = (
             asyncio.create_task(self._send_all()),
@@ -104,7 +104,7 @@ class _Wire:
             await self._connection.aclose()
 
     async def _send_all(self) -> None:
-        """Send what waits, until the link ends; then say that this end closes."""
+        """Send queued messages until the link ends; then announce the close."""
         connection = self._connection
         with suppress(ConnectionError):
             while slice_ := await self._next_slice():
@@ -131,7 +131,7 @@ class _Wire:
         return b"".join(taken)
 
     async def _receive_all(self) -> None:
-        """Deliver what arrives, until the connection or the link ends."""
+        """Deliver incoming messages until the connection or the link ends."""
         connection, end = self._connection, LinkEnd.LOST
         try:
             while True:
