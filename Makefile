@@ -164,7 +164,7 @@ types: $(DEVELOPING) $(API_TYPES) ## Check types: mypy for Linux, Windows and ma
 
 .PHONY: layers
 layers: $(DEVELOPING) ## Check the import contracts.
-	$(VENV)/bin/lint-imports --no-logo --config import-contracts.toml
+	$(VENV)/bin/lint-imports --no-logo import-contracts.toml
 
 .PHONY: compat
 compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Test the current program together with every release.

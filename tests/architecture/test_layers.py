@@ -19,7 +19,7 @@ def test_the_contracts_are_kept() -> None:
     lint = Path(sys.prefix, "bin", "lint-imports")
 
     checked = subprocess.run(
-        [lint, "--no-logo", "--config", CONTRACTS],
+        [lint, "--no-logo", CONTRACTS],
         cwd=REPOSITORY,
         capture_output=True,
         text=True,
