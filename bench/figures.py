@@ -1,7 +1,7 @@
 """Writes the figures of the manual and the README: `python -m bench.figures`.
 
 Each part is written between its marks as soon as it is measured, with its version and
-machine. A part that fails or is not run keeps its old figures.
+date. A part that fails or is not run keeps its old figures.
 """
 
 import argparse
@@ -46,10 +46,14 @@ _QUICK: Final = 1_000
 _SEED: Final = 1
 _TURNS: Final = 3
 
-_HEADLINE: Final = re.compile(
-    r"^(?:\| \| Fractality|\|---|\| [^|]+: (?:CPU|written|memory) ).*$", re.MULTILINE
+_HEADLINES: Final = (
+    "One note saved: time",
+    "First sync: time",
+    "At rest: memory",
+    "First reading .*: CPU",
+    "First sync: CPU",
 )
-"""The rows that the README repeats. Times would include Syncthing's own delay."""
+"""Patterns of the README's rows. The best and worst ratios displace the last ones."""
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
 """What is measured by default, in this order."""
 LONG_PARTS: Final = ("million", "model", "saves", "upgraded")
@@ -133,7 +137,7 @@ def main() -> int:
         if lacking := _lacking(part, arguments):
             sys.stderr.write(f"{part}: its table is kept, as it needs {lacking}\n")
             continue
-        method, begun = _method(), time.monotonic()
+        method, begun = provenance((REPOSITORY / PAGE).read_text()), time.monotonic()
         try:
             block = f"{_table(part, arguments)}\n\n{method}"
         except Exception:  # noqa: BLE001  # it is reported, and the other parts go on
@@ -214,7 +218,9 @@ def _table(part: str, arguments: argparse.Namespace) -> str:
         case "model":
             return model_table(arguments.vault)
         case "Yjs":
-            return compare(1, _QUICK) if arguments.quick else compare(_TURNS)
+            if arguments.quick:
+                return compare(1, _QUICK, release=arguments.release)
+            return compare(_TURNS, release=arguments.release)
         case _:
             head, *rows = measured(groups(is_quick=arguments.quick)[part])
             return "\n".join((head, "|---|---|", *rows))
@@ -303,10 +309,17 @@ def block_of(page: str, name: str) -> str:
 
 
 def headlines(page: str) -> dict[str, str]:
-    """Return the README's block, without the columns of an earlier release."""
-    rows = [each.split("|") for each in _HEADLINE.findall(block_of(page, "vault"))]
-    width = rows[0].index(" ratio ") + 1
-    return {"vault": "\n".join("|".join(each[:width]) + "|" for each in rows)}
+    """Return the README's block: five rows beside Syncthing, the best ratio first."""
+    table, _, source = block_of(page, "vault").strip().partition("\n\n")
+    head, rule, *rows = (tuple(line.split("|")) for line in table.splitlines())
+    column = head.index(" ratio ")
+    ratios = {row: float(row[column]) for row in rows if row[column] != " - "}
+    ranked = sorted(ratios, key=ratios.__getitem__)
+    named = [row for name in _HEADLINES for row in ranked if re.search(name, row[1])]
+    chosen = [*dict.fromkeys([ranked[0], ranked[-1], *named])][: len(_HEADLINES)]
+    shown = [head, rule, *sorted(chosen, key=ranked.index)]
+    lines = ("|".join(row[: column + 1]) + "|" for row in shown)
+    return {"vault": "\n".join((*lines, "", source))}
 
 
 def _graph(nodes: int) -> Group:
@@ -335,17 +348,25 @@ def _cell(figure: Figure) -> str:
     return f"{rounded(figure.value)} {figure.unit}{slowest}"
 
 
-def _method() -> str:
-    """Return the sentence that says when and where the figures were measured."""
+def provenance(page: str) -> str:
+    """Return a table's version and date, and the machine unless `page` describes it."""
+    line = (
+        f"Fractality {version('fractality')}, {datetime.now(UTC):%Y-%m-%d},"
+        f" load {os.getloadavg()[0]:.1f}."
+    )
+    machine = this_machine()
+    return line if f"The machine has {machine}" in page else f"{line} On {machine}."
+
+
+def this_machine() -> str:
+    """Describe the processor, memory, kernel and Python of this machine."""
     about = Path("/proc/cpuinfo").read_text()
     name = re.search(r"^model name\s*: (.+)$", about, re.MULTILINE)
     memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
     return (
-        f"Measured on {datetime.now(UTC):%Y-%m-%d} with Fractality"
-        f" {version('fractality')} and Python {platform.python_version()}:"
-        f" {os.cpu_count()} cores ({name[1] if name else platform.machine()}),\n"
-        f"{memory:.0f} GiB of memory, Linux {platform.release().split('-')[0]}."
-        f" The load of the machine was {os.getloadavg()[0]:.1f} at the start."
+        f"{os.cpu_count()} cores ({name[1] if name else platform.machine()}),"
+        f" {memory:.0f} GiB of memory, Linux {platform.release().split('-')[0]}"
+        f" and Python {platform.python_version()}"
     )
 
 

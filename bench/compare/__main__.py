@@ -17,6 +17,7 @@ from tempfile import TemporaryDirectory, mkdtemp
 from typing import Final, NamedTuple
 
 from bench.compare.ours import Contender, measure_new, measure_settled, settled_pair
+from bench.folder_sync.programs import fractality_version
 from bench.generator import batch_lines
 from bench.process import PROGRAM
 from bench.report import machine, rounded
@@ -28,7 +29,6 @@ _RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
 CONTENDERS: Final = {
     "Fractality": Contender(PROGRAM),
     "without the model": Contender(PROGRAM, embeddings=False),
-    "0.8.0": Contender((str(_RELEASED),)),
 }
 _HERE: Final = Path(__file__).parent
 _Values = dict[str, list[float]]
@@ -69,14 +69,17 @@ def main() -> None:
     parser.add_argument("--turns", type=int, default=3)
     parser.add_argument("--nodes", type=int, default=NODES)
     arguments = parser.parse_args()
-    table = compare(arguments.turns, arguments.nodes)
+    table = compare(arguments.turns, arguments.nodes, release=str(_RELEASED))
     load = " ".join(f"{each:.1f}" for each in os.getloadavg())
     sys.stdout.write(f"{machine()}\nload at the end: {load}\n\n{table}\n")
 
 
-def compare(turns: int, nodes: int = NODES) -> str:
-    """Measure in turns, and return the table."""
-    ours: list[_Values] = [defaultdict(list) for _ in CONTENDERS]
+def compare(turns: int, nodes: int = NODES, *, release: str | None = None) -> str:
+    """Measure in turns, and return the table; `release` is another Fractality."""
+    columns = dict(CONTENDERS)
+    if release is not None:
+        columns[fractality_version(release)] = Contender((release,))
+    ours: list[_Values] = [defaultdict(list) for _ in columns]
     theirs: _Values = defaultdict(list)
     graph = [*batch_lines(nodes, 0)]
     with TemporaryDirectory(prefix="fractality-compare-") as root:
@@ -84,7 +87,7 @@ def compare(turns: int, nodes: int = NODES) -> str:
         def folder() -> Path:
             return Path(mkdtemp(dir=root))
 
-        contenders = CONTENDERS.values()
+        contenders = columns.values()
         with ThreadPoolExecutor() as threads:  # no time is taken meanwhile
             pairs = [
                 *threads.map(lambda c: settled_pair(c, folder(), graph), contenders)
@@ -99,8 +102,8 @@ def compare(turns: int, nodes: int = NODES) -> str:
         _row(case, [*(each[case.ours] for each in ours), theirs[case.theirs]])
         for case in CASES
     )
-    head = f"| | {' | '.join(CONTENDERS)} | Yjs |"
-    return "\n".join((head, "|---" * (len(CONTENDERS) + 2) + "|", *rows))
+    head = f"| | {' | '.join(columns)} | Yjs |"
+    return "\n".join((head, "|---" * (len(columns) + 2) + "|", *rows))
 
 
 def _measure_theirs(folder: Path, graph: Sequence[bytes]) -> _Values:

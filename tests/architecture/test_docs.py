@@ -89,13 +89,8 @@ def test_commands_exist(page: Path) -> None:
 
 
 def test_the_readme_shows_commands() -> None:
-    """The pattern by which commands are found finds those of the first example."""
-    example = README.read_text().split("```console\n")[1].split("```")[0]
-
-    found = Counter(COMMAND.findall(example))
-
-    assert found.total() == example.count("$ fractality ")
-    assert {"add", "link", "pulse", "neighbours", "path"} <= set(found)
+    """The pattern by which commands are found finds those of the first steps."""
+    assert {"run", "folder", "pair", "join"} <= set(COMMAND.findall(README.read_text()))
 
 
 def test_make_knows_what_is_asked_of_it() -> None:

@@ -1,6 +1,9 @@
 """The figures of the README and of the manual are those of the benchmark."""
 
 import re
+import sys
+from importlib.metadata import version
+from itertools import product
 from typing import Final
 
 import pytest
@@ -17,9 +20,13 @@ from bench.figures import (
     filled,
     groups,
     headlines,
+    main,
     measured,
+    provenance,
+    this_machine,
     with_part,
 )
+from bench.folder_sync.programs import Fractality, Syncthing
 from bench.report import Figure
 
 MANUAL: Final = (REPOSITORY / PAGE).read_text()
@@ -48,15 +55,49 @@ def test_the_page_has_the_rows_of_the_benchmark() -> None:
         assert with_part(name, block_of(MANUAL, name)[:-1])[PAGE] == MANUAL
 
 
-def test_the_readme_repeats_some_rows_of_the_vault():
-    """Writing one part leaves the others as they are."""
-    head = "| | Fractality | Syncthing 1 | ratio |\n|---|---|---|---|\n"
-    kept, other = "| First sync: CPU | 1 s | 2 s | 0.50 |\n", "| A save: time | 1 |"
+def test_the_vault_is_compared_only_with_syncthing(tmp_path, monkeypatch):
+    """No release is measured, other parts stay, and the README gets five rows."""
+    programs = []
 
-    pages = with_part("vault", head + kept + other)
+    def measure_folder(_folder, program, *_):
+        programs.append(getattr(program, "func", program))
+        ours = {"rename, written": 90, "replace, time": 1}
+        steps = "first reading", "first sync", "replace", "rename", "save", "rest"
+        names = "CPU", "written", "time", "memory", "peak memory"
+        values = ours if program is Fractality else {"rest, CPU": 0}
+        for case in map(", ".join, product(steps, names)):
+            yield Figure(case, 7, "s", values.get(case, 2))
 
-    assert block_of(pages[README], "vault") == head + kept
-    assert block_of(pages[PAGE], "graph") == block_of(MANUAL, "graph")
+    (tmp_path / PAGE).parent.mkdir(parents=True)
+    for path in (PAGE, README):
+        (tmp_path / path).write_text((REPOSITORY / path).read_text())
+    monkeypatch.setattr("bench.figures.REPOSITORY", tmp_path)
+    monkeypatch.setattr("shutil.which", str)
+    monkeypatch.setattr("bench.folder_sync.tables.measure_folder", measure_folder)
+    monkeypatch.setattr("bench.folder_sync.tables.syncthing_version", lambda _: "1")
+    monkeypatch.setattr(sys, "argv", ["", "--vault", str(tmp_path), "--parts", "vault"])
+
+    assert main() == 0
+
+    page = (tmp_path / PAGE).read_text()
+    headline = block_of((tmp_path / README).read_text(), "vault")
+    assert programs == [Fractality, Syncthing]
+    assert "| | Fractality | Syncthing 1 | ratio |\n" in block_of(page, "vault")
+    assert block_of(page, "graph") == block_of(MANUAL, "graph")
+    assert f"Fractality {version('fractality')}, " in headline
+    assert re.findall(r"^\| ([^|]+) \|", headline, re.MULTILINE) == [
+        "A word replaced in 7 notes: time",
+        "First sync: time",
+        "One note saved: time",
+        "At rest: memory",
+        "A folder of 7 files renamed: written",
+    ]
+
+
+def test_a_table_names_only_another_machine() -> None:
+    """The machine that the page describes is not repeated."""
+    assert this_machine() not in provenance(f"The machine has {this_machine()}.")
+    assert this_machine() in provenance("The machine has one core.")
 
 
 def test_only_what_is_marked_is_written() -> None:

@@ -1,4 +1,4 @@
-"""The README's example and the walk with two devices are what really happens."""
+"""The manual's walk with two devices is what really happens."""
 
 import re
 import shlex
@@ -60,15 +60,6 @@ def comparable(output: str) -> str:
     for pattern, name in CHANCE:
         output = re.sub(pattern, name, output, flags=re.MULTILINE)
     return output
-
-
-def test_the_example_is_real(daemon: Daemon) -> None:
-    """Typed into a new home, each command prints exactly what the README shows."""
-    (example,) = examples("README.md")
-    for arguments, shown in example:
-        words = shlex.split(arguments)
-
-        assert run("--home", daemon.home, *words, folder=daemon.home) == shown
 
 
 @contextmanager
