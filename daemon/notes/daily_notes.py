@@ -60,7 +60,7 @@ def daily_place(graph: GraphView) -> DailyPlace | None:
 def sample_names(
     graph: GraphView, place: DailyPlace, scope: NodeScope = EVERYTHING
 ) -> list[str]:
-    """Return some names that may be those of daily notes, as paths in their folder."""
+    """Return a sample of likely daily note names, as paths in their folder."""
     prefix = posixpath.join(place.source, place.folder, "")
     files = graph.read_store(partial(read_files, prefix=prefix))
     if scope != EVERYTHING:
@@ -76,8 +76,8 @@ def daily_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
 
     Outside a vault, a note that is called like such a template counts.
     """
-    land, keys = any_node(graph, SHARED_STATE_KEY), graph.index.keys
-    hashed = decode_pins(land.metadata).template if land else None
+    state, keys = any_node(graph, SHARED_STATE_KEY), graph.index.keys
+    hashed = decode_pins(state.metadata).template if state else None
     for number in () if hashed is None else keys.numbers(hashed):
         if chosen := visible_node(graph, keys.key(number)):
             return chosen
@@ -100,7 +100,7 @@ class DailyNote:
         languages: Sequence[str],
         name: str | None = None,
     ) -> None:
-        """`name` replaces the day in the vault's format, if a file can have it."""
+        """`name` overrides the formatted date, if it is a valid file name."""
         self._graph, self._day = graph, time.date().isoformat()
         self._place = place = daily_place(graph)
         settings = place.settings if place else DailySettings()
@@ -136,7 +136,8 @@ class DailyNote:
     def creating(
         self, given: GivenNote, synced: Container[str], scope: NodeScope
     ) -> tuple[NodeKey, Sequence[Executable]]:
-        """Return the key and the commands for the note, unless `scope` refuses them.
+        """Return the note's key and the commands that create it, unless `scope` refuses
+        them.
 
         `synced` names the sources that have a notes folder on this device.
         """
@@ -168,7 +169,9 @@ class DailyNote:
 def _note_at(
     graph: GraphView, source: str, item: str, *, anywhere: bool = False
 ) -> Node | None:
-    """Return the note with an item; with `anywhere`, also in any other folder."""
+    """Return the note at the path `item`; with `anywhere`, also one of that name in any
+    folder.
+    """
     files = graph.read_store(partial(read_files, prefix=f"{source}/"))
     whole, end = folded(f"{source}/{item}"), folded(f"/{item}")
     fitting = (
@@ -194,6 +197,6 @@ def _moved_from(graph: GraphView, source: str, item: str) -> Node | None:
 
 
 def _is_free(graph: GraphView, key: NodeKey) -> bool:
-    """Whether nothing is lost by using a key; what is in the trash stays there."""
+    """Whether a key can be used without overwriting any content, even in the trash."""
     node = any_node(graph, key)
     return node is None or (node.type == "placeholder" and not node.has_body)

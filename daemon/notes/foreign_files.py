@@ -1,6 +1,6 @@
-"""Tells the files that other programs keep in a folder from those of the person.
+"""Distinguishes other programs' auxiliary files from the person's own.
 
-An import and a folder that is kept in step both ask here, so they judge alike.
+Imports and notes folders both use this module, so they classify files alike.
 """
 
 import re
@@ -47,7 +47,7 @@ _COPY: Final = re.compile(
     rf"(?:{'|'.join(_COPY_MARKS)})(?: \(\d+\))?(?:\.\w+){{0,2}}$", re.IGNORECASE
 )
 _COPY_HINTS: Final = ("onfl", "..path", "top-", "競合", "冲突")
-"""Each such name has one of these, which are much quicker to look for."""
+"""A fast precheck: every conflict copy's name has one of these substrings."""
 _BACKUP: Final = re.compile(r"(?:^|/)logseq/(?:bak|version-files)/")
 _UNFINISHED: Final = (
     *("~", ".tmp", ".part", ".partial", ".crdownload", ".download", ".crswap"),
@@ -60,11 +60,11 @@ _FOLDER_VIEWS: Final = frozenset(
 _SYSTEM_FOLDERS: Final = frozenset(
     {"$recycle.bin", "system volume information", "@eadir"}
 )
-"""What Windows and Synology's servers put on disks."""
+"""Folders that Windows and Synology's servers create on disks."""
 
 
 def is_foreign(path: str) -> bool:
-    """Whether a file only serves another program, and so is no thought."""
+    """Whether a file only serves another program, and so is not a note."""
     return is_helper(path) or is_unfinished(path) or is_conflict_copy(path)
 
 
@@ -93,21 +93,21 @@ def is_unfinished(path: str) -> bool:
 
 
 def is_conflict_copy(path: str) -> bool:
-    """Whether a program that syncs files put the loser of two versions there."""
+    """Whether a path is a conflict copy made by another sync program."""
     name = path.rpartition("/")[2]
     small = name.lower()
     return any(each in small for each in _COPY_HINTS) and bool(_COPY.search(name))
 
 
 def stands_for(path: str) -> str | None:
-    """Return the file for which a cloud put this placeholder there, None if none."""
+    """Return the file that a cloud drive's placeholder stands for; else None."""
     folder, slash, name = path.rpartition("/")
     name = cloud_files.original_name(name) or ""
     return f"{folder}{slash}{name}" if name and not name.startswith(".") else None
 
 
 def placeholders_of(path: str) -> list[str]:
-    """Return where clouds put their placeholders for a file."""
+    """Return the paths that cloud drives use for a file's placeholder."""
     folder, slash, name = path.rpartition("/")
     return [folder + slash + each for each in cloud_files.placeholder_names(name)]
 

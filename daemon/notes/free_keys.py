@@ -9,7 +9,7 @@ from daemon.formats.markdown.notes import key_of
 
 
 def free_key(source: str, key: str, is_free: Callable[[NodeKey], bool]) -> NodeKey:
-    """Return the key for a new node of a source, whose file calls it `key`."""
+    """Return an unused key for a new node of a source, preferably `key`."""
     wanted = key_of(key)
     if is_free(wanted):
         return wanted

@@ -19,7 +19,9 @@ def create_thought(
     request: bytes,
     origin: SetOrigin | None = None,
 ) -> None:
-    """Apply `add_node`, then the rest. Raises `ConflictError` if the key is in use."""
+    """Create a note with its body, parent and origin. Raises `ConflictError` if the key
+    is in use.
+    """
     # A repeated request, or a key in use, must not replace the text of a node.
     exists = replica.index.states[replica.index.keys.number(key)] == VISIBLE
     text = [PutBody(key, body)] if body and not exists else []

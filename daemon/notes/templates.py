@@ -72,7 +72,7 @@ class Templates(msgspec.Struct, frozen=True):
     keys_by_name: list[tuple[str, str]]
     """A name is the path in the folder of templates, without `.md`."""
     settings: VaultSettings
-    """Those of the first vault that says something about templates."""
+    """The settings of the first vault that configures templates."""
 
 
 def find_templates(graph: GraphView) -> Templates:
@@ -95,9 +95,9 @@ def find_templates(graph: GraphView) -> Templates:
 
 
 def template_name(item: str, folder: str) -> str | None:
-    """Return the name of a file as a template, None if it is none.
+    """Return a file's template name, None if it is not a template.
 
-    Without `folder`, any folder named Templates has them.
+    If `folder` is empty, any folder named Templates counts.
     """
     parts = item.removesuffix(SUFFIX).split("/")
     above = [folded(each) for each in parts[:-1]]

@@ -70,12 +70,12 @@ class Baseline:
         return None if key is None else self.entries[key]
 
     def mark_at(self, path: str) -> FileMark | None:
-        """Return the mark that a file had at its last sync."""
+        """Return a file's size, times and inode at its last sync."""
         entry = self.at(path)
         return None if entry is None else entry.file
 
     def keys_at(self, paths: Iterable[str]) -> set[NodeKey]:
-        """Return the node keys of those of these files that are in the baseline."""
+        """Return the node keys of the `paths` that are in the baseline."""
         return {self.paths[path] for path in paths if path in self.paths}
 
     def put(self, entry: BaselineEntry, *, is_stored: bool = False) -> None:

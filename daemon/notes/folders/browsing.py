@@ -38,7 +38,7 @@ class DirectoryListing(msgspec.Struct, frozen=True):
 
 
 def list_directories(text: str) -> DirectoryListing:
-    """Return the directories in one, or raise `InvalidError`. Blocks.
+    """List the subdirectories of the path `text`, or raise `InvalidError`. Blocks.
 
     `~` is the person's home.
     """

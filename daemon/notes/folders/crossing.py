@@ -36,7 +36,7 @@ _COPIES: Final = "attachments"
 
 
 def files_to_share(folder: Path) -> dict[str, FileMark]:
-    """Return the files that a shared space gets of a folder, by their paths in it."""
+    """Return the files that sharing a folder would sync, by relative path."""
     if not folder.is_dir():
         return {}
     disk = disk_at(folder)
@@ -102,12 +102,12 @@ class VaultFiles:
         return sorted(e for e in self.paths if f"{e}/".startswith(f"{path}/"))
 
     def target(self, link: MarkdownLink, note: str) -> str | None:
-        """Return what a link means; after `mv`, only its file's name may be right."""
+        """Resolve a link to a path; after `mv`, only its file name may match."""
         name = MarkdownLink(posixpath.basename(link.target), is_relative=False)
         return self._index.resolve(link, note) or self._index.resolve(name, note)
 
     def embedded(self, files: Collection[str], folder: str) -> list[str]:
-        """Return what some files embed that is neither among them nor in a folder."""
+        """Return the embeds of `files` that are neither among them nor in `folder`."""
         found: set[str | None] = set()
         for note in filter(is_note, files):
             text, places = links_in(self._disk, note)
@@ -132,7 +132,7 @@ class VaultFiles:
         return copies
 
     def move(self, moves: Mapping[str, str]) -> None:
-        """Give files other paths that are free."""
+        """Move files to new, unused paths."""
         for path, to in moves.items():
             self._disk.move(path, to, self._disk.mark(path) or UNMARKED)
 
@@ -179,7 +179,7 @@ class VaultFiles:
 
 
 class MissingEmbeds:
-    """What the notes of a shared folder embed from the vault around it."""
+    """Finds the attachments that a shared folder's notes embed from outside it."""
 
     def __init__(self, vault: Path, folder: Path) -> None:
         self._vault, self._folder = vault, folder

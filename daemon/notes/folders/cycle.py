@@ -202,7 +202,7 @@ class FolderCycle:
         self._must_walk = True
 
     def answer(self, *, are_deleted: bool) -> None:
-        """Answer the question in `gone`; do nothing if there is none."""
+        """Confirm or reject the pending mass deletion, if there is one."""
         if self.gone is not None:
             self._guard.answer(are_deleted=are_deleted)
 
@@ -303,7 +303,9 @@ class FolderCycle:
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
 
     def _is_doubtful(self, entry: BaselineEntry) -> bool:
-        """A rename changes a note's state but not its bytes, so that is stored late."""
+        """Whether an entry's node state is missing or may be outdated. A rename changes
+        a note's state but not its bytes, and is stored late.
+        """
         node = self._nodes.visible.get(entry.node)
         is_other = node is not None and not node.file and node.state != entry.state
         return is_other or not entry.state

@@ -25,7 +25,7 @@ _FOLDERS: Final = re.compile(rf"\.obsidian(/snippets|/(themes|plugins)(/{_NAME})
 
 
 class EditorChoice(msgspec.Struct, frozen=True):
-    """What a device has opted in to."""
+    """The editor files (settings, plugins) that a device has opted in to syncing."""
 
     settings: bool = False
     plugins: bool = False

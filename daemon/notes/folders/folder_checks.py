@@ -1,4 +1,4 @@
-"""Checks a folder before it is kept in step."""
+"""Validates a folder before it starts syncing."""
 
 import errno
 import os
@@ -27,7 +27,7 @@ from fractality_client.messages import Message
 
 
 class FoundFolder(msgspec.Struct, frozen=True):
-    """A folder that can be kept in step."""
+    """A folder that has passed the checks for syncing."""
 
     path: str
     mount: str | None
@@ -36,21 +36,22 @@ class FoundFolder(msgspec.Struct, frozen=True):
 
 
 class OtherFolders(msgspec.Struct, frozen=True):
-    """What a new folder must not clash with."""
+    """The existing notes folders with which a new one must not overlap."""
 
     home: Path
     space: str | None
-    """The id of its shared space, None for the personal one."""
+    """The id of the new folder's shared space, None for the personal one."""
     known: Sequence[NotesFolder]
     """The other folders of its space."""
     foreign: Sequence[Path]
-    """Those of other spaces."""
+    """The notes folders of other spaces."""
 
 
 def checked_folder(
     path: Path, around: OtherFolders, patterns: Sequence[str], *, shares_existing: bool
 ) -> FoundFolder:
-    """Return what is in a folder, made if it is missing, but for what is ignored.
+    """Validate a folder, creating it if missing; return it with its notes that are not
+    ignored.
 
     `patterns` are ignored, too. Raises `InvalidError`, `ConflictError` or
     `IgnoreFileError`.

@@ -1,4 +1,4 @@
-"""Lets the threads of a folder use the replica, in turns with all others."""
+"""Lets the threads of a folder run tasks in the owner thread."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, Protocol, TypeVar
@@ -18,6 +18,6 @@ class InOwner(Protocol):
 
 
 def in_groups(items: Sequence[Item], size: int = _GROUP) -> Iterator[Sequence[Item]]:
-    """Yield items in groups, as others need the graph meanwhile."""
+    """Yield items in batches, so that other work can use the graph in between."""
     for start in range(0, len(items), size):
         yield items[start : start + size]

@@ -30,17 +30,16 @@ _END_SECONDS: Final = 3.0
 
 
 class Activity(msgspec.Struct):
-    """Grows while the threads of a folder work. If a disk hangs, it does not."""
+    """A progress counter of a folder's threads, which stops if the disk hangs."""
 
     count: int = 0
 
     def advance(self) -> None:
-        """Note that something was done."""
         self.count += 1
 
 
 class KeptFolder:
-    """A folder that is kept in step until `end`."""
+    """A folder that syncs until `end` is called."""
 
     def __init__(
         self,
@@ -57,12 +56,14 @@ class KeptFolder:
         self.watcher: Final = Watcher(root, self._files_changed, editor)
         self._jobs = jobs
         threading.Thread(target=self._work, name="attachments", daemon=True).start()
-        # Else a change after the first look could stay unseen.
+        # Otherwise a change after the first scan could be missed.
         self.runner.begin(self.watcher.wait)
 
     @property
     def is_in_step(self) -> bool:
-        """Whether both sides are equal: nothing waits, is unseen, or is left out."""
+        """Whether disk and graph are equal: no change is pending, unscanned or left
+        out.
+        """
         return (
             self.watcher.is_watching
             and self.runner.is_idle
@@ -70,7 +71,7 @@ class KeptFolder:
         )
 
     def end(self) -> None:
-        """Stop, and wait a little for what is just being written."""
+        """Stop syncing, and wait briefly for writes in progress."""
         self.watcher.end()
         self.runner.end(_END_SECONDS)
         self._jobs.put(None)
@@ -86,7 +87,7 @@ class KeptFolder:
                 path in named or is_conflict_copy(path) or has_control_characters(path)
                 for path in paths
             ):
-                paths = None  # looking at all names such a file, or forgets it
+                paths = None  # a full scan reports such a file, or forgets it
         self.runner.files_changed(paths)
 
 
@@ -103,10 +104,11 @@ def kept_folder(
     neighbours: Callable[[], Mapping[str, str]] = dict,
     ignored: tuple[IgnoreRecord, OtherRecords],
 ) -> KeptFolder:
-    """Begin to keep a folder in step; `number` is its number in the store.
+    """Start syncing a folder; `number` is its number in the store.
 
     `space` is the id of its shared space, None for the personal one. `ignored` is its
-    record of ignored files, and what returns those of the other spaces.
+    record of ignored files, and a function that returns the records of the other
+    spaces.
     """
     progress = Activity()
 

@@ -20,14 +20,16 @@ from daemon.notes.foreign_files import is_foreign, is_helper
 from fractality_client import platform
 
 STATUS_NOTE: Final = "Fractality status.md"
-"""At the top of a folder, it tells of this device alone, so it does not sync."""
+"""The status note at the top of a folder. It describes only this device, so it does not
+sync.
+"""
 _FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f]|[. ]+(?=/|\.md$)')
-"""What Windows does not allow in a name, and so many disks that it has formatted."""
+"""Characters that Windows, and disks that it formatted, do not allow in a name."""
 _MISREAD: Final = re.compile(
     r"^(con|prn|aux|nul|con(in|out)\$|(com|lpt)[\d¹²³]) *(?=\.|$)|[. ]$|~\d$",
     re.IGNORECASE,
 )
-"""What Windows takes for a device, drops, or takes for the short name of a folder."""
+"""Names that Windows truncates, or reads as a device or a folder's short name."""
 _ENDING: Final = re.compile(r"\.\w{1,20}")
 _PORTABLE_CHARACTERS: Final = 40
 _MAX_PART_BYTES: Final = 255
@@ -35,7 +37,9 @@ _MAX_PATH_BYTES: Final = 3_000
 
 
 class SyncKind(Enum):
-    """In this order files are read, so that links find their targets."""
+    """The kinds of synced file, in the order in which they are read so that links
+    resolve.
+    """
 
     ATTACHMENT = auto()
     NOTE = auto()
@@ -57,22 +61,24 @@ def is_synced(path: str) -> bool:
 
 
 def is_kept_note(path: str) -> bool:
-    """Whether the file at a path in the folder is a note that is kept in step."""
+    """Whether a path in the folder is a note that syncs."""
     return is_note(path) and path != STATUS_NOTE and not is_foreign(path)
 
 
 def is_kept_attachment(path: str) -> bool:
-    """Whether a file is an attachment that is kept in step: whole, and not hidden."""
+    """Whether a path is an attachment that syncs: neither partial nor hidden."""
     return _is_plain_attachment(path) and not is_foreign(path)
 
 
 def may_be_attachment(item: str) -> bool:
-    """Whether a node with this item is an attachment, if only of an earlier release."""
+    """Whether a node with this item is an attachment in this or an earlier release."""
     return _is_plain_attachment(item) and (is_helper(item) or not is_foreign(item))
 
 
 def is_device_file(path: str) -> bool:
-    """Whether a file syncs only where an earlier release has synced it."""
+    """Whether a path is the status note or a helper file, which sync only if an earlier
+    release synced them.
+    """
     return path == STATUS_NOTE or is_helper(path)
 
 
@@ -91,7 +97,7 @@ def second_version(path: str, digest: bytes) -> str:
 
 
 def item_at(path: str) -> str:
-    """Return the name in its source of the note at a path."""
+    """Convert a path on this disk to an item, the path that all devices use."""
     return unicodedata.normalize("NFC", path)
 
 
@@ -112,7 +118,7 @@ def is_safe_path(path: str) -> bool:
 
 
 def folded(path: str) -> str:
-    """Return what two paths have in common that some disks take for one."""
+    """Return a key that is equal for paths that some file systems treat as the same."""
     return unicodedata.normalize("NFC", path).casefold()
 
 
@@ -127,16 +133,17 @@ def portable_path(path: str) -> str:
 
 
 def next_path(path: str, to: str) -> str:
-    """Return where a file goes on its way to another path.
+    """Return the next step in moving a file from `path` to `to`.
 
-    If it is in its own way, as from `tea` to `tea/tea` or back, it first steps aside.
+    If it is in its own way, as from `tea` to `tea/tea` or back, that is an intermediate
+    path.
     """
     outer, inner = sorted((path, to), key=len)
     return portable_path(outer) if is_any_below([inner], {outer}) else to
 
 
 def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
-    """Whether one of the `others` is the name of a folder of one of these paths."""
+    """Whether any of `paths` is inside a folder that is named in `others`."""
     return any(str(e) in others for path in paths for e in PurePosixPath(path).parents)
 
 
@@ -146,7 +153,9 @@ def local_path(item: str) -> str:
 
 
 def marked_path(path: str, key: NodeKey) -> str:
-    """Return another path for the file of a node, the same on all devices."""
+    """Return a path with a suffix derived from the node's key, the same on
+    all devices.
+    """
     mark = hashlib.sha256(key.encode()).hexdigest()[:6]
     stem, ending = _split_ending(path)
     return f"{stem}~{mark}{ending}"

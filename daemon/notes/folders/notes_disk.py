@@ -117,7 +117,7 @@ class NotesDisk:
             self._root, self.ignore, is_shared=space is not None
         )
         self.walked = WalkedPaths()
-        """Of the last scan."""
+        """The folders and ignored paths that the last scan found."""
         self.settings: Final = SettingsFiles(self._root)
         self.mounts: Final = InnerMounts(folder.path, folder.inner_mounts)
         self.folders: Final = Subfolders(self._root, self.mounts)

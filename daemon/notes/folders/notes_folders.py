@@ -1,4 +1,4 @@
-"""The folders of this device that are kept in step with the graph.
+"""Manages the notes folders that this device syncs with the graph.
 
 Which folders these are is a setting of this device alone; the notes belong to all. The
 parts that read files are imported when there is a folder.
@@ -68,19 +68,21 @@ _LOOK_SECONDS: Final = 0.01
 
 
 class _Used(msgspec.Struct, eq=False):
-    """A folder, and what keeps it in step unless it is paused."""
+    """A notes folder, with its running sync unless it is paused."""
 
     number: int
     folder: NotesFolder
     kept: "KeptFolder | None" = None
     scan: "Scan | None" = None
-    """The last one that somebody asked for."""
+    """The last requested scan."""
     progress: tuple[int, int] = (0, 0)
-    """How far it was when somebody last waited for it, and since when."""
+    """The progress counter at the last wait for a scan, and when it reached
+    that value.
+    """
 
 
 class NotesFolders(RunningPart):
-    """Keeps folders in step while its context is open."""
+    """Syncs notes folders while its context is open."""
 
     def __init__(
         self,
@@ -103,10 +105,10 @@ class NotesFolders(RunningPart):
         self.other_spaces: Callable[[], Sequence[NotesFolders]] = tuple
         """Returns the folders of the other open spaces; any thread may call it."""
         self.wants_status_note: Final = asyncio.Event()
-        """Set from the first folder on that has one."""
+        """Set once any folder has a status note."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Begin with the stored folders."""
+        """Start syncing the stored folders."""
         self._loop = asyncio.get_running_loop()
         parts.push_async_callback(self._stop)
         stored = await self._owner.run(lambda each: each.read_store(read_notes_folders))
@@ -117,11 +119,11 @@ class NotesFolders(RunningPart):
             self._begin(_Used(number, folder))
 
     async def _stop(self) -> None:
-        """Stop; what is half written is known at the next start."""
+        """Stop syncing; interrupted writes are recovered at the next start."""
         await asyncio.gather(*(self._end(each) for each in self._used.values()))
 
     def committed(self, committed: Committed) -> None:
-        """Look at the nodes that a commit changed."""
+        """Queue the nodes that a commit changed for each folder's sync."""
         if not self._used:
             return
         keys = changed_keys(committed)
@@ -130,23 +132,24 @@ class NotesFolders(RunningPart):
                 each.kept.runner.nodes_changed(keys)
 
     def reports(self) -> list[NotesFolderReport]:
-        """Return how each folder is."""
+        """Return the status of each folder."""
         return [report_of(each.folder, each.kept) for each in self._used.values()]
 
     def running(self) -> "list[tuple[NotesFolder, KeptFolder | None]]":
-        """Return each folder, with what keeps it in step unless it is paused."""
+        """Return each folder with its running sync, or None if it is paused."""
         return [(each.folder, each.kept) for each in self._used.values()]
 
     def scan(self) -> None:
-        """Begin to read all that was saved in the folders until now."""
+        """Start a scan of every folder, which picks up all files saved so far."""
         for each in self._used.values():
             each.scan = None
             self._scan(each)
 
     async def scanned(self, most_ms: int, silent_ms: int) -> list[ScanReport]:
-        """Return how far `scan` is when no folder is busy, or after `most_ms`.
+        """Wait up to `most_ms` for the requested scans to finish, and return their
+        progress.
 
-        A folder in which nothing goes on for `silent_ms` is not waited for.
+        A folder that makes no progress for `silent_ms` is not waited for.
         """
         until_ms = self._clocks.awake_ms() + most_ms
         while True:
@@ -182,7 +185,8 @@ class NotesFolders(RunningPart):
         has_status_note: bool = False,
         bases: "Sequence[BasedFile]" = (),
     ) -> NotesFolderReport:
-        """Keep a folder in step from now on; `ignore` is added to its ignore file.
+        """Start syncing the folder at the path `text`; `ignore` is added to its ignore
+        file.
 
         It takes the place of a restored folder that has its path, or that has its
         source and is shared or not there. `others` are the folders of the other spaces.
@@ -241,7 +245,9 @@ class NotesFolders(RunningPart):
     async def _store_marked(
         self, folder: NotesFolder, space: str, bases: "Sequence[BasedFile]"
     ) -> NotesFolderReport:
-        """After a kill between the two steps, the vault reports the marked folder."""
+        """Write a shared folder's marker, then store the folder. After a crash in
+        between, the vault reports the marked folder.
+        """
         from daemon.notes.folders.folder_checks import mark_shared, unmark
 
         path = Path(folder.path)
@@ -261,7 +267,9 @@ class NotesFolders(RunningPart):
 
     @asynccontextmanager
     async def halted_around(self, path: str) -> AsyncIterator[None]:
-        """Stop the folder at or around a path; afterwards it looks at all anew."""
+        """Halt the notes folder that contains a path during the block; a full scan
+        follows.
+        """
         around = [
             each
             for each in self._used.values()
@@ -331,7 +339,7 @@ class NotesFolders(RunningPart):
             raise ConflictError(message)
 
     async def remove(self, path: str) -> None:
-        """Keep a folder in step no longer; its files stay. Raises `NotFoundError`."""
+        """Stop syncing a folder; its files stay. Raises `NotFoundError`."""
         used = await self._find(path)
         delete = partial(delete_notes_folder, number=used.number)
         async with self._changing:
@@ -348,7 +356,7 @@ class NotesFolders(RunningPart):
     async def pause(
         self, path: str, *, is_paused: bool, others: "Sequence[NotesFolders]"
     ) -> NotesFolderReport:
-        """Stop to follow a folder, or go on. Raises `NotFoundError`."""
+        """Pause or resume a folder's sync. Raises `NotFoundError`."""
         used = await self._find(path)
         if used.folder.is_restored and not is_paused:
             return await self._add_restored(used.folder, others)
@@ -378,7 +386,7 @@ class NotesFolders(RunningPart):
         return report_of(used.folder, used.kept)
 
     async def choose_status_note(self, path: str, *, is_wanted: bool) -> None:
-        """Raises `NotFoundError` or `InvalidError`."""
+        """Switch a folder's status note. Raises `NotFoundError` or `InvalidError`."""
         used = await self._find(path)
         self._check_status_note(is_wanted=is_wanted)
         if used.folder.has_status_note != is_wanted:
@@ -449,7 +457,9 @@ class NotesFolders(RunningPart):
     async def _add_restored(
         self, folder: NotesFolder, others: "Sequence[NotesFolders]"
     ) -> NotesFolderReport:
-        """Add a folder anew: this may be another machine, and it an older copy."""
+        """Add a folder from a backup as new, since it may be an older copy on another
+        machine.
+        """
         if not await asyncio.to_thread(os.path.isdir, folder.path):
             command = f"fractality folder add FOLDER --source {quote(folder.source)}"
             message = Message(
@@ -469,7 +479,9 @@ class NotesFolders(RunningPart):
         )
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
-        """Say what happened to notes whose files are gone. Raises `NotFoundError`."""
+        """Confirm or reject a folder's pending mass deletion.
+        Raises `NotFoundError`.
+        """
         if not are_deleted:
             self._owner.check_writable()
         used = await self._find(path)
@@ -550,7 +562,7 @@ class NotesFolders(RunningPart):
             await asyncio.to_thread(kept.end)
 
     def in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
-        """Run a task for another thread, and wait for it."""
+        """Run a task in the owner thread, and block until it returns."""
         asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
         return asked.result()
 
@@ -572,7 +584,7 @@ def changed_keys(committed: Committed) -> set[NodeKey]:
 
 
 def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:
-    """Return the restored folders whose place a new one takes; this asks the disk.
+    """Return the restored folders that a new one replaces. Accesses the disk.
 
     A shared folder has one path on a device. A vault reports the other as a leftover.
     """

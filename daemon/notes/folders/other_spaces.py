@@ -69,7 +69,7 @@ def check_nothing_personal(folder: Path) -> None:
 
 
 def write_marker(folder: Path, space: str) -> None:
-    """Mark a folder durably; a kill leaves no half of a marker. Raises `OSError`."""
+    """Write a shared folder's marker atomically and durably. Raises `OSError`."""
     if is_marked_for(folder, space):
         return
     temporary = folder / f"{MARKER_FILE}.tmp"
@@ -86,7 +86,7 @@ def write_marker(folder: Path, space: str) -> None:
 
 
 def remove_marker(folder: Path, space: str | None = None) -> None:
-    """Remove a folder's marker durably; with `space`, not that of another one."""
+    """Remove a folder's marker durably; with `space`, unless it names another space."""
     if has_marker(folder) and (space is None or marked_space(folder) in (space, None)):
         (folder / MARKER_FILE).unlink(missing_ok=True)
         platform.flush_path(folder)

@@ -60,7 +60,7 @@ _REPLACE_LINK: Final = Message(
 
 
 class PathState(msgspec.Struct, frozen=True):
-    """The one state of a path, and what the person can do."""
+    """The sync state of a path, with a remedy."""
 
     state: StateName
     cause: str
@@ -98,7 +98,7 @@ _MISSING: Final = PathState(
 
 
 class NotesFolderView(msgspec.Struct, frozen=True):
-    """How a notes folder is at the moment."""
+    """The current state of a notes folder."""
 
     folder: NotesFolder
     space: str | None = None
@@ -108,7 +108,7 @@ class NotesFolderView(msgspec.Struct, frozen=True):
     left_out: Mapping[str, str] = {}
     is_idle: bool = False
     trouble: tuple[str, str | None] | None = None
-    """What stops the whole folder, with the remedy."""
+    """The problem that stops the whole folder, and its remedy."""
 
 
 def path_state(view: NotesFolderView, path: str) -> PathState:
@@ -260,7 +260,7 @@ def _of_file(
 
 
 def _under_other_name(cycle: FolderCycle, path: str) -> PathState | None:
-    """Return the state of a path of the graph whose file has another one here."""
+    """Return the state of a graph path whose file has a different name on this disk."""
     for key in cycle.baseline.by_item[item_at(path)]:
         entry = cycle.baseline.entries.get(key)
         if entry is not None and entry.path != path:

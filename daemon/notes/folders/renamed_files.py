@@ -28,7 +28,7 @@ from daemon.sync.store_and_forward.disk import FolderFaultError
 
 
 class RenamedFiles:
-    """Reads what is needed to tell a renamed note from a new one."""
+    """Distinguishes renamed notes from new ones by their content."""
 
     def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
         self._disk = disk
@@ -36,16 +36,17 @@ class RenamedFiles:
         self._baseline = baseline
 
     def likely(self, notes: Scanned) -> dict[str, NodeKey]:
-        """Return which new files may be notes that are gone, by their lines."""
+        """Map new files to the missing notes whose lines they mostly contain."""
         found = [path for path in notes if path not in self._baseline.paths]
         gone = _gone(notes, self._baseline) if found else []
         return self._likely(self._graph.contents(gone), found) if gone else {}
 
     def displaced(self, notes: Scanned) -> dict[str, NodeKey]:
-        """Return notes with new paths, while files with other text got their old ones.
+        """Return, by new path, the notes that moved while another text took their old
+        path.
 
-        Those files may be other notes that were renamed. Some editors keep the old text
-        of a note under another name. Then what has its name now is the note.
+        That text may be another renamed note. But some editors keep a note's old text
+        under another name; the file at the original path is then still the note.
         """
         found = [path for path in notes if path not in self._baseline.paths]
         known = ((self._baseline.at(path), file) for path, file in notes.items())
@@ -65,7 +66,9 @@ class RenamedFiles:
     def with_moves(
         self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
     ) -> list[FileAction]:
-        """Return a plan that knows which missing files other spaces have got."""
+        """Return `actions` with the removals marked whose files moved to another
+        space's folder.
+        """
         if not any(map(_is_of_missing_file, actions)):
             return actions
         spaces: dict[object, str] = {}
@@ -108,7 +111,7 @@ def _is_of_missing_file(action: FileAction) -> TypeGuard[RemoveNode | WriteFile]
 
 
 def _identities(path: str, mark: FileMark) -> list[object]:
-    """A moved file is unchanged, or it is the same file under the same name."""
+    """Return the keys that identify a moved file: its stat, and (inode, name)."""
     by_name = [(mark.inode, basename(path))] if mark.inode else []
     return [replace(mark, touched_ns=0), *by_name]
 

@@ -1,4 +1,4 @@
-"""The report about a notes folder that the API shows, and what to do about trouble."""
+"""The status report of a notes folder for the API, with remedies for its problems."""
 
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
@@ -148,23 +148,23 @@ UNWATCHED: Final = (
 
 
 class NotesFolderReport(msgspec.Struct, frozen=True):
-    """A folder that is kept in step, and how it is."""
+    """The sync status of a notes folder."""
 
     path: str
     source: str
     notes: int
-    """How many notes both sides have."""
+    """The number of notes that are both on disk and in the graph."""
     is_in_step: bool
     is_paused: bool
     has_new_thoughts: bool
     gone: Sequence[str]
-    """The files that are gone, if the person must say what that means."""
+    """The missing files whose deletion the person must confirm or reject."""
     erased: Sequence[str]
     """Files that are held back, as they may be old copies of erased ones."""
     left_out: Mapping[str, str]
     """Files that are not in the graph, with the reasons."""
     remarks: Mapping[str, str]
-    """Notes that are in step, but have something to mend."""
+    """Warnings about notes that sync but need fixing, by path."""
     cause: str | None
     fix: str | None
     syncs_settings: bool
@@ -172,9 +172,9 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     is_restored: bool = False
     """Whether it is paused because it came from a backup."""
     is_idle: bool = False
-    """Whether all is done that can be; files may be left out."""
+    """Whether no work is pending; some files may still be left out."""
     is_missing: bool = False
-    """Whether the folder or its marker is not there, or is another one."""
+    """Whether the folder or its marker is missing or was replaced."""
     marked: Sequence[str] = ()
     """Subfolders that it leaves to shared spaces."""
     shared_paths: Sequence[str] = ()
@@ -192,7 +192,7 @@ def scan_report(
     *,
     is_silent: bool,
 ) -> ScanReport:
-    """Return how far the scan of a folder is; `is_silent` if nothing goes on."""
+    """Return the progress of a folder's scan; `is_silent` means that it has stalled."""
     path = folder.path
     if kept is None or scan is None or scan.has_failed:
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
@@ -218,7 +218,7 @@ def scan_report(
 
 
 def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderReport:
-    """Return how a folder is; `kept` is None if it is paused."""
+    """Return a folder's status; `kept` is its running sync, or None if it is paused."""
     cause, fix = _trouble(folder, kept)
     gone = None if kept is None else kept.runner.gone
     return NotesFolderReport(

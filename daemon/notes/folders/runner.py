@@ -30,16 +30,16 @@ _RETRY_SECONDS: Final = 3.0
 _MANY_NODES: Final = 20
 _GAP_SECONDS: Final = 0.25
 _GATHER_SECONDS: Final = 3.0
-"""While many nodes keep changing, a step waits at most so long for the others."""
+"""The longest that a sync step waits for the end of a bulk change of nodes."""
 _SAVE_SECONDS: Final = 2.0
-"""What is only in memory is stored when nothing has changed for so long."""
+"""The idle time after which unsaved baseline entries are stored."""
 
 
 class Scan(msgspec.Struct, eq=False):
-    """One look at all files, and the reading of those that have changed."""
+    """A requested full scan, including the reading of changed files."""
 
     waiting: set[str] | None = None
-    """What it found and is not read yet. Later saves make nobody wait longer."""
+    """The changed files that the scan has yet to read. Later saves are not added."""
     unread: Collection[str] = ()
     """Files that could not be read."""
     has_failed: bool = False
@@ -48,7 +48,7 @@ class Scan(msgspec.Struct, eq=False):
 
 
 class CycleRunner:
-    """A cycle that works from `begin` until `end`."""
+    """Runs a folder's sync cycle in a thread, from `begin` until `end`."""
 
     def __init__(self, cycle: FolderCycle) -> None:
         self._cycle = cycle
@@ -59,12 +59,12 @@ class CycleRunner:
         self.fault: FolderFault | IgnoreFileError | None = None
         """Why the folder cannot be used now."""
         self.is_failing = False
-        """Whether this device could not store what is in the folder."""
+        """Whether writing the folder's changes to the store has failed."""
         self.is_store_full = False
-        """Whether that is because the disk of its home is full."""
+        """Whether storing failed because the home's disk is full."""
         self._scans: list[Scan] = []
         self.gone = cycle.gone
-        """Files that are gone, if the person must say what that means."""
+        """The mass deletion that the person must confirm or reject, if any."""
         self.left_out: Mapping[str, str] = {}
         """Files that are not in step, with the reasons."""
         self.marked: Sequence[str] = ()
@@ -72,28 +72,28 @@ class CycleRunner:
 
     @property
     def is_idle(self) -> bool:
-        """Whether all is done that it was told of."""
+        """Whether all reported changes have been processed."""
         return self._work.empty() and self._is_idle
 
     def begin(self, wait: Callable[[], None]) -> None:
-        """Begin to work when `wait` has returned."""
+        """Start the thread, which begins to sync once `wait` returns."""
         threading.Thread(
             target=self._run, args=(wait,), name="notes", daemon=True
         ).start()
 
     def nodes_changed(self, keys: Collection[NodeKey]) -> None:
-        """Look at some nodes again."""
+        """Queue nodes to be reloaded."""
         self._work.put(lambda: self._nodes_changed(keys))
 
     def files_changed(self, paths: Collection[str] | None) -> None:
-        """Look at some files again, or at all."""
+        """Queue files to be checked; None requests a full scan."""
         if paths is None:
             self._work.put(self._cycle.look_again)
         else:
             self._work.put(lambda: self._files_changed(paths))
 
     def scan(self) -> Scan:
-        """Read all that was saved until now, whether it was reported or not."""
+        """Start a full scan, which also finds changes that the watcher missed."""
         scan = Scan()
 
         def begin() -> None:
@@ -104,7 +104,7 @@ class CycleRunner:
         return scan
 
     def answer(self, *, are_deleted: bool) -> None:
-        """Say what `gone` means: the files were deleted, or they shall come back."""
+        """Confirm the pending mass deletion, or restore its files."""
         self._work.put(lambda: self._cycle.answer(are_deleted=are_deleted))
 
     def answer_erased(self, *, are_deleted: bool) -> None:
@@ -115,11 +115,11 @@ class CycleRunner:
         self._work.put(self._cycle.share_withheld)
 
     def forget_disk(self, mount: str, *, are_deleted: bool) -> None:
-        """Say that the disk of a subfolder is gone for good."""
+        """Give up on a missing disk: its files are deleted, or else written again."""
         self._work.put(lambda: self._cycle.forget_disk(mount, are_deleted=are_deleted))
 
     def end(self, seconds: float) -> None:
-        """Stop, and wait at most so long for what is just being written."""
+        """Stop, and wait at most `seconds` for writes in progress."""
         self._ended.set()
         self._work.put(lambda: None)
         self._stopped.wait(seconds)
@@ -152,7 +152,7 @@ class CycleRunner:
         self._stopped.set()
 
     def _gather(self) -> None:
-        """Wait for the rest of a bulk change: part of each step is not per note."""
+        """Wait for the rest of a bulk change, since each step has a fixed cost."""
         deadline = time.monotonic() + _GATHER_SECONDS
         while self._heard_nodes >= _MANY_NODES and time.monotonic() < deadline:
             self._heard_nodes = 0
@@ -162,7 +162,9 @@ class CycleRunner:
         self._heard_nodes = 0
 
     def _hear(self, seconds: float) -> bool:
-        """Wait for news at most so long, and take all; return if there were any."""
+        """Wait at most `seconds` for notifications and process all; return whether
+        there were any.
+        """
         try:
             work = self._work.get(timeout=max(0, seconds))
         except queue.Empty:
@@ -175,7 +177,7 @@ class CycleRunner:
         return True
 
     def _step(self) -> float | None:
-        """Bring both sides into step; return in how many seconds to go on."""
+        """Run one sync step; return the seconds until the next is due."""
         next_ms: int | None = None
 
         def step() -> None:
@@ -210,7 +212,7 @@ class CycleRunner:
                 scan.unread = self._cycle.unread()
 
     def _guarded(self, job: Callable[[], None]) -> bool:
-        """Do a job, and keep the reason if it fails; return whether it was done."""
+        """Run a job, recording the cause if it fails; return whether it succeeded."""
         try:
             job()
         except FolderFaultError as error:

@@ -1,4 +1,4 @@
-"""Waits until nobody writes a file any more."""
+"""Waits until changed files are no longer being written."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
@@ -10,22 +10,22 @@ from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.notes_disk import NotesDisk
 
 SETTLED_MS: Final = 60
-"""A note that is the same for so long is not being written any more,"""
+"""How long a note must stay unchanged to count as completely written."""
 _SETTLED_OTHER_MS: Final = 300
-"""and this is the time for other files."""
+"""How long any other file must stay unchanged to count as completely written."""
 EMPTIED_MS: Final = 1_000
-"""Some editors empty a file before they write it, or remove it and write a new one."""
+"""The wait for an empty or missing file, which an editor may be about to rewrite."""
 
 
 class SeenFile(msgspec.Struct, frozen=True):
-    """How a file was when somebody last looked."""
+    """A file's state when it was last checked."""
 
     mark: FileMark | None
     since_ms: int
 
 
 class SettlingFiles:
-    """Files that may have changed, and since when each is as it is."""
+    """Tracks possibly changed files, and how long each has been stable."""
 
     def __init__(
         self,
@@ -38,20 +38,20 @@ class SettlingFiles:
         self._agreed_mark = agreed_mark
         self._awake_ms = awake_ms
         self.seen: dict[str, SeenFile | None] = {}
-        """The files that wait; None if nobody has looked yet."""
+        """The pending files; None for one that was not checked yet."""
 
     def add(self, paths: Iterable[str]) -> None:
-        """Look at some files when they have settled."""
+        """Queue files, to be read once they have stopped changing."""
         for path in paths:
             self.seen.setdefault(path, None)
 
     def add_settled(self, marks: Mapping[str, FileMark | None]) -> None:
-        """Look at some files at once, if they still have these marks."""
+        """Queue files that can be read at once if their stats still equal `marks`."""
         since_ms = self._awake_ms() - EMPTIED_MS
         self.seen |= {path: SeenFile(mark, since_ms) for path, mark in marks.items()}
 
     def look(self, path: str, now_ms: int) -> tuple[FileMark | None, bool]:
-        """Return the mark of a file that waits, and whether it has settled."""
+        """Return a pending file's stat, and whether it has stopped changing."""
         mark, seen = self._disk.mark(path), self.seen[path]
         if seen is None or seen.mark != mark:
             since_ms = now_ms
@@ -61,7 +61,7 @@ class SettlingFiles:
         return mark, now_ms >= self._due_ms(path, seen)
 
     def next_ms(self) -> int | None:
-        """Return in how many milliseconds the first file has settled, None if none."""
+        """Return the milliseconds until the next pending file settles, if any."""
         now_ms = self._awake_ms()
         waits = [
             SETTLED_MS if seen is None else self._due_ms(path, seen) - now_ms

@@ -8,7 +8,9 @@ from fractality_client.messages import Message
 
 
 class SkipRule(Enum):
-    """Each with its explanation. The API has the names, in lower case."""
+    """A reason to skip a path, with its explanation as the value. The API uses the
+    names, in lower case.
+    """
 
     IGNORED = Message("skip_rule.ignored", "a pattern in an ignore file matches it")
     HIDDEN = Message("skip_rule.hidden", "hidden files and folders do not sync")
@@ -34,7 +36,7 @@ class SkipRule(Enum):
 
 
 def rule_by_name(path: str) -> SkipRule | None:
-    """Return the rule for a file that its name keeps on this device, if any does."""
+    """Return the rule that excludes a file from sync by its name, if any."""
     if path == STATUS_NOTE:
         return SkipRule.STATUS_NOTE
     if foreign_files.is_helper(path):

@@ -50,10 +50,10 @@ def source_of(
     items: Sequence[ReadItem],
     kept: Collection[str],
 ) -> str:
-    """Return the source of a folder with these `sampled_notes`.
+    """Identify the source of a folder from `items`, its `sampled_notes`.
 
-    `kept` has the sources of the other folders of this device, which may be empty yet.
-    Raises `UnclearSourceError` if only the person can know.
+    `kept` has the sources of this device's other folders, which may still be empty.
+    Raises `UnclearSourceError` if the person must decide.
     """
     name = Path(folder.path).name or "notes"
     sources = replica.read_store(note_sources)

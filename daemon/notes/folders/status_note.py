@@ -42,16 +42,16 @@ _DIGEST_BYTES: Final = 8
 
 
 class ListedConflict(msgspec.Struct, frozen=True):
-    """A conflict as the note shows it."""
+    """A conflict as the status note shows it."""
 
     name: str
     path: str | None
-    """In the vault; None if its note has no file there."""
+    """The note's path in the vault; None if it has no file there."""
     sides: tuple[str, str] | None = None
 
 
 class ListedProblem(msgspec.Struct, frozen=True):
-    """Anything else that needs attention."""
+    """A problem other than a conflict, as the status note shows it."""
 
     title: str
     cause: str
@@ -61,7 +61,7 @@ class ListedProblem(msgspec.Struct, frozen=True):
 def status_text(
     conflicts: Sequence[ListedConflict], problems: Sequence[ListedProblem], url: str
 ) -> str | None:
-    """Return the note; None if all is well. `url` is that of the web app."""
+    """Return the status note's text; None if all is well. `url` is the web app's."""
     if not conflicts and not problems:
         return None
     lines = [HEADER, ""]
@@ -85,7 +85,9 @@ def status_text(
 
 
 def write_status(vault: Path, text: str | None) -> None:
-    """Write the note, or remove it. This blocks, and raises a `FractalityError`."""
+    """Write the status note, or remove it if `text` is None. Blocks; raises a
+    `FractalityError`.
+    """
     disk = disk_at(vault)
     read = disk.read(STATUS_NOTE, MAX_NOTE_BYTES)
     present = read and read[1]

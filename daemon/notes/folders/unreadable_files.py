@@ -21,7 +21,7 @@ def still_listed(
     skipped: Mapping[str, str],
     is_known: Callable[[str], bool],
 ) -> dict[str, str]:
-    """Return those of the `gone` files that may be unreadable ones, with the reasons.
+    """Return the `gone` files that may only be unreadable, with the reasons.
 
     `found` and `skipped` are the results of a scan. `is_known` says whether a path is
     that of a synced file.

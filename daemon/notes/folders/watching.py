@@ -50,9 +50,9 @@ _CHECK_SECONDS: Final = 1.0
 _PAUSE_SECONDS: Final = 0.3
 _STALL_SECONDS: Final = 2.0
 _MANY: Final = 1_000
-"""After such a stall, or this many changes, the system's queue may have overflowed."""
+"""After a stall, or this many changes, the system's event queue may have overflowed."""
 _MANY_IN_TREE: Final = 50
-"""The same for recursive watches.
+"""The number of changes after which a recursive watch may have dropped events.
 
 Windows buffers only some hundred events, and macOS also drops events under load.
 """
@@ -62,7 +62,7 @@ _POLLING_VARIABLE: Final = "WATCHFILES_FORCE_POLLING"
 UNWATCHED_SECONDS: Final = 5.0
 """The interval of full scans if the system refuses to watch the folder."""
 _UNWATCHED_LOOKS: Final = 6
-"""After this many such scans, watching is tried again."""
+"""The number of fallback scans after which watching is tried again."""
 
 
 class Watcher:

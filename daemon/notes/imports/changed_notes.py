@@ -1,7 +1,7 @@
-"""Takes single notes of a folder into the graph, as soon as they change.
+"""Imports single notes of a folder as soon as they change.
 
-Only notes that changed are read. What their links mean follows from the nodes of the
-source, so no other file is needed. The thread that owns the replica uses this.
+Only changed notes are read. Their links are resolved among the source's nodes, so no
+other file is needed. Used in the owner thread.
 """
 
 from collections import Counter
@@ -49,21 +49,21 @@ from fractality_client.messages import Message
 
 
 class TakenNote(msgspec.Struct, frozen=True):
-    """What a note changes. Carry out all commands in one `Replica.apply`."""
+    """The commands that import one note. Execute them all in one `Replica.apply`."""
 
     key: NodeKey
     """The node of the note; it may be a new one."""
     commands: Sequence[Executable]
     faults: Sequence[RecordFailure] = ()
-    """What could not be taken as it was meant, for the person."""
+    """Problems with parts of the note, to report to the person."""
     pointers: notes.Pointers | None = None
 
     def edited_from(self, base: bytes, *, is_stale: bool) -> "TakenNote":
-        """Return the same for a note whose node has changed since it was `base`."""
+        """Return a copy for a file edited from `base` while its node also changed."""
         return self._with(base_front=notes.text_of(base).front, is_stale=is_stale)
 
     def as_new(self) -> "TakenNote":
-        """Return the same for a note that was created, although its node may exist."""
+        """Return a copy that treats the file as new, although its node may exist."""
         return self._with(is_new=True)
 
     def _with(self, **changes: object) -> "TakenNote":
@@ -86,7 +86,7 @@ class TakenNote(msgspec.Struct, frozen=True):
 
 
 class SourceNotes:
-    """The notes of one source, which change one by one."""
+    """Imports and relinks the notes of one source, one at a time."""
 
     def __init__(self, linker: Linker, source: str) -> None:
         self.source = source
@@ -105,16 +105,18 @@ class SourceNotes:
     def take(
         self, file: ArchivedFile, own: Callable[[NodeKey], Metadata] = lambda _: {}
     ) -> TakenNote:
-        """Return what a new or changed note changes; its path is the name of the item.
+        """Return the commands that import a new or changed note; its path names the
+        item.
 
-        If the daemon wrote the file itself, this changes nothing, but it is noted what
-        the file says. `own` returns metadata of the program for its node. Raises
-        `InvalidError` if it cannot be a node.
+        If the daemon wrote the file itself, they only record its content. `own` returns
+        internal metadata for its node. Raises `InvalidError` if it cannot be a node.
         """
         return self._take(file, own)
 
     def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
-        """Return what notes that a note was like this before it became `later`."""
+        """Return the command that records `file` as the note's content before the
+        version `later`.
+        """
         if later is not None and (stored := self._stored_version(file, later)):
             return stored
         take, links, *_ = self._take(file, lambda _: {}, later).commands
@@ -163,7 +165,9 @@ class SourceNotes:
         own: Callable[[NodeKey], Metadata],
         other: TakenNote | None = None,
     ) -> TakenNote:
-        """Do what `take` does; `other` is another version that was just taken."""
+        """Return the commands that import a note; `other` is another version of it that
+        was just parsed.
+        """
         self._refresh()
         note = notes.parse(file, is_legacy=uses_legacy_rules(self._replica))
         place = place_of(file, note)
@@ -186,9 +190,9 @@ class SourceNotes:
         return TakenNote(key, [take, links], note.faults, note.pointers)
 
     def follow(self, keys: Iterable[NodeKey]) -> None:
-        """Learn which nodes have changed, so that not all names are read anew.
+        """Update the cached names for changed nodes, which avoids a full reload.
 
-        Whoever calls this is told of all changes, though perhaps a moment later.
+        The caller must report all changes, though it may do so a moment later.
         """
         if self._events < 0:
             return
@@ -213,9 +217,9 @@ class SourceNotes:
         self._events = self._replica.totals.events
 
     def find_untold(self, item: str) -> None:
-        """Read all names anew if an item has a node of which `follow` was not told.
+        """Reload all names if an item has a node that was not yet passed to `follow`.
 
-        Another device may have given it; a new file must not become a second one.
+        Another device may have created it, and a new file must not become a duplicate.
         """
         key = self._replica.read_store(partial(item_key, source=self.source, item=item))
         known = self.keys().get(item)
@@ -235,12 +239,12 @@ class SourceNotes:
         return self._keys.by_item
 
     def is_free(self, name: str, key: NodeKey) -> bool:
-        """Whether no link by this name means another note or file than this one."""
+        """Whether a link with this name resolves to no note or file but `key`."""
         found = self._index.resolve(MarkdownLink(name, is_relative=False), "")
         return found in (None, key)
 
     def relink(self, key: NodeKey, name: str, former: str) -> Iterator[Executable]:
-        """Yield what changes in the notes that link to one which gets another name.
+        """Yield commands that update the links to a note that is about to be renamed.
 
         `former` is its last name on this device, as in `mend_links`.
         """
@@ -251,7 +255,7 @@ class SourceNotes:
         return self._relinked(key, name, former, is_match)
 
     def mend_links(self, key: NodeKey, name: str, former: str) -> Iterator[Executable]:
-        """Yield what changes in the notes that link to one which has another name now.
+        """Yield commands that update the links to a note that was already renamed.
 
         Their links may still have its last name on this device, `former`. If two
         devices gave it names while they were apart, a link may have both at once.
@@ -269,9 +273,9 @@ class SourceNotes:
         former: str,
         is_match: Callable[[MarkdownLink, NodeKey | None], bool],
     ) -> Iterator[Executable]:
-        """Yield what gives links to a note a name.
+        """Yield commands that change the links to a note to `name`.
 
-        `is_match` tells them by what they say and which note that is.
+        `is_match` selects them, given a link and the note to which it resolves.
         """
         names = self._linker.names
         # A link that has lost its note leads to a placeholder by now.
@@ -310,7 +314,7 @@ class SourceNotes:
 
 
 def is_as_read(replica: Replica, source: str, item: str) -> bool:
-    """Whether the node of an item is still as the item gave it."""
+    """Whether an item's node is unchanged since the item was last imported."""
     given = replica.read_store(partial(read_given, source=source, item=item))
     if given is None:
         return False

@@ -1,4 +1,4 @@
-"""Shows a snapshot as the formats need it, and counts what a format leaves out."""
+"""Adapts a graph snapshot to the export formats, and counts the data they omit."""
 
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator
@@ -20,7 +20,7 @@ from daemon.formats.markdown.notes import LINK, TAGGED
 from daemon.formats.records import ExportedNode, Omission
 
 OpenFile: TypeAlias = Callable[[Node], tuple[int, Iterator[bytes]] | None]
-"""See `ExportedGraph.attachment`."""
+"""Returns the size and bytes of a node's attachment; see `ExportedGraph.attachment`."""
 
 
 class SnapshotToExport:
@@ -62,7 +62,7 @@ class SnapshotToExport:
         return self._open_file(node)
 
     def left_out(self, kinds: Collection[Omission], now_ms: int) -> dict[Omission, int]:
-        """Return how much the graph has of some kinds, without those that it lacks."""
+        """Count the graph's data of each omitted kind, leaving out zero counts."""
         snapshot = self._snapshot
         counts = Counter[Omission](
             {
@@ -88,7 +88,9 @@ class SnapshotToExport:
 
     @cached_property
     def _removed_links(self) -> dict[NodeKey, list[tuple[str, str]]]:
-        """Without them, a text would give its node these edges again."""
+        """Return the deleted derived edges by node, so that an import does not derive
+        them again.
+        """
         links: dict[NodeKey, list[tuple[str, str]]] = {}
         for edge in self._snapshot.removed_edges():
             if edge.type in (LINK, TAGGED, ATTACHED):

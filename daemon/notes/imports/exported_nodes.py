@@ -61,36 +61,39 @@ from daemon.notes.imports.parts import ReadItem
 from fractality_client.messages import Message
 
 _NO_SOURCE: Final = "imported"
-"""Stands before the key of a node without an origin, if a file has that key."""
+"""The key prefix for a node without an origin whose key is taken by a file."""
 
 
 class ExportedNodes:
-    """The nodes of one export, which come in groups."""
+    """Maps the nodes of one export to nodes of the graph, batch by batch."""
 
     def __init__(self) -> None:
         self.notes: set[NodeKey] = set()
         """New nodes with an origin. The export has their edges."""
         self.files: set[str] = set()
-        """`told_by` of each node of a file. Some formats lack the bytes of files."""
+        """The hash or label (`told_by`) of each attachment. Some formats lack the bytes
+        of files.
+        """
         self._items: dict[str, dict[str, NodeKey]] | None = None
         """The nodes of each source that the graph had before."""
         self._sources: dict[str, str] = {}
         """The name in the graph for each source of the export."""
         self._keys: dict[str, NodeKey] = {}
-        """Those that differ, by the key in the export."""
+        """Maps exported keys to keys in the graph, where they differ."""
         self._taken: set[NodeKey] = set()
         self._extras: list[NodeExtras] = []
 
     def key(self, exported: str) -> str:
-        """Return the key in the graph for that of a node which was `placed`."""
+        """Map an exported key to its graph key, once `placed` has seen the node."""
         return self._keys.get(exported, exported)
 
     def placed(
         self, replica: Replica, items: Sequence[ReadItem], known: Container[str] = ()
     ) -> list[ReadItem]:
-        """Return the items as they are to be written; `key` then tells where.
+        """Assign graph keys to items (see `key`), and return the items ready for
+        writing.
 
-        Items that are `known` were imported before: their pins may be removed since.
+        `known` items were imported before, and may have been unpinned since.
         """
         self.files.update(told_by(e.node) for e in items if e.node.type == FILE_TYPE)
         exported = [each for each in items if each.is_exported]
@@ -109,7 +112,9 @@ class ExportedNodes:
     def finish(
         self, replica: Replica, now_ms: int, request: bytes | None
     ) -> list[ItemRefusal]:
-        """Write pins and removed links, after all edges; return what has no room."""
+        """Write pins and removed links, after all edges; return refusals for pins over
+        the limit.
+        """
         extras = [
             replace(each, key=key)
             for each in self._extras
@@ -124,7 +129,9 @@ class ExportedNodes:
         return refusals
 
     def _removing(self, replica: Replica, extras: NodeExtras) -> Iterator[Executable]:
-        """Yield what notes removed links, if the graph never had these edges."""
+        """Yield commands that record a node's removed links as deleted edges, if the
+        graph never had them.
+        """
         index, source = replica.index, NodeKey(extras.key)
         for kind, end in extras.removed_links:
             target = NodeKey(self.key(end))
@@ -216,7 +223,9 @@ class ExportedNodes:
     def _with_its_file(
         self, replica: Replica, item: ReadItem, origin: Origin | None
     ) -> Iterator[NodeKey]:
-        """Yield nodes that come from the file of an item, or from its exported one."""
+        """Yield the existing nodes that came from an item's original file, or from its
+        exported file.
+        """
         sources = self._items or {}
         if origin and (key := sources.get(origin.source, {}).get(origin.item)):
             yield key
@@ -257,7 +266,7 @@ def _origin(item: ReadItem) -> Origin | None:
 
 
 def _as_file(item: ReadItem) -> ReadItem:
-    """Return an item as its own source had it."""
+    """Convert an exported item to the form that it had in its original source."""
     node, origin = item.node, _origin(item)
     name = origin.item if origin else node.key
     plain = PutNode(name, node.label, node.type, node.metadata)
@@ -271,7 +280,7 @@ def _is_same(item: ReadItem, node: Node) -> bool:
 
 
 def _only_stands(item: ReadItem) -> bool:
-    """Whether a node was made for links, and so gives way to a note."""
+    """Whether an item is only a link target, so that a real note may replace it."""
     return item.node.type in (PLACEHOLDER_TYPE, TAG_TYPE) and not (
         item.text or _origin(item)
     )
@@ -280,9 +289,11 @@ def _only_stands(item: ReadItem) -> bool:
 def _pinning(
     replica: Replica, extras: Sequence[NodeExtras]
 ) -> tuple[Metadata, list[ItemRefusal]]:
-    """Return the entries for new pins and a first template, and pins without room."""
-    land = any_node(replica, SHARED_STATE_KEY)
-    pins = decode_pins({} if land is None else land.metadata)
+    """Return the metadata for new pins and a first template, and refusals for pins over
+    the limit.
+    """
+    state = any_node(replica, SHARED_STATE_KEY)
+    pins = decode_pins({} if state is None else state.metadata)
     entries: Metadata = {}
     refusals: list[ItemRefusal] = []
     for each in sorted(extras, key=lambda e: e.pinned_ms or 0):

@@ -16,7 +16,7 @@ _ITEMS: Final = msgspec.json.Decoder(list[ItemLinks])
 
 
 class HeldLinks:
-    """Links in compressed memory, which come back by the node where they begin."""
+    """Buffers links in compressed memory, and returns them grouped by source node."""
 
     def __init__(self) -> None:
         self._items: HeldRecords[ItemLinks] = HeldRecords(_ITEMS)

@@ -44,10 +44,12 @@ class PassedOverError(RefusedError):
 
 
 class UnclearSourceError(ConflictError):
-    """Only the person can know whether a folder or file belongs to a known source."""
+    """The person must decide whether a folder or file belongs to a known source."""
 
     def __init__(self, sources: Sequence[str], new_source: str) -> None:
-        """Take the sources that it may belong to, and the name that it gets else."""
+        """`sources` are the candidates; `new_source` is the name that a separate source
+        would get.
+        """
         names = ", ".join(f"'{each}'" for each in sources)
         super().__init__(
             Message(
@@ -66,21 +68,22 @@ class ItemRefusal(msgspec.Struct, frozen=True):
     """A part of the input that was not imported."""
 
     item: str
-    """Line, note or key."""
+    """The line, note or key that was refused."""
     error: RefusedError
 
 
 class ItemEffect(msgspec.Struct, frozen=True):
-    """What became of an item of a source, if anything changed or should have."""
+    """The effect of an import on an item that changed in its source."""
 
     item: str
     effect: str
-    """`new`, `changed`, `merged`, `renamed`, `removed`, or `kept`: it is gone there,
-    but was changed here."""
+    """`new`, `changed`, `merged`, `renamed`, `removed`, or `kept` (deleted in the
+    source, but edited in the graph).
+    """
 
 
 class Vanished(msgspec.Struct, frozen=True):
-    """So many of the known items are gone that the person must say what that means."""
+    """A loss of so many known items that the person must confirm their deletion."""
 
     gone: int
     known: int
@@ -91,7 +94,7 @@ class ImportProgress(msgspec.Struct, frozen=True):
 
     applied: int
     changed: int
-    """How many changed the graph; the others were there already."""
+    """The number of items that changed the graph; the others were there already."""
     refusals: Sequence[ItemRefusal] = ()
     effects: Sequence[ItemEffect] = ()
 
@@ -101,12 +104,13 @@ ImportStep: TypeAlias = Callable[[Replica], ImportProgress]
 
 
 class Meanwhile(msgspec.Struct, frozen=True):
-    """A step on which the next one does not depend: the file is read on meanwhile."""
+    """An import step that runs while the file is read further, since the next step does
+    not depend on it.
+    """
 
     step: ImportStep
 
     def __call__(self, replica: Replica) -> ImportProgress:
-        """Carry out the step."""
         return self.step(replica)
 
 
@@ -196,10 +200,7 @@ class _Chunks:
 def fitting_node(
     node: PutNode | ImportNode,
 ) -> tuple[PutNode | ImportNode, list[ItemRefusal]]:
-    """Return a node as far as it can be kept, and what was left out.
-
-    One odd field does not cost the node.
-    """
+    """Return a node without its invalid fields, and a refusal for each of those."""
     refusals: list[ItemRefusal] = []
     odd = [name for name in node.metadata if not is_metadata_name(name)]
     if odd:

@@ -1,6 +1,6 @@
-"""Makes the commands by which an item becomes its node, and tells what they did.
+"""Builds the commands that import an item into its node, and classifies their outcomes.
 
-A whole source and a single note both go this way.
+Imports of whole sources and of single notes both use this module.
 """
 
 from collections.abc import Sequence
@@ -20,7 +20,9 @@ from daemon.notes.links.targets import TextEdges
 def taking(
     source: str, item: ReadItem, key: NodeKey, own: Metadata, *, is_trial: bool = False
 ) -> tuple[TakeItem, Sequence[ItemRefusal]]:
-    """Return what takes an item into the node `key`, and what does not fit there."""
+    """Return the command that imports an item into the node `key`, and refusals for
+    invalid fields.
+    """
     node, odd = fitting_node(item.node)
     place, written = item.place, item.written
     origin = Origin(source, item.name)
@@ -44,7 +46,7 @@ def taking(
 def link_taking(
     source: str, item: str, key: NodeKey, edges: TextEdges, *, is_note: bool
 ) -> TakeLinks:
-    """Return what gives an item's node its links, and the nodes that they need."""
+    """Return the command that sets an item's edges, and creates missing targets."""
     return TakeLinks(
         source=source,
         item=item,
@@ -57,7 +59,7 @@ def link_taking(
 
 
 def effect_of(command: SourceCommand, outcome: Outcome) -> str | None:
-    """Return what became of an item, see `ItemEffect`; None if nothing."""
+    """Return the `ItemEffect.effect` of a command; None if nothing changed."""
     match command:
         case DropItem():
             gone = "removed" if outcome.is_changed else None

@@ -38,18 +38,18 @@ from daemon.notes.imports.source_keys import SourceIdentity
 
 _WORD: Final = re.compile(r"[^\W\d]+")
 _COMPARED: Final = 3_000
-"""Characters of a text in which pieces are looked for."""
+"""The number of characters of a text that are searched for common lines and phrases."""
 _LEAST_COMMON: Final = {"line": 2, "phrase": 8}
-"""Two versions of a text have so many pieces of one kind in common."""
+"""The minimum of common lines or phrases for two texts to be versions of one."""
 
 
 def identify(
     replica: Replica, name: str, items: Sequence[ReadItem], *, is_short: bool
 ) -> SourceIdentity:
-    """Find out which source an import called `name` is, by its first items.
+    """Identify the source of an import called `name` by its first items.
 
-    A table or a map `is_short`: it often shares items with others, so only one of its
-    name is taken for the same without asking. Raises `UnclearSourceError`.
+    `is_short` marks a table or map. These often share items, so only a source of the
+    same name matches without asking. Raises `UnclearSourceError`.
     """
     own = [e for e in items if not e.is_exported and not (is_short and e.is_only_named)]
     sample, names = Sample(replica, name, own), replica.read_store(source_names)
@@ -79,7 +79,7 @@ def _mostly_equal(sample: "Sample", sources: Iterable[str]) -> list[str]:
 
 
 class Sample:
-    """Some items of a folder or file.
+    """A sample of the items of a folder or file, for comparison with known sources.
 
     Of a folder only the notes count: translations of a vault have the same pictures.
     """
@@ -92,10 +92,10 @@ class Sample:
         self._items = notes or items
 
     def likeness(self, source: str, *, is_kept: bool = False) -> Likeness:
-        """Return how much the items have in common with a source.
+        """Return how much the sampled items have in common with a source.
 
-        A folder that `is_kept` in step is more often a copy than an import is. So there
-        equal names, and equal texts under other names, leave a doubt.
+        `is_kept` marks a notes folder, which is a copy more often than an import is.
+        There, equal names and equal texts under other names count as possible matches.
         """
         keys = self._replica.read_store(partial(item_keys, source=source))
         if self._has_notes:
@@ -129,7 +129,9 @@ class Sample:
         return Likeness(size, len(held), equal, unsure)
 
     def has_older_nodes(self) -> bool:
-        """Whether an earlier release, which noted no origins, has imported them."""
+        """Whether an earlier release, which recorded no origins, has imported the
+        sampled items.
+        """
         found = [
             self._is_equal(item, node)
             for item in self._all
@@ -145,7 +147,9 @@ class Sample:
         return self._replica.read_store(partial(body_hash, number=number))
 
     def _is_equal(self, item: ReadItem, node: Node) -> bool:
-        """Whether a node has the text of an item; without one, what else tells it."""
+        """Whether a node has an item's text; without text, its metadata, label or file
+        is compared.
+        """
         text_hash = self._hash(node.key) or _text_hash("")
         if item.text.strip() or text_hash != _text_hash(item.text):
             return text_hash == _text_hash(item.text)
@@ -173,7 +177,9 @@ class Sample:
         return False
 
     def _is_telling(self, item: ReadItem) -> bool:
-        """What is empty, or is there twice like a template, is equal by chance."""
+        """Whether an item is distinctive: empty or repeated content, like a template,
+        matches by chance.
+        """
         return self._contents[_content(item)] == 1
 
     @cached_property
@@ -182,7 +188,7 @@ class Sample:
 
     @cached_property
     def _usual_pieces(self) -> set[int]:
-        """Those of several items. Two diaries may be written on the same template."""
+        """Return hashes of lines and phrases in several items, as from a template."""
         counts = Counter[int]()
         for item in self._items:
             for kind in _LEAST_COMMON:
@@ -195,7 +201,7 @@ def _is_note(item: ReadItem) -> bool:
 
 
 def _is_numbered(item: ReadItem) -> bool:
-    """Whether an item is called only by an id that a program counted."""
+    """Whether an item's only name is a generated serial number."""
     is_bare = not item.text and item.node.label == item.name
     return is_bare and NUMBERED.fullmatch(item.name[:100]) is not None
 
@@ -213,7 +219,7 @@ def _text_hash(text: str) -> bytes:
 
 
 def _pieces(text: str, kind: str) -> set[int]:
-    """Return hashes of its lines or runs of three words, without numbers and dates."""
+    """Hash a text's lines or three-word phrases, without numbers and dates."""
     if kind == "line":
         lines = (" ".join(_WORD.findall(e)) for e in text[:_COMPARED].splitlines())
         return set(map(hash, filter(None, lines)))

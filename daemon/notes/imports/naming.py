@@ -16,12 +16,12 @@ from daemon.formats.labels import clipped, label_of
 from daemon.notes.imports.importing import UnclearSourceError
 
 MANY: Final = 500
-"""So many items say enough of a larger source: they are not equal by chance."""
+"""This many equal items identify even a larger source: they cannot be a coincidence."""
 _MAX_NAME_BYTES: Final = 64
 _COPY_MARK: Final = re.compile(
     r"(?: ?\(\d{1,3}\)| copy(?: \d{1,2})?| - Copy(?: \(\d{1,2}\))?)(?=\.[a-z])"
 )
-"""As in `a (1).opml`, `a(1).opml` and `a copy.opml`."""
+"""The suffix of a copy, as in `a (1).opml`, `a(1).opml` and `a copy.opml`."""
 _STRANGE: Final = re.compile(r"[/\\]+")
 
 
@@ -29,17 +29,17 @@ class Likeness(msgspec.Struct, frozen=True):
     """How much a folder or file has in common with a source of the graph."""
 
     size: int
-    """How many items it has, without those that are equal by chance,"""
+    """The number of items in the folder or file, without chance matches."""
     known: int
-    """and how many the source has."""
+    """The number of items in the known source."""
     equal: int
     """How many items have the same name and content in both, or a version of it."""
     unsure: int = 0
-    """How many others may be the same items."""
+    """The number of further items that possibly match."""
 
 
 class Verdict(Enum):
-    """Whether two sources are one."""
+    """The decision on whether two sources are the same."""
 
     SAME = auto()
     UNSURE = auto()
@@ -47,19 +47,19 @@ class Verdict(Enum):
 
 
 def source_name(file_name: str) -> str:
-    """Return the name of a source for that of its folder or file."""
+    """Derive a source's name from the name of its folder or file."""
     name = label_of(_STRANGE.sub(" ", file_name))
     return clipped(name, _MAX_NAME_BYTES).strip() or "import"
 
 
 def is_named_after(source: str, name: str) -> bool:
-    """Whether a source has a name, or the one that it gets if that is taken."""
+    """Whether `source` is `name`, or the variant that is used when `name` is taken."""
     stem, _, number = source.rpartition("-")
     return source == name or (stem == name and number.isdecimal() and len(number) < 4)
 
 
 def is_copy_of(source: str, name: str) -> bool:
-    """Whether two names are equal but for what browsers add to a second download."""
+    """Whether two names differ only by a browser's suffix for a second download."""
     return is_named_after(_COPY_MARK.sub("", source), _COPY_MARK.sub("", name))
 
 
@@ -70,10 +70,10 @@ def free_name(name: str, taken: Container[str]) -> str:
 
 
 def verdict(likeness: Likeness, *, is_namesake: bool) -> Verdict:
-    """Return whether two sources are one: most of what each holds must be equal.
+    """Decide whether two sources are the same: most items of each must be equal.
 
-    If they have the same name, it is enough that one holds nothing of its own, like an
-    empty folder. If much of the smaller one may be equal, only the person can know.
+    With equal names, it suffices that one has no items of its own, like an empty
+    folder. If much of the smaller one may be equal, the person must decide.
     """
     size, known, equal, unsure = msgspec.structs.astuple(likeness)
     smaller = min(size, known)
@@ -91,7 +91,7 @@ def verdict(likeness: Likeness, *, is_namesake: bool) -> Verdict:
 def chosen_source(
     name: str, known: Mapping[str, Likeness], taken: Container[str]
 ) -> str:
-    """Return the source that a folder or file is, or a free name if it is a new one.
+    """Return the known source that matches a folder or file, or else an unused name.
 
     `taken` has the names of all sources. Raises `UnclearSourceError`.
     """

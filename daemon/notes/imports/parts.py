@@ -1,4 +1,4 @@
-"""Puts together what a file says of each item."""
+"""Assembles a parser's records into whole items."""
 
 from collections.abc import Iterable, Iterator
 from typing import TypeAlias
@@ -23,19 +23,19 @@ from daemon.formats.records import (
 
 
 class ReadItem(msgspec.Struct, frozen=True):
-    """An item as its file has it."""
+    """An item as it was read from its file."""
 
     node: PutNode | ImportNode
     """Its key is good only within the file, unless it comes from an export."""
     text: str = ""
     place: NotePlace | None = None
     written: WrittenNode | None = None
-    """What an export said of the node, if the file is a note of one."""
+    """The export's record of the node, if the file is an exported note."""
     is_only_named: bool = False
-    """Whether the file has nothing but edges that begin or end there."""
+    """Whether the item occurs in the file only as an end of edges."""
     extras: NodeExtras | None = None
     text_digest: str = ""
-    """Of the text that its key follows from, if it has no id."""
+    """The digest of the text from which its key is derived, if it has no id."""
     known_as: str = ""
     """The name that `daemon.notes.imports.unnamed_items` found for it."""
 
@@ -60,7 +60,7 @@ class ReadItem(msgspec.Struct, frozen=True):
 
     @property
     def is_exported(self) -> bool:
-        """Whether its key is that of a graph."""
+        """Whether the item's key comes from an exported graph."""
         return isinstance(self.node, ImportNode) and not self.node.is_item
 
 
@@ -72,10 +72,9 @@ class ItemLinks(msgspec.Struct, frozen=True):
     links: list[tuple[str, str, float]]
     """(type, key of the other node, weight) of each edge."""
     others: list[PutEdge | ImportEdge] = []
-    """The edges that have more than that."""
+    """The edges that have more fields than type, target and weight."""
 
     def edges(self) -> Iterator[PutEdge | ImportEdge]:
-        """Yield the edges."""
         yield from self.others
         for kind, target, weight in self.links:
             yield PutEdge(self.source, target, kind, weight)
@@ -102,7 +101,9 @@ Part: TypeAlias = (
 
 
 def parts(imported: Iterable[Imported]) -> Iterator[Part]:
-    """Yield the items with their texts, and all else as it is."""
+    """Combine each node with its text into a `ReadItem`; yield other
+    records unchanged.
+    """
     item: ReadItem | None = None
     place: NotePlace | None = None
     written: WrittenNode | None = None

@@ -44,13 +44,13 @@ from daemon.notes.links.linker import GetLinker, Linker
 _ABOUT_NEXT_NODE: Final = (NodeExtras, NotePlace, WithoutId, WrittenNode)
 _GROUP: Final = 2_000
 _GROUP_CHARACTERS: Final = 16_000_000
-"""A group ends earlier if its texts are so long."""
+"""The most characters of text in one batch."""
 _SOURCE: Final = "import"
-"""Texts of files without a name are compared with the last ones of such."""
+"""The source name of unnamed imports; a text is compared with its last such import."""
 
 
 class PlainImport:
-    """One such import; all that it writes is undone together."""
+    """The import of an unnamed stream, which is undone as a whole."""
 
     _linker: Linker | None = None
 
@@ -62,7 +62,7 @@ class PlainImport:
         self.export = ExportedNodes()
 
     def steps(self, imported: Iterable[Imported]) -> Iterator[ImportStep]:
-        """Yield the steps for all that a file has; its fault is raised at the end."""
+        """Yield the import steps for a file's records; a parse error is raised last."""
         group: list[Imported] = []
         fault: RefusedError | None = None
         characters = 0
@@ -120,7 +120,7 @@ class PlainImport:
     def _commands(
         self, item: Imported, nodes: Iterator[PutNode | ImportNode]
     ) -> Iterator[Executable | ItemRefusal]:
-        """Yield the command for an item, after what of it cannot be kept."""
+        """Yield the refusals for an item's invalid parts, then its command."""
         key = self.export.key
         match item:
             case IfAbsent(node=node):

@@ -1,7 +1,7 @@
-"""Writes what was read of notes as lines, and reads these.
+"""Encodes parsed notes as JSON lines, and decodes them.
 
-So the command line can read a folder beside the daemon, which writes meanwhile. Each
-line is JSON: the kind of a part, and the part.
+The command line can thus parse a folder while the daemon writes. Each line has the kind
+of a part, and the part.
 """
 
 from collections.abc import Iterable, Iterator
@@ -46,7 +46,7 @@ def line_of(part: Part) -> bytes:
 
 
 def read(chunks: Iterable[bytes]) -> Iterator[Part]:
-    """Yield the parts; raise `InvalidError` at the first line that is none."""
+    """Decode JSON lines into parts; raise `InvalidError` at the first invalid line."""
     for number, line in numbered_lines(chunks, MAX_LINE_BYTES):
         try:
             kind, record = _LINE.decode(line or b"")
@@ -64,5 +64,5 @@ def read(chunks: Iterable[bytes]) -> Iterator[Part]:
 
 
 def _start(part: Part) -> str | None:
-    """Return where an edge begins, None for all else."""
+    """Return the source key of an edge, None for other parts."""
     return part.source if isinstance(part, PutEdge | ImportEdge) else None

@@ -1,4 +1,4 @@
-"""Reads a whole source into the graph: what changed there since the last time.
+"""Imports a whole source, applying its changes since the last import.
 
 Rules of this file:
 1. A thread reads the file and makes steps; the owner of the replica carries them out.
@@ -75,52 +75,60 @@ from daemon.notes.links.upgrade import uses_legacy_rules
 from fractality_client.messages import Message
 
 _RULES: Final = 7
-"""Grows when files are understood in another way, so that all are read again."""
+"""The version of the parsing rules. Raising it causes all files to be read again."""
 _GROUP: Final = 1_000
-"""So many items are written together; the first ones tell which source it is."""
+"""The number of items per batch; the first batch identifies the source."""
 _FIRST_GROUP: Final = 100
-"""The same in an empty graph, which has no source. So the owner begins early."""
+"""The size of the first batch in an empty graph, which has no source to match. Writing
+thus starts early.
+"""
 _FOLDER_GROUP: Final = 500
-"""The same for a notes folder, whose source is known. Other writes wait less."""
+"""The batch size for a notes folder, whose source is known. Other writes wait less."""
 _GROUP_CHARACTERS: Final = 16_000_000
-"""A group ends earlier if its texts are so long."""
+"""The most characters of text in one batch."""
 _MOST_HELD: Final = 64_000_000
-"""Characters of new items that wait, in case they are old ones with other names."""
+"""The most characters of new items that are held back for rename detection."""
 _MOST_UNREAD: Final = 100_000
-"""With so many faults, no item counts as gone."""
+"""With this many read errors, no item counts as deleted."""
 
 
 class ReadingOptions(msgspec.Struct, frozen=True):
-    """What is read, and how."""
+    """The input and options of an import."""
 
     file_name: str
     """The name of the folder or file."""
     place: str = ""
-    """Its path on this device, by which it is known again."""
+    """The input's path on this device, by which a repeated import is recognised."""
     source: str = ""
     """The name of the source, if the person says so."""
     digest: str = ""
-    """A text that changes whenever something there does."""
+    """A fingerprint that changes whenever the input does."""
     is_trial: bool = False
     may_delete: bool = False
-    """Whether all items that are gone were deleted, however many."""
+    """Whether missing items are deleted without asking, however many they are."""
     has_only_notes: bool = False
-    """Whether these are only some notes. All else is read elsewhere, and not gone."""
+    """Whether the input is only a subset of the source's notes, so that other items are
+    not missing.
+    """
     has_short_items: bool = False
-    """Whether it is a table, a map or the like: others may have some equal items."""
+    """Whether the input is a table, map or the like, whose items may equal those of
+    other sources.
+    """
     is_part: bool = False
-    """Whether somebody has picked some of its files, so that no other is gone."""
+    """Whether the person selected only some files, so the others are not missing."""
     can_ask: bool = True
-    """If not, what resembles only sources with other names is a source of its own."""
+    """Whether the person can be asked. If not, input that resembles only differently
+    named sources becomes a new source.
+    """
 
 
 class SourceReading:
-    """One reading of a source. After its last step, it says what became of it."""
+    """One import of a source. After its last step, its attributes hold the results."""
 
     other_table = ""
-    """The source with the nodes for these edges, or the edges for these nodes."""
+    """The source of the companion table: the nodes for an edge table, or vice versa."""
     similar: Sequence[str] = ()
-    """The sources that it resembles, and from which it was kept apart."""
+    """The sources that the input resembles, but was not merged with."""
     _linker: Linker | None = None
     _has_more_to_link = False
     _is_known_source = False
@@ -142,11 +150,11 @@ class SourceReading:
         self.items = 0
         """How many items the source has."""
         self.known = KnownNotes()
-        """What need not be read again. It is filled by the first step."""
+        """The notes that need not be parsed again; filled by the first step."""
         self.unlinked = 0
-        """How many pictures and other files of the source no thought links to."""
+        """The number of the source's attachments that no note links to."""
         self.own: dict[str, Callable[[Replica, NodeKey], dict[str, object]]] = {}
-        """Metadata of the program for the nodes of some items, see `TakeItem.own`."""
+        """Internal metadata for the nodes of some items; see `TakeItem.own`."""
         self.export = ExportedNodes()
         self._files: list[NodeKey] = []
         self._affected: set[str] = set()
@@ -175,7 +183,7 @@ class SourceReading:
 
     @property
     def unchanged(self) -> int:
-        """How many items are as they were."""
+        """The number of unchanged items."""
         return self.items - sum(
             self.effects[each] for each in ("new", "changed", "merged", "renamed")
         )
@@ -197,7 +205,9 @@ class SourceReading:
         return self.items > 0  # a table of edges may have none of its own
 
     def check_new(self, replica: Replica) -> None:
-        """Raise `ConflictError` if the daemon must read the files itself."""
+        """Raise `ConflictError` if the client must send raw files: the folder was
+        imported before, or the rules of 0.5.0 apply.
+        """
         place = self._options.place
         if replica.read_store(partial(read_source_at, place=place)) is not None:
             message = Message(
@@ -223,7 +233,7 @@ class SourceReading:
         return self._keys.by_item.get(item)
 
     def steps(self, imported: Iterable[Imported]) -> Iterator[ImportStep]:
-        """Return the steps for all that a file has; its fault is raised at the end."""
+        """Return the import steps for a file; a parse error is raised last."""
         return self.steps_of(parts(imported))
 
     def steps_of(self, found: Iterable[Part]) -> Iterator[ImportStep]:
@@ -316,7 +326,7 @@ class SourceReading:
         return ImportProgress(0, 0)
 
     def _know_notes(self, replica: Replica) -> None:
-        """Let links lead to notes that are not read now."""
+        """Make the source's notes outside this import available as link targets."""
         known = self._get_linker(replica).names.source(self.source).notes()
         notes = {key_of(each.path): each for each in known}
         self.known.notes = [replace(e, key=k) for k, e in notes.items()]
@@ -352,7 +362,7 @@ class SourceReading:
         items: Sequence[ReadItem],
         refusals: Sequence[ItemRefusal] = (),
     ) -> ImportProgress:
-        """Take known items; hold new ones, which may be renamed."""
+        """Import known items; hold back new ones, which may be renames."""
         now: list[ReadItem] = []
         for item in items:
             if item.is_only_named and self._is_there(item):
@@ -380,7 +390,9 @@ class SourceReading:
         self.other_table, self._keys.in_other_table = found
 
     def _is_there(self, item: ReadItem) -> bool:
-        """Whether what an edge names is a node already, which stays as it is."""
+        """Whether an item that occurs only as an edge's end already has a node, which
+        stays unchanged.
+        """
         key = self._keys.by_item.get(item.name)
         if key is None:
             self.items += item.name in self._keys.in_other_table
@@ -394,7 +406,7 @@ class SourceReading:
         return True
 
     def _begin(self, replica: Replica, items: Sequence[ReadItem]) -> None:
-        """Find out which source it is, and what is known of it."""
+        """Identify the source, and load its known items."""
         options = self._options
         known = replica.read_store(partial(read_source_at, place=options.place))
         wanted = options.source and source_name(options.source)
@@ -425,7 +437,7 @@ class SourceReading:
         items: Sequence[ReadItem],
         refusals: Sequence[ItemRefusal] = (),
     ) -> ImportProgress:
-        """Take items into their nodes."""
+        """Import items into their nodes."""
         commands: list[SourceCommand] = []
         refused = [*refusals]
         for item in self.export.placed(replica, items, self._given):
@@ -449,7 +461,7 @@ class SourceReading:
         return replace(progress, refusals=[*refused, *progress.refusals])
 
     def _take_new(self, replica: Replica) -> ImportProgress:
-        """Take new items; what has the text of one that is gone is the same one."""
+        """Import the held new items; one with a missing item's text is its rename."""
         self._seen |= self.known.unchanged
         self.items += len(self.known.unchanged)
         gone = {
@@ -534,13 +546,13 @@ class SourceReading:
         return ImportProgress(0, 0, refusals)
 
     def _link_others(self, replica: Replica) -> ImportProgress:
-        """Let texts that were not read now link to what is new."""
+        """Update the edges of texts outside this import that link to its new nodes."""
         linker, request = self._get_linker(replica), self._request or UNDO_REQUEST
         self._has_more_to_link = linker.settle(self._wall_ms(), request)
         return ImportProgress(0, 0)
 
     def _finish(self, replica: Replica) -> ImportProgress:
-        """Remove what is gone, and note what was read."""
+        """Remove the nodes of missing items, and record the import."""
         gone, known = self._gone(), len(self._given)
         if not self._options.is_trial:
             self.unlinked = sum(not _is_linked(replica, key) for key in self._files)
@@ -570,7 +582,7 @@ class SourceReading:
         return replace(progress, applied=0)
 
     def _tidy(self, replica: Replica) -> None:
-        """Remove tags and the like that nothing links to, or bring them back."""
+        """Remove unlinked tags and placeholders, and restore relinked ones."""
         notes = (key for item, key in self._keys.by_item.items() if is_note(item))
         commands = [*unneeded(replica, self._unlinked), *needed_again(replica, notes)]
         if commands:

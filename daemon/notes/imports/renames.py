@@ -1,7 +1,7 @@
-"""Finds items that only have another name, by their texts.
+"""Detects renamed items by their texts.
 
-An import compares words, and a kept folder lines: it sees a rename at once, together
-with little else. Rule: the work grows no faster than the texts.
+An import compares words. A notes folder compares lines, since it sees a rename at once,
+with few other changes. Rule: the work is linear in the size of the texts.
 """
 
 import heapq
@@ -17,22 +17,24 @@ import msgspec
 Gone = TypeVar("Gone", bound=str)
 _WORD: Final = re.compile(r"\w+")
 _FEW_PAIRS: Final = 400
-"""Up to so many, all pairs are compared. Else only those with common samples."""
+"""Up to this many pairs, all are compared; beyond it, only those with common MinHash
+samples.
+"""
 _SAMPLES: Final = 64
 _MOST_WITH_SAMPLE: Final = 16
 _CANDIDATES: Final = 4
 
 
 class Sameness(msgspec.Struct, frozen=True):
-    """When two texts are the same note."""
+    """The thresholds at which two texts count as the same note."""
 
     parts: Callable[[str], list[str]]
     share: float
-    """How many of the parts they have in common,"""
+    """The required share of common words or lines."""
     of: Callable[[int, int], int]
-    """of the longer text or the shorter one."""
+    """Chooses whether `share` refers to the longer or the shorter text."""
     least_parts: int = 1
-    """Shorter texts are often alike by chance."""
+    """The minimum number of words or lines; shorter texts are often alike by chance."""
 
     def holds(self, text: str, other: str) -> bool:
         """Whether two texts are the same note."""
@@ -78,7 +80,7 @@ def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
 def similar(
     gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
 ) -> dict[Gone, str]:
-    """Return which new texts are those that are gone; the most alike pairs first."""
+    """Map missing items to new items with similar texts, closest pairs first."""
     pairs: list[tuple[float, Gone, str]] = []
     for item, names in _candidates(gone, new, same) if new else ():
         own = same.parts(gone[item])
@@ -95,7 +97,7 @@ def similar(
 def _candidates(
     gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
 ) -> Iterator[tuple[Gone, Iterable[str]]]:
-    """Yield each item that is gone with the few new ones that it may be."""
+    """Yield each missing item with the few new items that could be its rename."""
     if len(gone) * len(new) <= _FEW_PAIRS:
         yield from ((item, new) for item in gone)
         return
@@ -106,7 +108,7 @@ def _candidates(
     for item, text in gone.items():
         votes = Counter[str]()
         for sample in _samples(text, same):
-            # What many have, as the lines of a template, tells none of them apart.
+            # A sample that many items share, like a template's line, identifies none.
             if len(names := having.get(sample, ())) <= _MOST_WITH_SAMPLE:
                 votes.update(names)
         yield item, [name for name, _ in votes.most_common(_CANDIDATES)]

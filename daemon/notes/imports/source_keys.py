@@ -1,4 +1,4 @@
-"""Knows which nodes the items of one source have, and gives new ones their keys.
+"""Maps the items of one source to their nodes, and assigns keys to new items.
 
 Only the thread that owns the replica uses it.
 """
@@ -26,8 +26,9 @@ class SourceIdentity(msgspec.Struct, frozen=True):
 
     name: str
     has_older_nodes: bool = False
-    """Whether nodes without an origin come from there, too: an earlier version of the
-    program made them."""
+    """Whether nodes without an origin also belong to the source, having been imported
+    by an earlier release.
+    """
 
 
 class SourceKeys:
@@ -41,7 +42,9 @@ class SourceKeys:
         self.by_item = replica.read_store(partial(item_keys, source=identity.name))
         self._made: set[NodeKey] = set()
         self.in_other_table: dict[str, NodeKey] = {}
-        """See `daemon.notes.imports.tables`."""
+        """The nodes of the companion table, by id;
+        see `daemon.notes.imports.tables`.
+        """
 
     @cached_property
     def given(self) -> dict[str, int]:
@@ -62,13 +65,15 @@ class SourceKeys:
         return key
 
     def forget(self, item: str) -> None:
-        """Let an item get its key anew."""
+        """Drop an item's cached key, so that it is assigned again."""
         self._made.discard(self.by_item.pop(item))
 
     def of_other(self, key: str) -> NodeKey | None:
-        """Return the node that is meant by a key that is no item, or None.
+        """Resolve a key in the file that names none of its items; None if there is no
+        such node.
 
-        Nodes of other sources are never meant, but for those of the other table.
+        Nodes of other sources never match, except those of the companion node or edge
+        table.
         """
         if key in self.in_other_table:
             return self.in_other_table[key]
@@ -83,7 +88,9 @@ class SourceKeys:
         return origin is not None and origin.source != self.source
 
     def _is_mixture(self, key: NodeKey) -> bool:
-        """Whether a key must stay in the trash: other devices learn of it there."""
+        """Whether a node mixed unrelated files, and so must stay in the trash for other
+        devices to see.
+        """
         index = self._replica.index
         is_trashed = index.states[index.keys.number(key)] == TRASHED
         node = any_node(self._replica, key) if is_trashed else None

@@ -1,4 +1,4 @@
-"""Holds the links of a source until its items are read, and leads them to nodes."""
+"""Buffers the links of a source until its items are read, then resolves them."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -22,11 +22,11 @@ from daemon.notes.links.targets import AddedNodes, LinkTargets, TextEdges, summe
 from fractality_client.messages import Message
 
 _LINKS: Final = 5_000
-"""So many links are written together."""
+"""The number of links per batch."""
 
 
 class SourceLinks:
-    """The links of one reading."""
+    """The links of one import."""
 
     def __init__(self, nodes: Mapping[str, tuple[str, NodeKey]]) -> None:
         """`nodes` gets the name and the node of each item, by its key in the file."""
@@ -40,7 +40,7 @@ class SourceLinks:
         self._links = HeldLinks()
 
     def hold(self, part: IfAbsent | GoneEdge | EdgeCommand | ItemLinks) -> None:
-        """Keep what waits until all items are read."""
+        """Buffer a link or a link target until all items are read."""
         match part:
             case IfAbsent(node=node):
                 self._added.nodes[node.key] = node
@@ -54,9 +54,9 @@ class SourceLinks:
                     self._links.add(part)
 
     def groups(self, taken: Collection[str]) -> Iterator[dict[str, list[EdgeCommand]]]:
-        """Yield all links by the node in the file at which they begin.
+        """Yield batches of links, grouped by the key of their source node in the file.
 
-        The `taken` nodes come also if they have none.
+        The nodes in `taken` are included even without links.
         """
         unlinked = set(taken)
         group, count = dict[str, list[EdgeCommand]](), 0
@@ -76,10 +76,10 @@ class SourceLinks:
         links: Mapping[str, Sequence[EdgeCommand]],
         exported: Collection[str],
     ) -> tuple[list[TakeLinks], list[EdgeCommand], list[ItemRefusal]]:
-        """Return what a group of links gives in the source of `keys`.
+        """Resolve a batch of links; return commands for items, edges from other nodes,
+        and refusals.
 
-        These are the links of items, those that begin at other nodes, and refusals.
-        `exported` are nodes that were there before notes of an export were read.
+        `exported` are nodes that existed before the notes of an export were read.
         """
         takes: list[TakeLinks] = []
         others: list[EdgeCommand] = []
@@ -118,7 +118,7 @@ class SourceLinks:
         targets: LinkTargets,
         found: TextEdges,
     ) -> list[ItemRefusal]:
-        """Add a link between nodes of the graph to `found`, or say why it is none."""
+        """Resolve a link into `found`; return a refusal if an end is missing."""
         known = self._nodes.get(link.target)
         if scope.key and known is None and link.target in self._added.nodes:
             targets.lead(link, scope, found)

@@ -15,7 +15,9 @@ from daemon.notes.imports.naming import source_name
 
 
 def synced_files(replica: Replica, place: str, source: str) -> set[str] | None:
-    """Return the paths of such files; None if a notes folder itself is imported."""
+    """Return the paths that a notes folder syncs, which an import must not convert;
+    None if the folder itself is imported.
+    """
     found: set[str] = set()
     for folder in replica.read_store(read_notes_folders).values():
         is_named = bool(source) and source_name(source) == folder.source

@@ -26,7 +26,7 @@ from daemon.notes.imports.parts import ReadItem
 from daemon.notes.imports.source_keys import SourceKeys
 
 SAMPLE: Final = 100
-"""So many first items may be only a part of their table."""
+"""A sample of this many items may be only part of its table."""
 _ROLE: Final = re.compile(
     r"(?:node|edge|link)s?(?:.?(?:list|table))?|vertices|knoten|kanten", re.IGNORECASE
 )
@@ -46,7 +46,7 @@ class ReadTable(msgspec.Struct, frozen=True):
 
 
 def is_other_table(replica: Replica, source: str, items: Sequence[ReadItem]) -> bool:
-    """Whether a source has the nodes for such items, or the edges."""
+    """Whether a source is the node table for the edges in `items`, or vice versa."""
     place = items[0].place if items else None
     wanted = {ROW_FORM: END_FORM, END_FORM: ROW_FORM}.get(place.form if place else "")
     keys = replica.read_store(partial(item_keys, source=source)) if wanted else {}
@@ -58,9 +58,10 @@ def is_other_table(replica: Replica, source: str, items: Sequence[ReadItem]) -> 
 def other_table(
     replica: Replica, own: SourceKeys, table: ReadTable
 ) -> tuple[str, dict[str, NodeKey]]:
-    """Return the name of the other table and its nodes by their ids, if there is one.
+    """Return the companion node or edge table's name and its nodes by id, if there is
+    one.
 
-    Raises `UnclearSourceError` if only the person can know.
+    Raises `UnclearSourceError` if the person must decide.
     """
     place = table.items[0].place
     if place is None or place.form not in {ROW_FORM, END_FORM}:
@@ -126,5 +127,7 @@ def _verdict(
 
 
 def _stem(name: str) -> list[str]:
-    """Return the words of a file name, without those that say what its rows are."""
+    """Return the words of a file name, without those for the kind of rows, such as
+    "nodes".
+    """
     return re.findall(r"[^\W_]+", _ROLE.sub(" ", _ENDING.sub("", name)).casefold())

@@ -47,7 +47,7 @@ def recognised(
     items: Sequence[ReadItem],
     parents: Mapping[str, str],
 ) -> list[ReadItem]:
-    """Return the items with the names that they had, or with unused ones.
+    """Name items without ids as in the last import; new ones get unused names.
 
     `parents` has the key of each item's parent, by the keys of the file.
     """
@@ -156,7 +156,9 @@ class _Matching:
         return next(self._unused.setdefault(digest, unused))
 
     def _former_items(self) -> Iterator[tuple[str, _Former]]:
-        """Yield what was read last; on another device, what the graph has now."""
+        """Yield the items of the last import; if that ran on another device, their
+        current nodes.
+        """
         replica, keys = self._replica, self._keys
         names: dict[str, str] = {key: name for name, key in keys.by_item.items()}
         for name, key in keys.by_item.items():
@@ -193,7 +195,7 @@ def _features(metadata: Metadata, tag: str, children: Sequence[str]) -> Features
 
 
 def paired(new: Mapping[str, Features], old: Mapping[str, Features]) -> dict[str, str]:
-    """Return the old name of each new one among siblings with equal texts."""
+    """Match new with old siblings that have equal texts; map new keys to old names."""
     if len(new) == len(old) == 1:
         return dict(zip(new, old, strict=True))
     equal = defaultdict[Features, deque[str]](deque)

@@ -1,4 +1,4 @@
-"""Tells a deletion of notes from an accident: a folder that is emptied or replaced."""
+"""Distinguishes deleting notes from accidentally emptying or replacing a folder."""
 
 from typing import Final
 
@@ -6,12 +6,12 @@ import msgspec
 
 
 class LossLimits(msgspec.Struct, frozen=True):
-    """From when on items that are gone wait for an answer of the person."""
+    """The thresholds at which missing items need the person's confirmation."""
 
     share: int
-    """More than one in so many,"""
+    """More than one in `share` of the known items must be missing."""
     at_least: int
-    """and at least so many; or all of several."""
+    """At least this many items must be missing, unless all of several are."""
 
     def is_accident(self, gone: int, known: int, before: int = 0) -> bool:
         """Whether `gone` of the `known` items may not have been deleted on purpose.
@@ -26,4 +26,4 @@ class LossLimits(msgspec.Struct, frozen=True):
 
 IN_IMPORTS: Final = LossLimits(share=2, at_least=1)
 IN_FOLDERS: Final = LossLimits(share=4, at_least=10)
-"""Nobody has asked for these deletions just now, and they count for a minute."""
+"""The limits for notes folders, whose unannounced deletions add up over a minute."""

@@ -1,4 +1,4 @@
-"""Follows the links and tags of one text while somebody writes it."""
+"""Updates the edges of one text while it is being edited."""
 
 import re
 from typing import Final
@@ -10,11 +10,12 @@ from daemon.notes.link_tracking.requests import LinkRequest
 _SIGNS: Final = re.compile(
     r"\[[^\[\]\n]{0,999}\](?:\]|\([^)\n]{0,999}\)|:.*)?|\[|#[^\s#]+|[`$<]|~~~"
 )
-"""What may be a link or a tag, or hide one. To find it is fast, unlike parsing."""
+"""Matches markup that may be, or hide, a link or tag; much faster than parsing."""
 
 
 class EditedText:
-    """A text in an editor. An edge goes at once, and comes when the writer rests.
+    """A text in an editor. Edges are removed at once, but added only when typing
+    pauses.
 
     So half a name gets no placeholder, and a device of 0.5.0 does not write an edge
     into its file that has just lost its link.
@@ -26,14 +27,14 @@ class EditedText:
         self._rested = self._last = text
 
     def changed(self, request: LinkRequest) -> None:
-        """Take away the edges of what the text has lost."""
+        """Remove the edges of links and tags that were deleted from the text."""
         text = body_text(request.names.graph, self._key)
         if _SIGNS.findall(text) != _SIGNS.findall(self._last):
             request.remove_lost(self._key, self._last)
         self._last = text
 
     def rested(self, request: LinkRequest) -> None:
-        """Make the edges of what the text has gained, and let its label follow."""
+        """After a pause in typing, add the new edges and update the label."""
         request.lift_front(self._key, self._rested)
         request.derive([self._key], former=self._rested)
         self._rested = self._last = body_text(request.names.graph, self._key)

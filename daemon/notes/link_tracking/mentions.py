@@ -1,4 +1,4 @@
-"""Shows and changes the places where texts name a node."""
+"""Lists and removes the links to a node in other texts."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -32,7 +32,7 @@ _BETWEEN: Final = re.compile(r"(?<=[.!?])\s+(?=[^\W\da-z])|(?<=[。\uff01\uff1f]
 def meaning(
     names: GraphNames, writer: Node, key: NodeKey
 ) -> Callable[[MarkdownLink], bool]:
-    """Return what tells whether a link of a node means another one."""
+    """Return a predicate for whether a link in `writer` resolves to the node `key`."""
 
     @cache
     def is_match(link: MarkdownLink) -> bool:
@@ -73,7 +73,8 @@ def first_sentence(
 
 
 def unlink(request: LinkRequest, writer: Node, key: NodeKey) -> bool:
-    """Turn the links of a node to another one into their words, and remove the edge.
+    """Replace the links from `writer` to `key` with their plain text, and remove the
+    edge.
 
     Returns whether a text has changed.
     """

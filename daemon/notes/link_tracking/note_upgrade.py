@@ -42,7 +42,9 @@ _ADVICE: Final = (
 
 
 class NoteUpgrade(RunningPart, MeshListener):
-    """Follows the versions of the other devices while its context is open."""
+    """Tracks the other devices' releases while its context is open, and reparses notes
+    when the rules change.
+    """
 
     def __init__(self, owner: Owner, clocks: Clocks, get_linker: "GetLinker") -> None:
         self._owner = owner
@@ -68,7 +70,7 @@ class NoteUpgrade(RunningPart, MeshListener):
             self._changed.set()
 
     def committed(self, committed: Committed) -> None:
-        """Look again if there may be other devices, or news of them."""
+        """Recheck the rules if a commit may have changed devices or their releases."""
         state = committed.state
         has_other_roster = state is not None and state.roster is not self._roster
         is_open = self._rules.waiting or not self._rules.is_listed
@@ -128,6 +130,8 @@ class NoteUpgrade(RunningPart, MeshListener):
             self._get_linker(replica).read_again(keys, self._clocks.wall_ms())
 
     def _notes_at_rest(self, replica: Replica) -> list[NodeKey] | None:
-        """Return all notes, None while more are coming, perhaps by the former rules."""
+        """Return all notes; None while more are arriving, perhaps parsed by the former
+        rules.
+        """
         is_paused = self._get_linker(replica).is_paused
         return None if is_paused else replica.read_store(note_keys)

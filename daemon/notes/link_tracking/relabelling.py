@@ -1,4 +1,4 @@
-"""Gives a node another label, and the links to it its new name, in one step.
+"""Relabels a node and updates the links to it, in one step.
 
 A link that showed the old name shows the new one. Where the file of a note keeps its
 name, the link keeps that, too, and gets the new label as its alias.
@@ -37,7 +37,7 @@ _ENDS_LINK: Final = re.compile(r"[\[\]|\s]+")
 
 
 class NewLabel:
-    """What another label means for a node and for the texts that name it."""
+    """A planned change of a node's label, and of the texts that link to it."""
 
     def __init__(
         self,
@@ -46,7 +46,7 @@ class NewLabel:
         label: str,
         foreign: Sequence[ForeignFile] = (),
     ) -> None:
-        """Plan it, or raise `InvalidError`; change nothing yet.
+        """Plan the change without applying it, or raise `InvalidError`.
 
         `foreign` are the files of shared folders in the vault.
         """
@@ -62,7 +62,7 @@ class NewLabel:
 
     @property
     def moves_file(self) -> bool:
-        """Whether the file of the note gets the name: then links must follow."""
+        """Whether the note's file is renamed too, so that links must be updated."""
         return self._in_file.path is not None
 
     def texts(self) -> int:
@@ -72,7 +72,7 @@ class NewLabel:
     def give(
         self, request: LinkRequest, files: CanvasFiles, *, with_links: bool
     ) -> int:
-        """Give the label; return how many nodes had links that were changed."""
+        """Apply the new label; return the number of nodes whose links were updated."""
         changed: list[list[Executable]] = []
         if with_links or self.moves_file:
             changed = self._relinked()
@@ -96,7 +96,7 @@ class NewLabel:
     def _in_canvases(
         self, request: LinkRequest, files: CanvasFiles
     ) -> list[list[Executable]]:
-        """Return what changes in each canvas if the file of the note gets the name."""
+        """Return commands that update each canvas when the note's file is renamed."""
         node, path = self._node, self._in_file.path
         if path is None or (origin := origin_of(node)) is None:
             return []
@@ -127,7 +127,7 @@ class NewLabel:
         yield PatchNode(key, label=self._label)
 
     def _place_in_file(self) -> Relabelling:
-        """Return where a note of a notes folder gets the label, as the folder would."""
+        """Return where a note's file gets the new label: title, heading or name."""
         node, graph = self._node, self._names.graph
         scope = scope_of(node)
         folders = graph.read_store(read_notes_folders).values()
@@ -152,7 +152,7 @@ class NewLabel:
         return found
 
     def _link_names(self) -> tuple[set[str], str]:
-        """Return the names that the node loses, `folded`, and the one for them."""
+        """Return the node's outdated link names, case-folded, and their replacement."""
         node, path = self._node, scope_of(self._node).path
         if self._in_file.path is not None:
             name = posixpath.basename(self._in_file.path)

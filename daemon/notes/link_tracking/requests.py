@@ -19,7 +19,7 @@ from daemon.notes.moving.within_scope import LinksToNode
 
 
 class LinkRequest:
-    """One request, in the thread that owns the replica."""
+    """Changes texts and their edges as one undo step, in the owner thread."""
 
     def __init__(
         self, linker: Linker, now_ms: int, request: bytes, scope: NodeScope = EVERYTHING
@@ -57,7 +57,7 @@ class LinkRequest:
         return outcome
 
     def link_created(self, key: NodeKey) -> None:
-        """Give a node that this request has created its edges, and those to it."""
+        """Derive the edges from and to a node that this request has created."""
         self._mark_links([key], {})
         self.derive([key])
         self.follow_name(key)
@@ -112,5 +112,5 @@ class LinkRequest:
         self.linker.derive([key], options, self.now_ms, self.id, former)
 
     def follow_name(self, key: NodeKey) -> None:
-        """Let the links that mean a node now lead to it."""
+        """Update the edges of the links that now resolve to the node `key`."""
         self.linker.follow_name(key, self.now_ms, self.id)

@@ -28,7 +28,7 @@ Result = TypeVar("Result")
 
 
 class ScopedLinks:
-    """`Wikilinks` as a program uses it. A route that wants more of it fails."""
+    """`Wikilinks` within a program's scope. Routes that need other methods fail."""
 
     def __init__(self, links: Wikilinks, owner: Owner, scope: NodeScope) -> None:
         """Restrict nothing if the scope has all nodes."""
@@ -55,7 +55,7 @@ class ScopedLinks:
     async def link_edited(
         self, key: NodeKey, former: str | None, *, placeholders: bool
     ) -> None:
-        """Give a text those of its edges that stay within the scope."""
+        """Derive the edges of an edited text, as far as they stay within the scope."""
         await self._links.link_edited(
             key, former, placeholders=placeholders, within=self._scope
         )

@@ -1,4 +1,4 @@
-"""Answers questions about the links between the spaces of a vault, when they are asked.
+"""Resolves links between the spaces of a vault, on demand.
 
 Each space reads its own names and texts, in its own thread.
 """
@@ -40,7 +40,7 @@ class LinkingNotes(msgspec.Struct, frozen=True):
 
 
 class VaultLinks:
-    """The vaults that one caller may see."""
+    """Resolves links across the spaces of the vaults that one caller may see."""
 
     def __init__(
         self, parts: Sequence[VaultPart], readers: Mapping[str, LinkReader]
@@ -50,7 +50,7 @@ class VaultLinks:
         self._readers = readers
 
     async def files(self, sought: Collection[str]) -> list[PartFile]:
-        """Return the files that have one of some `last_name`s."""
+        """Return the files whose base names (`last_name`) are in `sought`."""
         found: list[PartFile] = []
         for part in self.parts:
             read = partial(files_called, part=part, sought=sought)
@@ -58,7 +58,7 @@ class VaultLinks:
         return found
 
     async def names(self, sought: Collection[str]) -> VaultNames:
-        """Return what resolves the links with some `last_name`s."""
+        """Return a resolver for links to the base names (`last_name`) in `sought`."""
         return VaultNames(self.parts, await self.files(sought))
 
     async def file(self, space: str, node: Node) -> PartFile | None:
@@ -84,7 +84,7 @@ class VaultLinks:
         return await self._readers[space].read(read)
 
     async def meant(self, space: str, writer: Node, target: str) -> SpaceNode | None:
-        """Return what the target of a link means in the text of a node."""
+        """Resolve a link target in the text of `writer`."""
         possible = links.possible_links(target, dialect_in(writer))
         vault = await self.names({e for link in possible for e in names_in(link)})
 
@@ -95,7 +95,9 @@ class VaultLinks:
         return await self._readers[space].read(find)
 
     async def link_to(self, file: PartFile, space: str, writer: Node) -> str | None:
-        """Return the shortest name by which a text means a file, None if none does."""
+        """Return the shortest link name for a file from the text of `writer`, None if
+        there is none.
+        """
         vault = await self.names(file.file.last_names())
         for target in vault.targets_for(file, space, _ANY_NAME, scope_of(writer)):
             if await self.meant(space, writer, target) == file.node:
@@ -145,7 +147,7 @@ class VaultLinks:
 
 
 def possible_writers(names: GraphNames, sought: Collection[str]) -> list[Node]:
-    """Return the nodes that may have links with some `last_name`s, sorted by key."""
+    """Return the nodes that may link to the base names in `sought`, sorted by key."""
     graph, keys = names.graph, set[NodeKey]()
     for name in sought:
         for form in {name, link_paths.encoded(name)}:

@@ -31,7 +31,7 @@ class MovedFile(msgspec.Struct, frozen=True):
 def moved_files(
     before: Sequence[PartFile], after: Sequence[PartFile]
 ) -> list[MovedFile]:
-    """Return the files that have other paths in a later list."""
+    """Return the files whose paths differ between two listings."""
     former = {each.node: each for each in before}
     pairs = ((former.get(each.node), each) for each in after)
     return [MovedFile(old, new) for old, new in pairs if old and old.path != new.path]
@@ -68,7 +68,7 @@ class _Relinking(msgspec.Struct, frozen=True):
     became: Mapping[SpaceNode, SpaceNode]
 
     def update(self, request: LinkRequest, writer: Node) -> bool:
-        """Let the links of a node keep their files; return whether any has changed."""
+        """Rewrite a node's links to keep their targets; return whether any changed."""
         if SpaceNode(self.space, writer.key) in self.became.values():
             return False  # it came from another space, so its links meant other files
         targets = partial(self._targets, request, scope_of(writer))
@@ -89,7 +89,7 @@ class _Relinking(msgspec.Struct, frozen=True):
     def _targets(
         self, request: LinkRequest, scope: LinkScope, link: MarkdownLink
     ) -> Iterator[str]:
-        """Yield what a link must say instead; nothing if it can stay."""
+        """Yield replacement targets for a link, if the move breaks it."""
         old = self.before.on_disk(self.space, link, scope)
         new = old and self.after.file(self.became.get(old.node, old.node))
         if old is None or new is None:

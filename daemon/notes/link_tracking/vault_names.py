@@ -1,4 +1,4 @@
-"""Says what a link means in a vault whose files belong to several spaces.
+"""Resolves links in a vault whose files belong to several spaces.
 
 A link means, in this order:
 1. the file that Obsidian finds in the vault on disk;
@@ -36,7 +36,6 @@ class PartFile(msgspec.Struct, frozen=True):
 
     @property
     def node(self) -> SpaceNode:
-        """Its node."""
         return SpaceNode(self.part.space, self.key)
 
     @property
@@ -46,7 +45,7 @@ class PartFile(msgspec.Struct, frozen=True):
 
     @property
     def link_path(self) -> str:
-        """The same as a link has it: that of a note is without `.md`."""
+        """The path in the vault as a link has it: without `.md` for a note."""
         return self.path[: -len(SUFFIX)] if self.file.note else self.path
 
     def in_vault(self) -> ForeignFile:
@@ -67,7 +66,7 @@ def names_in(link: MarkdownLink) -> set[str]:
 def files_called(
     names: GraphNames, part: VaultPart, sought: Collection[str]
 ) -> list[PartFile]:
-    """Return the files of a part that have one of some `last_name`s."""
+    """Return a vault part's files whose base names (`last_name`) are in `sought`."""
     source = names.source(part.source)
     keys = {key for name in sought for key in source.called(name)}
     return [PartFile(part, key, source.files[key]) for key in sorted(keys)]
@@ -77,7 +76,7 @@ class VaultNames:
     """Resolves the links with certain names. It never changes, so threads share it."""
 
     def __init__(self, parts: Sequence[VaultPart], files: Iterable[PartFile]) -> None:
-        """`files` are all that have these names."""
+        """`files` must include every file with one of the names to be resolved."""
         self._parts = parts
         self._files: dict[NodeKey, PartFile] = {}
         self._places: dict[SpaceNode, PartFile] = {}
@@ -99,7 +98,7 @@ class VaultNames:
             former.add(part.path_of(each.key), entry)
 
     def file(self, node: SpaceNode | None) -> PartFile | None:
-        """Return the file of a node, if it has one of the names."""
+        """Return a node's file, if it is among the files that this resolver knows."""
         return None if node is None else self._places.get(node)
 
     def path_of(self, space: str, scope: LinkScope) -> str | None:
@@ -110,7 +109,7 @@ class VaultNames:
     def resolve(
         self, names: GraphNames, space: str, link: MarkdownLink, scope: LinkScope
     ) -> SpaceNode | None:
-        """Return what a link in a text of `space` means; `names` are those of it."""
+        """Resolve a link in a text of `space`; `names` belongs to that space."""
         found = self.on_disk(space, link, scope)
         if found is not None and self._part(space, scope) is not None:
             return found.node
@@ -135,7 +134,7 @@ class VaultNames:
         *,
         is_exact: bool = False,
     ) -> Iterator[str]:
-        """Yield the targets that mean a file, those most like a link first."""
+        """Yield link targets that resolve to `file`, the closest to `like` first."""
         forms = link_paths.forms(
             like,
             file.link_path,
@@ -168,7 +167,9 @@ class VaultNames:
     def _questions(
         self, space: str, link: MarkdownLink, scope: LinkScope
     ) -> Iterator[tuple[str, MarkdownLink, str]]:
-        """Yield a vault, the link as it is read there, and the path of its note."""
+        """Yield the lookups for a link: (vault, link as read there, path of the linking
+        note).
+        """
         if (part := self._part(space, scope)) is not None:
             yield part.vault, link, part.path_of(scope.path)
             return

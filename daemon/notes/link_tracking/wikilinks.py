@@ -1,6 +1,6 @@
-"""Follows the commits and the editors, so that links and edges say the same.
+"""Watches commits and editors to keep edges in sync with links.
 
-What reads notes is slow to load, so it is loaded when it is first needed.
+The Markdown parser is slow to import, so it is loaded on first use.
 """
 
 import asyncio
@@ -41,7 +41,7 @@ _GATHER_SECONDS: Final = 0.2
 _MOST_GATHERINGS: Final = 15
 _BULK: Final = 20
 _MANY: Final = 200
-"""So many changes at once are an import or a first sync, whose end is awaited."""
+"""This many changes at once mean an import or a first sync, whose end is awaited."""
 _FOLLOWED: Final = "node.", "edge.deleted"
 _REQUEST_BYTES: Final = 16
 
@@ -54,12 +54,12 @@ class _Editing:
         self.changed = asyncio.Event()
         self.is_left = False
         self.is_written = False
-        """Whether it has changed since the writer last rested."""
+        """Whether the text has changed since the last pause in typing."""
         self._first = text
         self._text: EditedText | None = None
 
     async def next_change(self) -> bool:
-        """Wait for a change or the end; return False if the writer rests before."""
+        """Wait for an edit or the editor's end; return False if typing pauses first."""
         with suppress(TimeoutError):
             async with asyncio.timeout(_REST_SECONDS if self.is_written else None):
                 await self.changed.wait()
@@ -135,7 +135,7 @@ class Wikilinks(RunningPart):
         request: bytes | None = None,
         scope: NodeScope = EVERYTHING,
     ) -> Result:
-        """Do something with links in the owner's thread, as a part of a request."""
+        """Run `work` in the owner thread, as part of the undo step `request`."""
         request = request or self._clocks.randomness(_REQUEST_BYTES)
 
         def begin(replica: Replica) -> Result:
@@ -149,7 +149,7 @@ class Wikilinks(RunningPart):
     async def link_new(
         self, key: NodeKey, text: str, request: bytes, *, placeholders: bool
     ) -> None:
-        """Give a new thought its edges, and the links that waited for its name."""
+        """Derive a new note's edges, and those of unresolved links to its name."""
 
         def link(each: "LinkRequest") -> None:
             each.derive([key], placeholders=placeholders)
@@ -244,7 +244,7 @@ class Wikilinks(RunningPart):
     async def _attempt(
         self, work: Callable[["LinkRequest"], Result], scope: NodeScope = EVERYTHING
     ) -> Result | None:
-        """Do work that a person did not ask for, and shall not undo."""
+        """Run background work on links, outside the undo history."""
         try:
             return await self.run(work, UNDO_REQUEST, scope)
         except ReadOnlyError:
@@ -270,7 +270,7 @@ def _is_needed(replica: Replica, keys: Sequence[NodeKey]) -> bool:
 
 
 def _may_be_linked(replica: Replica, keys: Sequence[NodeKey]) -> bool:
-    """Whether a link may wait for the name of one of some nodes."""
+    """Whether an unresolved link may match the name of one of these nodes."""
     if replica.read_store(awaited_names):
         return True
     numbers = map(replica.index.keys.number, keys)

@@ -33,12 +33,12 @@ from daemon.notes.links.source_names import SourceFile
 from daemon.notes.links.thought_names import last_names, thoughts_named
 
 _MOST_SOUGHT: Final = 200
-"""With more new names it takes less time to look at each text or placeholder."""
+"""Beyond this many new names, checking every text or placeholder beats searching."""
 _DEFINITION: Final = re.compile(r"\]:[ \t]*<?([^\s<>]+)")
 
 
 class AffectedTexts:
-    """One search."""
+    """Collects the texts whose links may resolve differently after name changes."""
 
     def __init__(self, names: GraphNames, current: Collection[NodeKey] = ()) -> None:
         """`current` are notes that got their edges after the changes."""
@@ -49,7 +49,7 @@ class AffectedTexts:
         """The nodes, and whether a link of each may have lost its target."""
 
     def add(self, changes: Mapping[NodeKey, NameChange], *, has_more: bool) -> None:
-        """Find the texts for some changes; `has_more` if not all of them are known."""
+        """Add the texts affected by `changes`, which are incomplete if `has_more`."""
         is_few = len(changes) <= _MOST_SOUGHT and not has_more
         new_files = defaultdict[tuple[str, bool], set[NodeKey]](set)
         moved = defaultdict[tuple[str, bool], dict[NodeKey, set[str]]](dict)
@@ -111,7 +111,7 @@ class AffectedTexts:
     def _add_sources(
         self, target: str, cause: NodeKey, *, may_lose: bool = False
     ) -> None:
-        """Add its sources, but not those that were read together with `cause`."""
+        """Add the nodes that link to `target`, except those imported with `cause`."""
         for _, source in self._graph.index.sources(target):
             if not (cause in self._current and source in self._current):
                 self.found[source] = may_lose or self.found.get(source, False)
@@ -129,7 +129,7 @@ class AffectedTexts:
     def _add_displaced(
         self, key: NodeKey, file: SourceFile, source: str, *, is_few: bool
     ) -> None:
-        """Add the texts whose links lead to others with a name of this file."""
+        """Add the texts that link to other nodes with one of this file's names."""
         for name in file.last_names():
             namesakes = self._names.source(source).called(name)
             if len(namesakes) > 1:
@@ -157,7 +157,7 @@ class AffectedTexts:
             self.found.setdefault(writer.key, False)
 
     def _if_named(self, placeholder: NodeKey) -> None:
-        """Add the sources of a placeholder for which its name means a node."""
+        """Add the nodes that link to a placeholder whose name now resolves for them."""
         by_source = defaultdict[str, list[NodeKey]](list)
         for _, key in self._graph.index.sources(placeholder):
             by_source[scope_of(self._names.node(key)).source].append(key)
@@ -232,11 +232,11 @@ def _new_folders(before: SourceFile, file: SourceFile) -> set[str]:
 
 
 def _meaning(index: NoteIndex, link: MarkdownLink, path: str) -> tuple[str, str]:
-    """Return the file that a link at a path means, or else the name that it seeks."""
+    """Resolve a link at `path` to a file, or else return its unresolved name."""
     key = index.resolve(link, path)
     return ("", absolute_target(link, path)) if key is None else (key, "")
 
 
 def _encoded(name: str) -> tuple[str, str]:
-    """Return how a name may stand in a Markdown link."""
+    """Return the encoded forms that a name may have in a Markdown link."""
     return name.replace(" ", "%20"), quote(name)

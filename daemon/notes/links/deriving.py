@@ -1,4 +1,4 @@
-"""Says which commands give a node the edges and the label that its text says."""
+"""Computes the commands that make a node's edges and label match its text."""
 
 from collections.abc import Iterator
 
@@ -49,18 +49,18 @@ from daemon.notes.links.upgrade import uses_legacy_rules
 
 
 class LinkOptions(msgspec.Struct, frozen=True):
-    """What a text gets that it does not have yet."""
+    """Limits the new edges and nodes that are derived from a text."""
 
     placeholders: bool = True
     tags: bool = True
     links: bool = True
-    """Without this, it gets no new edge at all."""
+    """Whether any new edges are created."""
     within: NodeScope | None = None
     """If a program asks: its scope, which new edges and nodes must be in."""
 
 
 class Deriver:
-    """Compares texts with the graph, and changes nothing."""
+    """Computes, but does not apply, commands that derive edges and labels."""
 
     def __init__(
         self, replica: Replica, names: GraphNames, expected: ExpectedFiles
@@ -72,7 +72,7 @@ class Deriver:
     def read(
         self, node: Node, text: str | None = None, *, is_legacy: bool = False
     ) -> NoteContent:
-        """Return what a node says, with its stored text or with another one."""
+        """Parse a node's stored text, or `text` in its place."""
         scope, origin = scope_of(node), origin_of(node)
         body = body_text(self._replica, node.key) if text is None else text
         front = (origin and origin.front) or ""
@@ -115,7 +115,7 @@ class Deriver:
         return found
 
     def denied_targets(self, key: str) -> set[str]:
-        """Return the nodes that a text names, but only by links without an effect."""
+        """Return the nodes that a text names only by a program's out-of-scope links."""
         node = self._names.node(key)
         if node is None or not any(program_links(node.metadata)):
             return set()
@@ -165,9 +165,9 @@ class Deriver:
         former: str | None = None,
         said: NoteContent | None = None,
     ) -> list[Executable]:
-        """Return what gives a node the edges and the label that its text says.
+        """Return commands that make a node's edges and label match its text.
 
-        `former` is the text before an edit, `said` what `read` returns, if it is known.
+        `former` is the text before an edit; `said` is the result of `read`, if known.
         """
         scope, said = scope_of(node), said or self.read(node)
         found = self.edges_of(said.pointers, scope, placeholders=options.placeholders)
@@ -205,7 +205,7 @@ class Deriver:
         return [derive, *commands]
 
     def deriving_again(self, node: Node) -> list[Executable]:
-        """Return what gives a note the edges and the label of today's rules."""
+        """Return commands that derive a note's edges and label by the current rules."""
         said = self.read(node)
         commands = self.deriving(node, LinkOptions(), said=said)
         scope, derive = scope_of(node), commands[0]
@@ -221,7 +221,8 @@ class Deriver:
         return commands
 
     def restoring(self, node: Node) -> Iterator[PatchNode]:
-        """Yield what turns a placeholder back into the note or file that it is.
+        """Yield commands that restore a note or file whose fields a placeholder
+        overwrote.
 
         Two devices made them under one key while apart, and the later one's fields won.
         """
@@ -246,7 +247,7 @@ class Deriver:
     def _unmarked(
         self, said: Pointers, scope: LinkScope, wanted: set[LinkPlace]
     ) -> set[LinkPlace]:
-        """Return edges that links gave without the mark, and that they mean no longer.
+        """Return outdated edges that came from links but are not marked as derived.
 
         Such an edge leads to a placeholder with the name of a link, or to a namesake of
         a target that gets its edge only now.

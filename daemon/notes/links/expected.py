@@ -1,4 +1,4 @@
-"""Lets links wait for files that a notes folder has, and the graph not yet."""
+"""Defers links to files that a notes folder has found but not yet imported."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -10,7 +10,7 @@ from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.notes.links.names import GraphNames, LinkScope
 
 _ANY_NOTE: Final = ""
-"""In place of a name: a note that was not read may have any alias."""
+"""A wildcard name: an unread note may have any alias."""
 
 
 class ExpectedFiles:
@@ -39,7 +39,9 @@ class ExpectedFiles:
         self.has_changed = True
 
     def defers(self, name: str, scope: LinkScope) -> bool:
-        """Whether a link waits; then `take_released` returns its node later."""
+        """Whether a link must wait for an expected file; `take_released` then returns
+        its node later.
+        """
         place = scope.source, last_name(name)
         if place not in self._file_names:
             if not self._has_unread_notes(scope.source, but=scope.path + SUFFIX):
@@ -49,7 +51,9 @@ class ExpectedFiles:
         return True
 
     def take_released(self) -> set[NodeKey]:
-        """Return the nodes with a link whose file has come, or will not."""
+        """Return the nodes with a deferred link whose file has arrived or is no longer
+        expected.
+        """
         for source, files in self._files.items():
             for item in (
                 files.keys() & self._names.source(source).items if files else ()

@@ -23,7 +23,9 @@ class LinkedNodes:
         self.keys = {target for _, target in self._targets}
 
     def former_note(self, name: str) -> Node | None:
-        """Return a thought that had a name as a note, before it was exported."""
+        """Return a linked node without a file that had the name `name` as a file,
+        before an export.
+        """
         return self._former_notes.get(folded(name))
 
     def deleted(self, name: str) -> NodeKey | None:
@@ -32,7 +34,7 @@ class LinkedNodes:
 
     @cached_property
     def _former_notes(self) -> dict[str, Node]:
-        """The thoughts by each end of their keys and aliases, read as paths."""
+        """The linked fileless nodes, by each path suffix of their keys and aliases."""
         found: dict[str, Node] = {}
         read = partial(without_origin, keys=self.keys)
         for key in sorted(self._graph.read_store(read)):

@@ -1,4 +1,4 @@
-"""Gives texts their edges, and again when a text or a name changes.
+"""Derives the edges of texts, and updates them when a text or a name changes.
 
 Rules of this file:
 1. The device that changes a text derives its edges. Each device derives those anew that
@@ -46,11 +46,11 @@ from daemon.notes.links.placeholders import (
 )
 
 _GROUP: Final = 50
-"""So many texts get their edges in one transaction."""
+"""The number of texts whose edges are derived in one transaction."""
 
 
 class Linker:
-    """Derives the edges of the texts in one graph, which must have only one."""
+    """Derives the edges of the texts in a graph. A graph must have only one linker."""
 
     def __init__(self, replica: Replica) -> None:
         """Start following all changes."""
@@ -76,20 +76,20 @@ class Linker:
 
     @property
     def is_paused(self) -> bool:
-        """Whether the graph lacks names that are about to come."""
+        """Whether deriving must wait, because more names are about to arrive."""
         return bool(self.readings) or self.replica.installation is not None
 
     def note_derived(
         self, keys: Collection[NodeKey], *, together: bool = False
     ) -> None:
-        """Learn that notes got their edges with their texts, perhaps all `together`."""
+        """Record that notes already have their edges; `together` if from one import."""
         self._written.difference_update(keys)
         if together:
             self._current.update(keys)
 
     @contextmanager
     def moving(self, keys: Iterable[NodeKey]) -> Iterator[None]:
-        """Learn that the block changes only the paths and labels of some notes."""
+        """Declare that the block changes only the paths and labels of these notes."""
         nodes = (self.names.node(key) for key in keys if key not in self._written)
         paths = {node.key: scope_of(node).path for node in filter(None, nodes)}
         yield
@@ -124,7 +124,9 @@ class Linker:
         self.apply(commands, now_ms, UNDO_REQUEST)
 
     def settle(self, now_ms: int, request: bytes = UNDO_REQUEST) -> bool:
-        """Derive some of the edges that changes concern; return if more are left."""
+        """Derive edges for one batch of the texts affected by changes; return whether
+        more remain.
+        """
         if self.is_paused:
             return False
         has_news = self.names.has_changes or self.expected.has_changed
@@ -138,7 +140,7 @@ class Linker:
         return bool(self._queue)
 
     def follow_name(self, key: NodeKey, now_ms: int, request: bytes) -> None:
-        """Derive at once the edges that the name of one node concerns."""
+        """Derive now the edges of all texts that one node's name affects."""
         affected = AffectedTexts(self.names)
         affected.add({key: NameChange(is_local=True)}, has_more=False)
         self._derive_affected(affected.found, now_ms, request)
@@ -168,7 +170,7 @@ class Linker:
     def _fill_queue(self, now_ms: int) -> None:
         changes, has_more = self.names.take_changes()
         if self.replica.may_write:
-            commands = self._tidying(changes, has_more=has_more)
+            commands = self._cleanup_commands(changes, has_more=has_more)
             self.apply(commands, now_ms, UNDO_REQUEST)
         affected = AffectedTexts(self.names, self._current)
         affected.add(changes, has_more=has_more)
@@ -182,10 +184,12 @@ class Linker:
         self._written, self._current, self._unlinked = set(), set(), set()
         self._moved = {}
 
-    def _tidying(
+    def _cleanup_commands(
         self, changes: Mapping[NodeKey, NameChange], *, has_more: bool
     ) -> list[Executable]:
-        """Return what removes placeholders and tags that nothing needs any more."""
+        """Return commands that remove unused placeholders and tags, and restore notes
+        that placeholders overwrote.
+        """
         absent = [e for e in self.names.all_absent() if has_more or e in changes]
         nodes = filter(None, map(self.names.node, absent))
         index = self.replica.index
@@ -202,7 +206,7 @@ class Linker:
         ]
 
     def note_events(self, events: Sequence[Event]) -> None:
-        """Learn which nodes this device has changed, and which edges others deleted."""
+        """Record which nodes this device changed, and which edges others deleted."""
         for each in events:
             if each.origin == LOCAL:
                 if each.type == "node.changed":

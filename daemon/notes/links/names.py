@@ -1,4 +1,4 @@
-"""Says which node a link in a text means, and which link means a node.
+"""Resolves links to nodes, and finds the link name for a node.
 
 In a note from a folder, the files of that folder come first, as in Obsidian; then come
 thoughts that have no file. The text of a thought can name the notes of all folders.
@@ -43,13 +43,13 @@ _CACHED_TEXTS: Final = 8
 
 
 class LinkScope(msgspec.Struct, frozen=True):
-    """Where a link stands."""
+    """The location of a link, relative to which it is resolved."""
 
     key: str = ""
-    """The node that has it."""
+    """The node that contains the link."""
     source: str = ""
     path: str = ""
-    """Of a note in its source, without `.md`."""
+    """The linking note's path in its source, without `.md`."""
 
 
 class NameChange(msgspec.Struct, frozen=True):
@@ -69,7 +69,7 @@ class GraphNames:
 
     def __init__(self, graph: GraphView) -> None:
         self.graph = graph
-        # Many links ask the same, so these two are cached until the next commit.
+        # Many links repeat these two lookups, so they are cached until the next commit.
         self._thoughts_named = lru_cache(_CACHED_LABELS)(partial(thoughts_named, graph))
         self._linked = lru_cache(_CACHED_TEXTS)(partial(LinkedNodes, graph))
         self._sources: dict[str, SourceNames | None] | None = None
@@ -102,7 +102,7 @@ class GraphNames:
             self._read(key, is_local=False)
 
     def forget(self) -> None:
-        """Begin anew, as any node may have changed."""
+        """Drop all cached names, as any node may have changed."""
         self._sources = self._absent = None
         self._unread, self._changes, self._has_overflowed = {}, {}, True
 
@@ -112,7 +112,7 @@ class GraphNames:
         return bool(self._unread or self._changes or self._has_overflowed)
 
     def take_changes(self) -> tuple[dict[NodeKey, NameChange], bool]:
-        """Return what has changed since the last call, and whether more has."""
+        """Return the name changes since the last call, and whether any are missing."""
         self._refresh()
         found = self._changes, self._has_overflowed
         self._changes, self._has_overflowed = {}, False
@@ -190,7 +190,7 @@ class GraphNames:
         return None if found is None else found.key
 
     def by_name(self, name: str, scope: LinkScope) -> Node | None:
-        """Return what a name means that no file in the source of `scope` has."""
+        """Resolve a name that matches no file in the source of `scope`."""
         keyed = [
             node
             for node in map(self._with_key, _keys_for(name, scope))
@@ -227,7 +227,7 @@ class GraphNames:
         return self._linked(scope.key).deleted(name)
 
     def link_to(self, node: Node, scope: LinkScope) -> str | None:
-        """Return the shortest name by which a text means a node, None if none does."""
+        """Return the shortest link name for a node from `scope`, if there is one."""
         origin = origin_of(node)
         path = origin.item if origin else file_name_of(node)
         if origin and is_note(path):
@@ -257,7 +257,7 @@ class GraphNames:
         ]
 
     def _with_key(self, key: NodeKey) -> Node | None:
-        """Return the visible node that has a key, or that got all of such a node."""
+        """Return the visible node with a key, following renames and merges."""
         node, passed = any_node(self.graph, key), {key}
         while node and (heir := became(node)) and heir not in passed:
             passed.add(heir)
@@ -265,7 +265,9 @@ class GraphNames:
         return (node and self._assumed.get(node.key)) or if_visible(node)
 
     def _in_other_sources(self, name: str, scope: LinkScope) -> Iterator[Node | None]:
-        """Yield files by any name for a thought, by `source/path` for all."""
+        """Yield matching files of other sources: by `source/path`, or by any name if
+        the linking note has no file.
+        """
         self._refresh()
         for source in sorted(self._known_sources().keys() - {scope.source}):
             paths = [] if scope.source else [name]
@@ -306,7 +308,7 @@ class GraphNames:
                 self._changes[key] = replace(first, is_local=is_local_at_all)
 
     def _read(self, key: NodeKey, *, is_local: bool) -> NameChange | None:
-        """Learn how a node is now; return None if links mean it as they did."""
+        """Reload a node's names; return None if links resolve as before."""
         known = any_node(self.graph, key)
         node = if_visible(known)
         self._known_absent()
@@ -329,7 +331,7 @@ class GraphNames:
 
 
 def scope_of(node: Node | None) -> LinkScope:
-    """Return where the links of a node stand."""
+    """Return the location relative to which a node's links are resolved."""
     if node is None:
         return LinkScope()
     origin = origin_of(node)
@@ -339,11 +341,13 @@ def scope_of(node: Node | None) -> LinkScope:
 
 
 def _keys_for(name: str, scope: LinkScope) -> list[NodeKey]:
-    """Return the keys that a node with a name gets, the first one if it is free."""
+    """Return the candidate keys for a node with this name, the preferred one first."""
     return [key_of(name), *([key_of(f"{scope.source}/{name}")] if scope.source else [])]
 
 
 def _is_in_reach(node: Node, scope: LinkScope) -> bool:
-    """Whether a link can mean a node by its key: two folders may have one name."""
+    """Whether a link may resolve to a node by its key; two folders may have files of
+    one name.
+    """
     origin = origin_of(node)
     return origin is None or scope.source in ("", origin.source)

@@ -1,4 +1,4 @@
-"""Knows the nodes that stand for tags, and for notes that nobody has written yet."""
+"""Removes and restores tag nodes and the placeholders of unresolved links."""
 
 import posixpath
 from collections.abc import Iterable
@@ -20,9 +20,10 @@ from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
-    """Return what removes those of some nodes that only stood for links, and have none.
+    """Return commands that remove the unedited placeholders and tags among `keys` that
+    have no links.
 
-    A person has written nothing in them. The tags above them may go as well.
+    Their parent tags may be removed as well.
     """
     index, edges = replica.index, replica.index.edges
     found: dict[int, NodeKey] = {}
@@ -46,7 +47,9 @@ def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
 
 
 def orphaned(replica: Replica, keys: Iterable[str]) -> list[Executable]:
-    """Return the same for nodes of which two devices have each removed some links."""
+    """Return commands that remove placeholders and tags whose last links were deleted
+    on different devices.
+    """
     index = replica.index
 
     def has_lost_link(key: str) -> bool:
@@ -59,7 +62,8 @@ def orphaned(replica: Replica, keys: Iterable[str]) -> list[Executable]:
 
 
 def needed_again(replica: Replica, keys: Iterable[str]) -> list[Executable]:
-    """Return what brings back nodes that were removed so, but are linked all the same.
+    """Return commands that restore automatically removed placeholders and tags that
+    have links.
 
     Another device may have linked to one meanwhile. `keys` are nodes that changed.
     """
@@ -82,7 +86,7 @@ def needed_again(replica: Replica, keys: Iterable[str]) -> list[Executable]:
 
 
 def only_stands(node: Node) -> bool:
-    """Whether a node is as it was made for a link."""
+    """Whether a node is an unedited placeholder or tag."""
     if node.has_body or node.metadata or node.network != DEFAULT_NETWORK:
         return False
     if node.type == TAG_TYPE:

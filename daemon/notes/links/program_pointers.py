@@ -1,4 +1,4 @@
-"""Tells the links and tags that programs wrote into a text from those of a person.
+"""Distinguishes the links and tags that programs wrote into a text from the person's.
 
 A link is known by the last part of its name, so that it stays the same when a move
 rewrites its path.
@@ -29,7 +29,7 @@ def written_by(pointers: Pointers, entry: ProgramLinks) -> Pointers:
 
 
 def written_by_person(pointers: Pointers, entries: list[ProgramLinks]) -> Pointers:
-    """Return those that no program with a scope wrote."""
+    """Return the links and tags that no scoped program wrote."""
     is_all = any(each.names is None for each in entries)
     names = {name for each in entries for name in each.names or ()}
     return _only(pointers, lambda name: not is_all and name not in names)
@@ -38,7 +38,7 @@ def written_by_person(pointers: Pointers, entries: list[ProgramLinks]) -> Pointe
 def noting(
     node: Node, scope: NodeScope, before: Pointers | None, after: Pointers
 ) -> Iterator[SetProgramLinks]:
-    """Yield what stores the links and tags that a program has just added to a node."""
+    """Yield commands that mark a node's new links and tags as a program's."""
     entry = _entry(node, scope)
     had = {} if before is None else _names(before)
     names = {name for each, name in _names(after).items() if each not in had}
@@ -49,14 +49,16 @@ def noting(
 def marking(
     node: Node, scope: NodeScope, links: Iterable[MarkdownLink]
 ) -> Iterator[SetProgramLinks]:
-    """Yield what lets some links of a node count as those of a program."""
+    """Yield commands that mark `links` as written by a program with this scope."""
     entry = _entry(node, scope)
     if entry.names is not None:
         yield from _storing(node, entry, {*entry.names, *map(_of_link, links)})
 
 
 def forgetting(node: Node, pointers: Pointers) -> Iterator[SetProgramLinks]:
-    """Yield what forgets the links that a node has lost: a person may write them."""
+    """Yield commands that unmark a program's deleted links, since a person may write
+    them again.
+    """
     for entry in program_links(node.metadata):
         yield from _storing(
             node, entry, {*_names(written_by(pointers, entry)).values()}
@@ -77,7 +79,9 @@ def _storing(
 
 
 def _names(pointers: Pointers) -> dict[object, str]:
-    """Return the digest of each link, tag and edge, by all that says its target."""
+    """Return the digest of each link, tag and edge, keyed by the fields that determine
+    its target.
+    """
     links = [link for link, _ in pointers.links] + [link for _, link in pointers.named]
     names: dict[object, str] = {link: _of_link(link) for link in links}
     names.update({tag: _of_tag(tag) for tag in pointers.tags})

@@ -23,12 +23,12 @@ Rewriting: TypeAlias = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]
 
 
 def dialect_in(node: Node) -> Dialect:
-    """Return by which program's rules the text of a node is written."""
+    """Return the Markdown dialect of a node's text."""
     return dialect_of(scope_of(node).path or node.key, node.metadata)
 
 
 def renaming(name: str) -> Rewriting:
-    """Return what gives links another name, and leaves all else of them."""
+    """Return a rewriter that changes only the target name of a link."""
 
     def rewrite(_: str, place: PlacedLink) -> Iterator[tuple[int, int, str]]:
         yield *place.name, quote(name) if place.link.is_relative else name
@@ -45,7 +45,8 @@ def rewritten(
     may_be_merged: bool = False,
     with_definitions: bool = True,
 ) -> list[Executable]:
-    """Return what changes some links of a node, but not what only looks like one.
+    """Return commands that rewrite a node's matching links, but no text that only
+    resembles one.
 
     If two devices gave a note two names, a merge has kept its links with each. With
     `may_be_merged`, two passages or two entries of a list that become equal are one.
@@ -81,7 +82,7 @@ def rewritten(
 
 
 def _without_doubles(text: str, new: str) -> str:
-    """Return the lines, but not a passage that has become equal to the one above it."""
+    """Return `new` without passages that the rewrite made equal to the one above."""
     before, after = text.split("\n"), new.split("\n")
     if len(before) != len(after):
         return new

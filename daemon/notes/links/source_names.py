@@ -39,7 +39,7 @@ class ForeignFile(msgspec.Struct, frozen=True):
 
     source: str
     key: NodeKey
-    """No node has it."""
+    """A synthetic key that no node has."""
     file: SourceFile
 
 
@@ -64,7 +64,7 @@ class SourceNames:
 
     @property
     def index(self) -> NoteIndex:
-        """What finds the file that a link means."""
+        """The index that resolves links among the source's files."""
         if self._index is None:
             self._index = NoteIndex()
             for key, file in sorted(self.files.items()):
@@ -72,15 +72,16 @@ class SourceNames:
         return self._index
 
     def notes(self) -> Iterator[KnownNote]:
-        """Yield its notes."""
         return (each.note for each in self.files.values() if each.note is not None)
 
     def called(self, name: str) -> Collection[NodeKey]:
-        """Return the files that have a `last_name`."""
+        """Return the files with this base name (`last_name`)."""
         return self._by_name.get(name, ())
 
     def update(self, key: NodeKey, node: Node | None) -> SourceFile | None:
-        """Learn how a node is now, None if it is not visible; return its old file."""
+        """Update a node's names (`node` is None if it is not visible); return its
+        former entry.
+        """
         before = self.files.get(key)
         file = None if node is None else self._file_of(node, may_have_aliases=True)
         if file != before:
@@ -90,7 +91,7 @@ class SourceNames:
 
     @contextmanager
     def including(self, foreign: ForeignFile) -> Iterator[None]:
-        """Have one more file during the block."""
+        """Add a file of another space for the duration of the block."""
         self._put(foreign.key, foreign.file)
         try:
             yield

@@ -1,7 +1,7 @@
-"""Leads the links that no file of their folder resolves to nodes of the graph.
+"""Finds target nodes for links that match no file of their folder.
 
-Such a link means a thought, a node in the trash that it led to, a file that is about to
-be read, or a placeholder.
+The target is a note without a file, a trashed node that the link led to, a file that is
+about to be read, or a placeholder.
 """
 
 from collections import Counter
@@ -27,7 +27,9 @@ from daemon.notes.links.placeholders import only_stands
 
 
 class TextEdges(msgspec.Struct):
-    """The edges of one text, and what they need: see `commands.DeriveEdges`."""
+    """The edges of one text, and the nodes to create for them; see
+    `commands.DeriveEdges`.
+    """
 
     links: list[EdgeCommand] = []
     missing: dict[str, AddNode] = {}
@@ -39,17 +41,17 @@ class AddedNodes(msgspec.Struct):
 
     nodes: dict[str, PutNode] = {}
     above: dict[str, list[PutEdge]] = {}
-    """The edge from a tag to the one that it is part of."""
+    """The edge from each nested tag to its parent tag."""
 
     def add_edges(self, edges: Iterable[EdgeCommand]) -> None:
-        """Add edges that begin at these nodes."""
+        """Add edges that begin at the placeholders and tags."""
         for edge in edges:
             if isinstance(edge, PutEdge):
                 self.above.setdefault(edge.source, []).append(edge)
 
 
 class LinkTargets:
-    """Says what becomes of `AddedNodes` in the graph, for one transaction."""
+    """Maps requested placeholders and tags to nodes, for one transaction."""
 
     def __init__(
         self,
@@ -86,7 +88,7 @@ class LinkTargets:
         return found
 
     def lead(self, link: EdgeCommand, scope: LinkScope, found: TextEdges) -> None:
-        """Add a link to one of these nodes to the edges of its text."""
+        """Resolve a link to a requested placeholder or tag; add its edge to `found`."""
         node, kind = self._added.nodes[link.target], link.type
         if node.type != PLACEHOLDER_TYPE:
             target: str | None = self._need_tag(node, found)

@@ -1,4 +1,4 @@
-"""Knows by which names links mean a node, also one that has no file."""
+"""Computes the names by which links refer to a node, with or without a file."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -19,14 +19,14 @@ def file_name_of(node: Node) -> str:
 
 
 def last_names(node: Node) -> set[str]:
-    """Return the `last_name` of its key, its label and its file."""
+    """Return the folded base names (`last_name`) of a node's key, label and file."""
     origin = origin_of(node)
     path = origin.item if origin else file_name_of(node)
     return {form for each in (node.key, node.label, path) for form in name_forms(each)}
 
 
 def name_forms(name: str) -> Iterator[str]:
-    """Yield the `last_name` of a name, and the day that it stands for."""
+    """Yield a name's folded base name, and the date that it denotes, if any."""
     yield last_name(name)
     if (day := read_day(name)) is not None:
         yield day.isoformat()

@@ -2,7 +2,7 @@
 
 A device of 0.5.0 writes a label or an edge into a note if it does not find it there. So
 its rules hold for all devices until each of them is known to run 0.6.0 or later. That
-is known from pairing, from a connection, or from an entry in the unlisted node.
+is known from pairing, from a connection, or from an entry in the shared state node.
 """
 
 from collections.abc import Iterable, Mapping
@@ -22,11 +22,11 @@ from crdt.store.settings import read_folders
 from crdt.store.sources.note_rules import NoteRules, read_note_rules, write_note_rules
 
 _UPGRADED: Final = "upgraded."
-"""Before the id of a device, in the metadata of the unlisted node."""
+"""The prefix of a device's id in the fields of the shared state node."""
 
 
 def has_legacy_rules(graph: GraphView) -> bool:
-    """Whether the rules of 0.5.0 hold."""
+    """Whether notes are still parsed by the rules of 0.5.0."""
     rules = graph.read_store(read_note_rules)
     return rules is not None and bool(rules.waiting)
 
@@ -40,7 +40,7 @@ def uses_legacy_rules(replica: Replica) -> bool:
 
 
 def note_mixed(replica: Replica) -> None:
-    """Note that some notes may follow other rules than those that were applied."""
+    """Record that some notes may not have been parsed by the applied rules."""
     rules = replica.read_store(read_note_rules)
     if rules is not None and not rules.is_mixed:
         _write(replica, msgspec.structs.replace(rules, is_mixed=True))
@@ -49,7 +49,9 @@ def note_mixed(replica: Replica) -> None:
 def update_rules(
     replica: Replica, seen: Mapping[DeviceId, bool], now_ms: int
 ) -> NoteRules:
-    """Find out for which devices the present rules wait; `seen` were just connected."""
+    """Determine which devices must upgrade before the current parsing rules apply;
+    `seen` were just connected.
+    """
     stored = replica.read_store(read_note_rules)
     with_notes = replica.read_store(has_notes)
     rules = stored or NoteRules()
@@ -65,7 +67,7 @@ def update_rules(
     }
     is_shared = len(replica.roster.members) > 1 or replica.read_store(read_folders)
     listed = _listed(replica, members) if is_shared else set()
-    older = {key for key in listed if seen.get(key) is False}  # they have gone back
+    older = {key for key in listed if seen.get(key) is False}  # they were downgraded
     known |= dict.fromkeys(listed - older, True)
     readers = {key for key in known if known[key] and not members[key].may_write}
     new = ({own} | readers) - listed if with_notes and is_shared else set()
@@ -92,7 +94,7 @@ def is_due(rules: NoteRules) -> bool:
 
 
 def note_applied(replica: Replica, begun: NoteRules) -> None:
-    """Note that all notes were read again, by the rules that held at the begin."""
+    """Record that all notes were parsed again, by the rules `begun`."""
     rules = replica.read_store(read_note_rules) or begun
     applied: Literal["legacy", "present"] = "legacy" if begun.waiting else "present"
     is_mixed = bool(rules.waiting)
@@ -100,7 +102,7 @@ def note_applied(replica: Replica, begun: NoteRules) -> None:
 
 
 def _listed(replica: Replica, devices: Iterable[DeviceId]) -> set[DeviceId]:
-    """Return those of some devices of which the graph says that they are upgraded."""
+    """Return the `devices` that the graph records as upgraded."""
     number = replica.index.keys.number(SHARED_STATE_KEY)
     node = replica.read_store(partial(read_node, number=number))
     return {each for each in devices if node and _name(each) in node.metadata}

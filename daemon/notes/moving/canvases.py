@@ -1,4 +1,4 @@
-"""Lets the cards of canvases follow the files that a move gives other paths.
+"""Updates the cards of canvases when the files that they refer to move.
 
 A card names a file by its path in the vault. The links in a text card follow the rules
 of `relinking`. A canvas whose bytes are not on this device stays as it is.
@@ -48,7 +48,7 @@ def relink_canvases(
     *,
     within: NodeScope = EVERYTHING,
 ) -> dict[NodeKey, list[Executable]]:
-    """Store the canvases that must change; return what gives them to their nodes.
+    """Store updated canvases after a move; return the commands that update their nodes.
 
     The other arguments and the errors are those of `relinking.relink`. A program may
     read any canvas, as the attachment of a note.
@@ -117,7 +117,7 @@ class _Canvas:
         )
 
     def relinked(self, moves: Mapping[str, str]) -> str | None:
-        """Return its new text, None if it stays. `moves` has the paths of all files."""
+        """Return the updated canvas, None if unchanged. `moves` maps all file paths."""
         broken = self._links.broken_at(self._scope_at(moves[self._path]))
         changes = []
         for each in self._strings:
@@ -143,7 +143,9 @@ class _Canvas:
     def _path_changes(
         self, written: str, moves: Mapping[str, str]
     ) -> Iterator[tuple[int, int, str]]:
-        """Yield what lets a path follow its file. The vault may be a subfolder."""
+        """Yield the edits (start, end, text) that update a moved file's path. The vault
+        may be a subfolder.
+        """
         for vault in reversed([*folders_of(self._path)]):
             path = f"{vault}/{normalized('NFC', written)}"
             if path in moves:

@@ -20,8 +20,8 @@ _MAX_VERDICTS: Final = 200_000
 
 def has_filters(graph: GraphView) -> bool:
     """Whether any vault excludes files, without a look at the notes."""
-    land = any_node(graph, SHARED_STATE_KEY)
-    return land is not None and any(e.endswith(".excluded") for e in land.metadata)
+    state = any_node(graph, SHARED_STATE_KEY)
+    return state is not None and any(e.endswith(".excluded") for e in state.metadata)
 
 
 def vault_filters(graph: GraphView, source: str) -> tuple[str, ...]:

@@ -49,7 +49,7 @@ def name_fault(name: str) -> Message | None:
 
 
 def too_long(limit: int) -> Message:
-    """Return the fault of a name or path that has too many bytes."""
+    """Return the error message for a name or path longer than `limit` bytes."""
     return Message("file_name.too_long", "must be at most {limit} bytes", limit=limit)
 
 
@@ -59,7 +59,8 @@ def without_suffix(name: str) -> str:
 
 
 def inner_path(text: object) -> str | None:
-    """Return a setting as a path inside a folder; None if it is none, or leads out.
+    """Parse a setting as a path inside a folder; None if it is invalid or leads
+    outside.
 
     The top is the empty path. Unlike a new name, it may be one that only some systems
     allow: the folder may exist already.

@@ -116,11 +116,11 @@ class FolderTree:
             raise ConflictError(message)
 
     def take(self, path: str) -> None:
-        """Let nothing else of this request get a path."""
+        """Reserve a path for the rest of this request."""
         self._spelled[folded(path)] = path
 
     def take_free(self, path: str) -> str:
-        """Return a path, with a number if it is in use, and take it."""
+        """Reserve and return a path, with a number added if it is in use."""
         stem, ending = splitext(path)
         numbered = (f"{stem} {n}{ending}" if n > 1 else path for n in count(1))
         found = next(each for each in numbered if folded(each) not in self._spelled)
@@ -130,7 +130,9 @@ class FolderTree:
     def changing(
         self, made: Iterable[str], removed: Iterable[str], more: Metadata | None = None
     ) -> list[Executable]:
-        """Return what makes and removes empty folders, and forgets filled ones."""
+        """Return commands that create and remove empty folders, and unlist those that
+        have files now.
+        """
         change: Metadata = {}
         for path in (*self._outdated, *removed):
             change |= encode_empty_folder(path, exists=False)
@@ -142,7 +144,7 @@ class FolderTree:
     def emptied(
         self, paths: Mapping[NodeKey, str], follow: Callable[[str], str]
     ) -> list[str]:
-        """Return the folders that stay while a move takes their last files."""
+        """Return the folders that a move leaves behind empty."""
         moved = {at: paths.get(key, at) for at, key in self.files}
         after = (*moved.values(), *map(follow, self.empty))
         filled = {each for path in after for each in folders_of(path)}
@@ -152,7 +154,9 @@ class FolderTree:
         )
 
     def making(self, path: str) -> tuple[str, list[Executable]]:
-        """Return a new folder, and what makes it. Raises a `RefusedError`."""
+        """Return a new folder's path and the commands that create it. Raises a
+        `RefusedError`.
+        """
         path = self.checked_folder(path, "path")
         self.check_free(path, "path")
         if len(self.empty) >= MAX_EMPTY_FOLDERS:
@@ -165,7 +169,7 @@ class FolderTree:
         return path, self.changing([path], [])
 
     def removing(self, path: str) -> list[Executable]:
-        """Return what removes a folder without files. Raises a `RefusedError`."""
+        """Return commands that remove an empty folder. Raises a `RefusedError`."""
         if path not in self.folders:
             raise not_found(path)
         if path in self._filled or "/" not in path:
@@ -192,7 +196,6 @@ def check_path(path: str, field: str) -> None:
 
 
 def not_found(path: str) -> NotFoundError:
-    """Return the error for a path that nothing has."""
     return NotFoundError(
         Message(
             "tree.not_found", "There is no note, file or folder '{path}'.", path=path
@@ -201,7 +204,7 @@ def not_found(path: str) -> NotFoundError:
 
 
 def is_within(path: str, folder: str) -> bool:
-    """Whether a path is a folder, or is in it."""
+    """Whether `path` is `folder` or inside it."""
     return f"{path}/".startswith(f"{folder}/")
 
 

@@ -1,4 +1,4 @@
-"""Says which label a node has when its file gets another path."""
+"""Computes a node's label after its file has moved."""
 
 from posixpath import basename
 
@@ -13,7 +13,9 @@ from daemon.notes.links.upgrade import uses_legacy_rules
 
 
 def label_at(replica: Replica, node: Node, item: str) -> str:
-    """Return the label at another item. It changes only if it is what the path says."""
+    """Return a node's label after a move to `item`. Only a label derived from the path
+    changes.
+    """
     origin = origin_of(node)
     if origin is None or _naming(origin.item) == _naming(item):
         return node.label
@@ -36,5 +38,7 @@ def _path_of(item: str) -> str:
 
 
 def _naming(item: str) -> tuple[str, bool]:
-    """Return all of a path that a label can follow from."""
+    """Return the parts of a path that determine a label: the file name, and whether it
+    is a Logseq page.
+    """
     return basename(item), logseq.is_page(_path_of(item))

@@ -79,7 +79,6 @@ class MapAsNote:
         self._text = "\n".join(parts)
 
     def summary(self) -> MapConversion:
-        """Return what the conversion does."""
         return MapConversion(
             self.key,
             len(self._own),
@@ -90,7 +89,7 @@ class MapAsNote:
         )
 
     def commands(self) -> Iterator[Executable]:
-        """Yield what carries it out."""
+        """Yield the commands that replace the map with the note."""
         root = self._root
         if self.key == root.key:
             yield from self._in_place()

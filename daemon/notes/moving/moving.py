@@ -45,7 +45,7 @@ from fractality_client.messages import Message
 
 
 class WantedMove(msgspec.Struct, frozen=True):
-    """What a person asks for. Paths begin with the name of their source."""
+    """A requested move or rename. Paths begin with the name of their source."""
 
     keys: Sequence[str] = ()
     paths: Sequence[str] = ()
@@ -61,15 +61,17 @@ class WantedMove(msgspec.Struct, frozen=True):
 
 
 class MoveOutcome(msgspec.Struct, frozen=True):
-    """What a move has changed."""
+    """The result of a move."""
 
     files: int
     texts: int
     """How many notes and canvases have links that were changed, within the scope."""
     empty_folders: Mapping[str, str]
-    """The new path of each; an undo leaves them."""
+    """The new path of each moved empty folder; an undo does not revert these."""
     former_places: Mapping[str, str]
-    """The choices for new files that followed their folders; an undo leaves them."""
+    """The former default folders for new files that the move changed; an undo does not
+    restore them.
+    """
 
 
 def move(
@@ -215,7 +217,7 @@ class _MovePlan:
             self.files[node.key] = node, f"{folder}/{name}"
 
     def _claims(self, path: str, new: str) -> bool:
-        """Take a new path for what is at `path`; return False if it is the same."""
+        """Reserve `new` for the entry at `path`; return False if they are equal."""
         if path == new:
             return False
         if path and path.partition("/")[0] != new.partition("/")[0]:
@@ -236,7 +238,7 @@ def _origin_at(node: Node, path: str) -> Origin:
 
 
 def _at(replica: Replica, node: Node, path: str) -> Node:
-    """Return a node as it is at another path."""
+    """Return a copy of a node as it would be after a move to `path`."""
     origin = _origin_at(node, path)
     metadata = with_origin(node.metadata, origin)
     return replace(node, label=label_at(replica, node, origin.item), metadata=metadata)
@@ -245,7 +247,9 @@ def _at(replica: Replica, node: Node, path: str) -> Node:
 def _following_choices(
     replica: Replica, plan: _MovePlan
 ) -> tuple[dict[str, str], Metadata]:
-    """Return the chosen places that are in moved folders, and what lets them follow."""
+    """Return the default folders for new files that a move affects, and the metadata
+    that updates them.
+    """
     places, former, change = NewFilePlaces(replica), dict[str, str](), Metadata()
     for kind in PLACE_KINDS:
         if (chosen := places.chosen(kind)) and plan.follow(chosen) != chosen:

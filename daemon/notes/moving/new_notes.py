@@ -26,7 +26,7 @@ from daemon.notes.moving.places import NewFilePlaces, known_sources
 from fractality_client.messages import Message
 
 _NEW_FOLDERS: Final = re.compile(r"[^\W\d_]\S+")
-"""What is taken for folders that do not exist yet: not `Buy 1` in `Buy 1/2 kg`."""
+"""Matches a prefix that counts as new folders; `Buy 1` in `Buy 1/2 kg` does not."""
 
 
 def checked_note_path(tree: FolderTree, folder: str, name: str) -> tuple[str, str]:
@@ -80,7 +80,7 @@ def granted_folder(graph: GraphView, path: str) -> str:
 
 
 class NewNotePlace:
-    """Where a note goes that a person makes in the web app."""
+    """Chooses the path of a note that a person creates in the web app."""
 
     def __init__(self, graph: GraphView, beside: str | None) -> None:
         """`beside` is the key of the note that is open."""
@@ -92,7 +92,7 @@ class NewNotePlace:
         chosen = self._places.chosen_source("notes")
         taking = sorted(each.source for each in local if each.has_new_thoughts)
         self._sources = self._near_first(taking)
-        """Those that get new notes without being named."""
+        """The sources that receive new notes by default."""
         self._is_chosen = chosen is not None and chosen in known_sources(graph)
         if chosen and self._is_chosen:
             self._sources = [chosen]
@@ -145,6 +145,6 @@ class NewNotePlace:
 
 
 def placing(key: str, path: str) -> SetOrigin:
-    """Return what gives a node a path that begins with its source."""
+    """Return the command that sets a node's path, which begins with its source."""
     source, _, item = path.partition("/")
     return SetOrigin(key=key, origin=Origin(source, item))

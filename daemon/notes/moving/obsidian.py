@@ -28,7 +28,7 @@ MAX_SETTINGS_BYTES: Final = 1024 * 1024
 _MAX_FORMAT: Final = 200
 _MAX_FILTERS: Final = 100
 BESIDE: Final = "./"
-"""Begins a folder that is relative to that of a note."""
+"""The prefix of a folder setting that is relative to the current note's folder."""
 
 
 class DailySettings(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -43,7 +43,9 @@ class DailySettings(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
-    """Folders are paths in the vault, or begin with `BESIDE`. The top is empty."""
+    """Obsidian's settings for a vault. Folders are paths in it (empty for the top), or
+    begin with `BESIDE`.
+    """
 
     notes: str = ""
     attachments: str = ""
@@ -58,7 +60,7 @@ class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
     templates: str = ""
     """The folder of templates; empty if the vault names none."""
     date_format: str = ""
-    """Of `{{date}}` in a template, in the notation of Moment.js."""
+    """The format of `{{date}}` in a template, in the notation of Moment.js."""
     time_format: str = ""
     daily_plugin: DailySettings | None = None
     """None if no device of 0.9.0 or later has read the plugins' files."""
@@ -75,7 +77,7 @@ class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 def read_settings(files: Mapping[str, bytes]) -> VaultSettings:
-    """Return what some of the `SETTINGS_FILES` say."""
+    """Parse a vault's settings from the contents of its `SETTINGS_FILES`."""
     unusable: list[str] = []
     app = _fields(APP_FILE, files.get(APP_FILE), unusable)
     daily = _fields(DAILY_FILE, files.get(DAILY_FILE), unusable)
@@ -156,7 +158,9 @@ def _periodic(fields: Mapping[str, Any], unusable: list[str]) -> DailySettings |
 def _daily_settings(
     fields: Mapping[str, Any], template: str, unusable: list[str]
 ) -> DailySettings:
-    """`template` is the name of the field with the template's path."""
+    """Parse a plugin's settings for daily notes; `template` names the field with the
+    template's path.
+    """
     path = partial(_path, fields, unusable=unusable)
     folder = path("folder") or ("" if fields.get("folder") == "/" else None)
     return DailySettings(folder, path("format"), without_suffix(path(template)))

@@ -1,7 +1,7 @@
-"""Says where new notes, daily notes and attachments go.
+"""Determines where new notes, daily notes and attachments go.
 
-The person's choice comes first, then the settings of the vault. Both are fields in the
-metadata of the land's node, so a device without `.obsidian` agrees with the others.
+The person's choice comes first, then the settings of the vault. Both are fields of the
+shared state node, so a device without `.obsidian` agrees with the others.
 """
 
 import posixpath
@@ -31,22 +31,26 @@ from fractality_client.messages import Message
 PlaceKind: TypeAlias = Literal["notes", "daily", "attachments"]
 PLACE_KINDS: Final[tuple[PlaceKind, ...]] = get_args(PlaceKind)
 _CHOSEN: Final = "place."
-"""Before a kind. The value begins with a source, or with `BESIDE`."""
+"""The field prefix for the folder chosen per kind of file. The value begins with a
+source or `BESIDE`.
+"""
 _VAULT: Final = "vault."
-"""Before the hash of a source."""
+"""The field prefix for a vault's settings, followed by the hash of its source."""
 _SINCE_0_9: Final = ("daily_plugin", "unusable_in_plugins", "excluded")
 """Each is a field of its own, because older devices replace the vault's field whole."""
 
 
 class NewFilePlaces:
-    """The choices and settings as they are now. Another device may write anything."""
+    """The current default folders for new files. Values are untrusted, as any device
+    may write them.
+    """
 
     def __init__(self, graph: GraphView) -> None:
-        land = any_node(graph, SHARED_STATE_KEY)
-        self._fields = {} if land is None else land.metadata
+        state = any_node(graph, SHARED_STATE_KEY)
+        self._fields = {} if state is None else state.metadata
 
     def chosen(self, kind: PlaceKind) -> str | None:
-        """Return the person's choice, None if there is none."""
+        """Return the folder that the person chose for new files of a kind, or None."""
         value = self._fields.get(_CHOSEN + kind)
         if not isinstance(value, str):
             return None
@@ -94,7 +98,7 @@ class NewFilePlaces:
         return folder
 
     def chosen_source(self, kind: PlaceKind) -> str | None:
-        """Return the source of the person's choice, None if it names none."""
+        """Return the source of the folder chosen for new files of a kind, if any."""
         chosen = self.chosen(kind)
         return None if not chosen or chosen.startswith(BESIDE) else chosen.split("/")[0]
 
@@ -111,7 +115,9 @@ def known_sources(graph: GraphView) -> list[str]:
 
 
 def choosing(graph: GraphView, kind: PlaceKind, folder: str | None) -> PutUnlisted:
-    """Return what chooses a folder, which need not exist. Raises a `RefusedError`."""
+    """Return the command that sets the folder for new files of a kind. The folder need
+    not exist. Raises a `RefusedError`.
+    """
     if folder is not None and not folder.startswith(BESIDE):
         folder = FolderTree(graph).checked_folder(folder, "folder")
     elif folder is not None:
@@ -124,7 +130,9 @@ def choosing(graph: GraphView, kind: PlaceKind, folder: str | None) -> PutUnlist
 
 
 def encode_choice(kind: PlaceKind, folder: str | None) -> Metadata:
-    """Return the metadata that choose a folder, or with None the vault's own."""
+    """Return the metadata that sets the folder for new files; None selects the vault's
+    setting.
+    """
     return {_CHOSEN + kind: folder}
 
 

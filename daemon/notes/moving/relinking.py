@@ -45,7 +45,7 @@ from daemon.notes.moving.within_scope import is_hidden
 from fractality_client.messages import Message
 
 _MOST_SOUGHT: Final = 500
-"""With more names, no words are sought."""
+"""Beyond this many names, texts are not searched for them."""
 
 
 class LinkLostError(ConflictError):
@@ -71,7 +71,7 @@ class _Meaning(msgspec.Struct, frozen=True):
 
     key: NodeKey | None
     path: str = ""
-    """Of a file in the source of the link; that of a note is without `.md`."""
+    """The target's path in the link's source; without `.md` for a note."""
     is_portable: bool = False
     """Whether Obsidian finds this file, too."""
     is_exact: bool = False
@@ -91,7 +91,8 @@ def relink(
     follow: Callable[[str], str],
     within: NodeScope = EVERYTHING,
 ) -> dict[NodeKey, list[Executable]]:
-    """Return what keeps the meaning of all links if nodes become as in `moved`.
+    """Return, by node, the commands that keep all link targets when nodes change to
+    `moved`.
 
     `follow` gives the new place of any path that begins with its source. `within` is
     the scope of the program that asks. Raises `LinkLostError`.
@@ -166,7 +167,9 @@ class _Text:
         self._blocks = {link: names.resolve(link, scope) for link in references}
 
     def relinked(self) -> list[Executable]:
-        """Return what changes; the names must be those after the move."""
+        """Return commands that update the node's broken links. Names must already
+        reflect the move.
+        """
         scope = scope_of(self._names.node(self.node.key))
         for link, key in self._blocks.items():
             if key is not None and self._names.resolve(link, scope) != key:
@@ -207,7 +210,9 @@ class KeptLinks:
         }
 
     def broken_at(self, scope: LinkScope) -> set[MarkdownLink]:
-        """Return the links that must change; all must be as after the move."""
+        """Return the links that the move breaks. `scope` and the names must already
+        reflect the move.
+        """
         self._scope = scope
         return {link for link in self._before if not self._is_kept(link)}
 
@@ -241,7 +246,9 @@ class KeptLinks:
         return self._follow(path).removeprefix(f"{source}/")
 
     def rewrite(self, text: str, place: PlacedLink) -> Iterator[tuple[int, int, str]]:
-        """Yield what mends a broken link, or raise `ConflictError`."""
+        """Yield the edits (start, end, text) that repair a broken link, or raise
+        `ConflictError`.
+        """
         link, before = place.link, self._before[place.link]
         for target in self._targets(link, before):
             new = replace(link, target=target, is_tentative=False)
@@ -253,7 +260,7 @@ class KeptLinks:
             raise LinkLostError(self._former.key)
 
     def _targets(self, link: MarkdownLink, before: _Meaning) -> Iterator[str]:
-        """Yield what a link may say instead, what is most like it first."""
+        """Yield replacement targets for a link, the most similar first."""
         scope = self._scope
         node = None if before.key is None else self._names.node(before.key)
         source = self._names.source(scope.source) if scope.source else None

@@ -23,7 +23,8 @@ def is_hidden(names: GraphNames, scope: NodeScope, key: NodeKey | None) -> bool:
 def marking_redirected(
     linker: Linker, moved: Sequence[Node], scope: NodeScope
 ) -> Iterator[SetProgramLinks]:
-    """Yield what marks as the program's those links that a move leads out of its scope.
+    """Yield commands that mark links as a program's if its move redirects them out of
+    its scope.
 
     Else it could move a note with `![[scan.png]]` beside another scan.png, and read it.
     """
@@ -60,7 +61,9 @@ class LinksToNode:
         }
 
     def marking_lost(self) -> Iterator[SetProgramLinks]:
-        """Yield what marks those links that no longer mean the node."""
+        """Yield commands that mark links as the program's if they no longer resolve to
+        the node.
+        """
         names = self._names
         for node in filter(None, map(names.node, self._links)):
             lost = (

@@ -65,7 +65,7 @@ class PlanApplier:
         *,
         is_read_only: bool,
     ) -> Followup:
-        """Execute a plan; return what the next round must look at."""
+        """Execute a plan; return the files and nodes for the next round to check."""
 
         def of(kind: type[_Action]) -> list[_Action]:
             return [each for each in actions if isinstance(each, kind)]

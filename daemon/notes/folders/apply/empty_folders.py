@@ -64,7 +64,7 @@ class EmptyFolders:
     def sync(
         self, actions: Sequence[FileAction], *, is_read_only: bool, may_unlist: bool
     ) -> None:
-        """Compare both sides, before some actions are applied."""
+        """Sync empty folders between disk and graph, before `actions` are applied."""
         folders, spelt = self._folders, self._disk.spelt
         before, all_listed = self._graph.read()
         agreed, listed = ({*filter(self._is_synced, e)} for e in (before, all_listed))
@@ -91,7 +91,7 @@ class EmptyFolders:
             self._graph.write(kept - failed, changes)
 
     def restore(self) -> None:
-        """Let the folders that are gone on one side come back from the other one."""
+        """Restore folders missing on the disk or in the graph from the other side."""
         self._graph.write(set(), {})
 
     def _left(self, actions: Sequence[FileAction]) -> set[str]:

@@ -1,4 +1,4 @@
-"""Says what needs another look after some actions."""
+"""The work that remains after applying a plan."""
 
 import msgspec
 
@@ -6,19 +6,20 @@ from crdt.ids import NodeKey
 
 
 class Followup(msgspec.Struct):
-    """The cycle queues all of it."""
+    """The files and nodes that the cycle must queue again after applying a plan."""
 
     nodes: set[NodeKey] = set()
     """Nodes that are reloaded from the graph, and then planned again."""
     replan: set[NodeKey] = set()
     """Nodes that are only planned again, as nothing but their files has changed."""
     changing: list[str] = []
-    """Files that have to settle first."""
+    """Files that are still being written."""
     settled: list[str] = []
     pending: dict[NodeKey, str] = {}
-    """Nodes that wait for the worker, and for which path."""
+    """Nodes that wait for the attachment worker, each with its path."""
     left_out: dict[str, str | None] = {}
-    """Why files cannot be taken into the graph; None while that is not known."""
+    """By path, why a file cannot be merged into the graph; None while unknown."""
     must_walk: bool = False
-    """Whether a file was not as expected. It may be another one, and the system has not
-    told yet that this has a new name."""
+    """Whether a full scan is needed: a file was not as expected, perhaps because of a
+    rename that was not reported yet.
+    """

@@ -25,18 +25,21 @@ class Permissions:
         """Files that cannot get their modes, with the reasons."""
 
     def begin(self) -> None:
-        """Find out whether the disk keeps modes."""
+        """Probe whether the file system stores modes."""
         self._nodes.allowed, self.failed = self._disk.allowed_mode(), {}
 
     def written(self, temporary: str, shared: int) -> AgreedModes | None:
-        """Return what is agreed on a file that replaces none, and has `shared`."""
+        """Return the baseline modes for a new temporary file whose node has the mode
+        `shared`; None if the disk has no modes.
+        """
         mode = None if self._nodes.allowed is None else self._disk.mode(temporary)
         return None if mode is None else AgreedModes(mode & SHARED, shared)
 
     def compare(
         self, files: Sequence[BaselineEntry], nodes: FolderNodes
     ) -> dict[NodeKey, AgreedModes]:
-        """Let files and nodes follow each other; return the agreements that changed.
+        """Sync modes between files and their nodes; return the baseline modes that
+        changed.
 
         A file that was edited or replaced since must be read first: it may be another
         note, and have the mode of that one.

@@ -38,7 +38,7 @@ from fractality_client import platform
 
 
 class EntryKind(Enum):
-    """What is at a path, without following a link."""
+    """The type of a directory entry, without following symbolic links."""
 
     FILE = auto()
     FOLDER = auto()
@@ -47,19 +47,19 @@ class EntryKind(Enum):
 
 
 class PathObstacle(msgspec.Struct, frozen=True):
-    """Why something does not sync that the person expects to."""
+    """The reason why a path that the person expects to sync does not."""
 
     path: str
-    """As it is reported; that of a folder that cannot be entered ends with `/`."""
+    """The path to report; that of a folder that cannot be entered ends with `/`."""
     reason: str
 
 
 PathVerdict: TypeAlias = SkipRule | PathObstacle | None
-"""None: a file is read, and a folder is entered."""
+"""Why a path does not sync; None if the file is read, or the folder entered."""
 
 
 class PathClassifier(msgspec.Struct, frozen=True):
-    """All that decides for one folder. Its methods may ask the disk."""
+    """Decides which paths of one notes folder sync. Its methods may access the disk."""
 
     root: Path
     rules: IgnoreRules
@@ -70,7 +70,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
     is_withheld: Callable[[str], bool]
 
     def of_entry(self, path: str, kind: EntryKind) -> PathVerdict:
-        """Judge something in a folder that is entered."""
+        """Classify an entry of a folder that the scan has entered."""
         name = path.rpartition("/")[2]
         if kind is EntryKind.FOLDER:
             return self._of_folder(path, name)
@@ -86,7 +86,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
         return self._of_other(path, kind, is_hidden=is_hidden)
 
     def of_unlisted(self, folder: str, error: OSError) -> SkipRule | PathObstacle:
-        """Judge a folder that could not be listed."""
+        """Classify a folder that could not be listed."""
         around, _, name = folder.rpartition("/")
         is_on_top = not around or around in self.mounts.known
         if (name == "lost+found" and is_on_top) or foreign_files.is_helper(
@@ -96,9 +96,8 @@ class PathClassifier(msgspec.Struct, frozen=True):
         return PathObstacle(f"{folder}/", read_failure(error, self.root / folder))
 
     def of_path(self, path: str) -> tuple[str, PathVerdict]:
-        """Judge any path as a walk would, even if nothing is there.
-
-        Also returns the part of the path that has decided.
+        """Classify any path as a scan would, even a missing one; also return the
+        deciding part of the path.
         """
         for part in (*reversed([*folders_of(path)]), path):
             verdict = self._of_part(part, is_last=part == path)
@@ -174,7 +173,9 @@ class PathClassifier(msgspec.Struct, frozen=True):
         return rule_by_name(path) or PathObstacle(path, TOO_LONG)
 
     def _of_other(self, path: str, kind: EntryKind, *, is_hidden: bool) -> PathVerdict:
-        """A link is reported only if it keeps out what the person has opted in to."""
+        """Classify a symbolic link or special file. A link is reported only if it
+        blocks editor files that the person opted in to.
+        """
         if kind is EntryKind.LINK and self.editor.covers(path):
             if self.rules.pattern_for(path, is_folder=True) is not None:
                 return SkipRule.IGNORED
@@ -192,7 +193,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
 
 
 def kind_of_entry(entry: os.DirEntry[str]) -> EntryKind:
-    """Return what a listing says of an entry; that mostly needs no system call."""
+    """Return the type of a directory entry, usually without a system call."""
     if entry.is_file(follow_symlinks=False):
         return EntryKind.FILE
     if entry.is_dir(follow_symlinks=False):

@@ -1,4 +1,4 @@
-"""Tells what is wrong with one file from what is wrong with the whole folder."""
+"""Distinguishes errors of a single file from errors of the whole folder."""
 
 import errno
 from collections.abc import Iterator, Mapping
@@ -30,7 +30,7 @@ PASSING_MS: Final[Mapping[str, int]] = {
     NO_SPACE: 3_000,
     NOT_STORED: 3_000,
 }
-"""Nobody tells when these reasons pass, so such files are tried again."""
+"""Retry intervals for temporary problems, whose end causes no file system event."""
 NO_NAME_FOR_COPY: Final = Message(
     "attachment.no_name_for_copy", "two versions exist; rename this one to keep both"
 )
@@ -101,7 +101,7 @@ FAULTS: Final = {
 
 
 class NoteChangedError(FractalityError):
-    """A file is not as it was read; nothing was done to it."""
+    """A file changed after it was read, and was left untouched."""
 
 
 class BlockedFileError(NoteChangedError):
@@ -113,7 +113,7 @@ class NameRefusedError(FractalityError):
 
 
 class NameTakenError(NameRefusedError):
-    """A folder has the name of a file, or a file that of its folder."""
+    """A folder is where a file should be, or a file where a folder should be."""
 
 
 def read_failure(error: OSError, path: str | Path) -> str:
@@ -140,7 +140,7 @@ def changes() -> Iterator[None]:
 
 @contextmanager
 def folder_faults(denied: FolderFault = FolderFault.READ_ONLY) -> Iterator[None]:
-    """Raise errors of this package for those of the operating system.
+    """Translate operating system errors into this package's errors.
 
     `denied` is the fault if a permission is missing.
     """

@@ -17,7 +17,6 @@ class FlushGroup:
         self._files: dict[str, int] = {}
 
     def __enter__(self) -> Self:
-        """Return itself."""
         return self
 
     def __exit__(self, *_: object) -> None:

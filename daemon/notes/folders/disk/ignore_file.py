@@ -1,4 +1,4 @@
-"""Follows the ignore file of a folder while it is edited."""
+"""Reloads the ignore file of a folder when it changes."""
 
 from collections.abc import Iterable, Sequence
 from pathlib import Path
@@ -18,7 +18,9 @@ from daemon.formats.ignore_rules import (
 from fractality_client.messages import Message
 
 SETTLED_MS: Final = 1_000
-"""Some editors empty or remove a file before they write it. That lets nothing out."""
+"""How long a changed ignore file must be stable before it applies. Some editors empty
+or remove a file while saving, which must not expose ignored files.
+"""
 _LOST_MARKER: Final = "a marker is gone"
 _INHERITED: Final = Message(
     "ignore_file.inherited", "what it ignores in this folder is not shared"
@@ -45,19 +47,21 @@ class IgnoreFile:
     """The ignore file of one folder. All methods block."""
 
     def __init__(self, root: Path, reserved: Iterable[str] = ()) -> None:
-        """`reserved` are subfolders that it ignores as if they had markers."""
+        """`reserved` are subfolders to ignore as if they were marked as shared."""
         self._root = root
         self._reserved = frozenset(reserved)
         self.rules = IgnoreRules()
         self.remarks: dict[str, str] = {}
-        """Names the ignore files of outer folders, of which nobody may think."""
+        """Notices about the easily overlooked ignore files of enclosing folders."""
         self._stamp: bytes | str | None = None
-        """Of the file that `rules` are from."""
+        """The `ignore_stamp` from which `rules` were read."""
         self._seen: tuple[bytes | str, int] | None = None
-        """Another one, and since when the file has it."""
+        """A changed stamp that has not settled yet, and when it was first seen."""
 
     def read(self, *, as_shared: bool = False) -> None:
-        """Read the file now, or as if there were a marker. Raises `IgnoreFileError`."""
+        """Read the ignore rules now; with `as_shared`, as for a shared folder. Raises
+        `IgnoreFileError`.
+        """
         stamp = ignore_stamp(self._root)
         rules, remarks = read_rules(self._root), dict[str, str]()
         rules.reserved = self._reserved
@@ -70,7 +74,9 @@ class IgnoreFile:
         self._stamp, self._seen = stamp, None
 
     def is_outdated(self) -> bool:
-        """Whether the file or a marker has changed since; then all else must wait."""
+        """Whether the ignore file or a marker changed since the last read; syncing must
+        then wait.
+        """
         return self._stamp != self._present_stamp()
 
     def _present_stamp(self) -> bytes | str:
@@ -119,7 +125,9 @@ def _part_below(line: str, before: Sequence[str], after: Sequence[str]) -> str |
 
 
 def ignore_in_vault(vault: Path, folder: Path) -> None:
-    """Give a vault the patterns of a folder that is unshared. Raises likewise."""
+    """Copy an unshared folder's ignore patterns to its vault. Raises `IgnoreFileError`,
+    `InvalidError` or `OSError`.
+    """
     top = literal(folder.relative_to(vault).as_posix())
     lines = map(_sign_and_pattern, read_rules(folder).lines)
     add_patterns(

@@ -25,7 +25,7 @@ from daemon.notes.folders.note_paths import is_synced
 from daemon.notes.moving.folder_tree import folders_of
 
 _MISSING_MS: Final = 24 * 3_600_000
-"""So long a missing file is remembered: a stash may bring it back."""
+"""How long a missing ignored file is remembered: a git stash may bring it back."""
 
 OtherRecords = Callable[[], Iterable[tuple[str, IgnoreRecord]]]
 """Returns the folders of other spaces, each with its record."""
@@ -40,7 +40,9 @@ class IgnoredFiles:
         self.others: OtherRecords = tuple
         self.is_unsaved = False
         self._allowed: set[str] = set()
-        """Paths that the person has let in. Other records may still know them."""
+        """Withheld paths that the person has released. Other folders' records may still
+        list them.
+        """
 
     def is_withheld(self, path: str) -> bool:
         known = self.record.by_path
@@ -79,7 +81,9 @@ class IgnoredFiles:
     def update(
         self, ignored: Iterable[str], folders: Iterable[str], now_ms: int
     ) -> None:
-        """Follow a full scan, which has traced all new files."""
+        """Update the record of ignored files after a full scan that called `trace` on
+        all new files.
+        """
         record, seen = self.record, {*ignored}
         for path in seen:
             self.note(path)
@@ -98,7 +102,7 @@ class IgnoredFiles:
         self._replace(kept)
 
     def allow(self) -> None:
-        """Let in all that is withheld."""
+        """Release all withheld files, so that they sync."""
         rules, known = self._ignore.rules, self.record.by_path
         covered = {
             path: each

@@ -20,10 +20,10 @@ class InnerMounts:
         """`root` is no `long_path`: Python sees no mount point in those."""
         self._root = root
         self.known = frozenset(known)
-        """Their paths in the folder, whether the disks are there or not."""
+        """The relative paths of all mount points, whether mounted or not."""
 
     def missing(self) -> list[str]:
-        """Return those whose disks are not there now."""
+        """Return the known mount points whose disks are absent."""
         return sorted(filter(self._is_missing, self.known))
 
     def missing_around(self, path: str) -> str | None:
@@ -39,7 +39,7 @@ class InnerMounts:
         return any(map(self._is_missing, inside)) or bool(self.missing_around(folder))
 
     def learn(self, folders: Collection[str]) -> None:
-        """Remember which of some subfolders are mount points now."""
+        """Record which of `folders` are mount points now."""
         if new := platform.mounts_among(self._root, folders) - self.known:
             # A disk moves along when a folder around it is renamed.
             names = {*map(basename, new)}
@@ -52,7 +52,7 @@ class InnerMounts:
             self.known = (self.known - moved) | new
 
     def forget(self, path: str) -> None:
-        """Take a mount point for an ordinary subfolder, and those in it."""
+        """Treat a mount point, and any inside it, as an ordinary subfolder again."""
         self.known -= {each for each in self.missing() if is_within(each, path)}
 
     def _is_missing(self, path: str) -> bool:

@@ -1,4 +1,4 @@
-"""Tells the marker of a shared folder from its copies."""
+"""Distinguishes the marker file of a shared folder from its copies."""
 
 import os
 from pathlib import Path
@@ -8,7 +8,7 @@ from daemon.formats.folder_marker import MARKER_FILE
 from fractality_client import platform
 
 MarkerStamp: TypeAlias = tuple[int, int]
-"""Its inode and change time. A rename of its folder keeps both; a copy does not."""
+"""A marker file's inode and change time, which survive a rename but not a copy."""
 
 
 def marker_stamp(folder: Path) -> MarkerStamp | None:

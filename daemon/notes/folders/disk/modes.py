@@ -35,5 +35,7 @@ def changed_mode(mode: int, changed: int, shared: int, allowed: int) -> int:
 
 
 def _classes(readable: int) -> int:
-    """Return all bits of the group, or of others, if their bit to read is given."""
+    """Return all permission bits of each class (group, others) whose read bit is in
+    `readable`.
+    """
     return sum(bits for read, bits in _CLASSES.items() if readable & read)

@@ -14,7 +14,7 @@ from daemon.notes.moving.obsidian import (
 
 
 def settings_stamp(root: Path) -> dict[str, tuple[int, int, int]]:
-    """Return what changes with the files. People link them between their vaults."""
+    """Return a stat fingerprint of each settings file, which may be a link."""
     stamp: dict[str, tuple[int, int, int]] = {}
     for name in SETTINGS_FILES:
         with suppress(OSError):
@@ -32,9 +32,10 @@ class SettingsFiles:
         self._last: VaultSettings | None = None
 
     def follow(self, tell: Callable[[VaultSettings], None]) -> None:
-        """Tell of the settings if they are new since the last call. Blocks.
+        """Call `tell` with the settings if they changed since the last call. Blocks.
 
-        A folder that never had the files says nothing: another device may have them.
+        It is not called if the folder never had settings files: another device may have
+        them.
         """
         files: dict[str, bytes] = {}
         for name in settings_stamp(self._root):

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 class Subfolders:
-    """All methods block. What fails is left as it is."""
+    """Creates and removes subfolders. All methods block, and ignore failures."""
 
     def __init__(self, root: Path, mounts: InnerMounts) -> None:
         self._root = root
@@ -29,9 +29,9 @@ class Subfolders:
         self.is_synced: Callable[[str], bool] = lambda _: False
         """Whether a file is in the baseline. Then it is never removed here."""
         self.kept: set[str] = set()
-        """Folders that stay without a file."""
+        """Folders that are not pruned when empty."""
         self.empty: set[str] = set()
-        """Those that the last scan found empty."""
+        """The folders that the last scan found empty."""
         self._last_entry = "", ""
         """The folder that `prune` last found not empty, and the path of an entry."""
 
@@ -50,7 +50,7 @@ class Subfolders:
             return False
 
     def names(self, path: str) -> list[str] | None:
-        """Return what a folder has, None if it cannot be listed."""
+        """Return the names of a folder's entries, None if it cannot be listed."""
         with suppress(OSError):
             if self._is_direct(path):
                 with os.scandir(self._root / path) as entries:
@@ -66,7 +66,7 @@ class Subfolders:
         return False
 
     def prune(self, path: str) -> None:
-        """Remove a folder and those around it, while they are empty and not kept."""
+        """Remove a folder and its parents, while they are empty and not in `kept`."""
         # Listing a large folder for each file that leaves it would be slow.
         if self._last_entry[0] == path and os.path.lexists(self._last_entry[1]):
             return

@@ -22,9 +22,9 @@ from daemon.notes.moving.places import NewFilePlaces
 def adopted(
     replica: Replica, source: str, notes: Iterable[NodeKey]
 ) -> list[Executable]:
-    """Return what makes files of some notes items of the same source.
+    """Return commands that add the attachments of `notes` to their source.
 
-    Without that, the notes would link to something that is not in their folder.
+    Otherwise the notes would link to files that are not in their folder.
     """
     index = replica.index
     edges, wanted = index.edges, index.edge_type_number(ATTACHED)
@@ -47,9 +47,9 @@ def adopted(
 def placing_new_file(
     replica: Replica, key: str, label: str, note: str
 ) -> list[Executable]:
-    """Return what gives a file its item as it is attached to a note of a source.
+    """Return commands that assign a new attachment a path in its note's source.
 
-    Else a device of 0.5.0 might be the first to give it one, at the top of the vault.
+    Otherwise a device of 0.5.0 might assign one first, at the top of the vault.
     """
     source = scope_of(visible_node(replica, note)).source
     if not source or visible_node(replica, key) is not None:
@@ -64,7 +64,7 @@ def placing_new_file(
 def _placing(
     replica: Replica, source: str, files: Iterable[tuple[str, str, str]]
 ) -> Iterator[Executable]:
-    """Yield what gives files free items; each is (key, label, key of its note)."""
+    """Yield commands that assign unused paths to `files`: (key, label, note key)."""
     taken = {*map(folded, replica.read_store(partial(item_keys, source=source)))}
     places = NewFilePlaces(replica)
     for key, label, note in files:

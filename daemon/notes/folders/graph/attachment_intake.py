@@ -1,4 +1,4 @@
-"""Takes attachments into the graph, each with its entry in one transaction."""
+"""Writes attachments to the graph, each in one transaction with its baseline entry."""
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -43,22 +43,27 @@ from daemon.notes.folders.reconcile.versions import (
 
 _Result: TypeAlias = BaselineEntry | NodeKey | FractalityError
 _Changes: TypeAlias = dict[NodeKey, StoredAttachment]
-"""What nodes shall describe."""
+"""The attachments to write, by node key."""
 _MERGES: Final = "+"
-"""After a folder's mark, the name of its counter for merges and copies. Its other
-counter then grows only when a program saves the file."""
+"""The suffix of a folder's version counter for merges and copies. Its plain counter
+thus grows only when a program saves the file.
+"""
 _MOST_COPIES: Final = 3
-"""So many a folder makes if the same setting has four values on four devices."""
+"""The most conflict copies per folder and disputed setting: enough for four values on
+four devices.
+"""
 
 
 class FileDescriptions(Protocol):
-    """Where the graph describes files. Only the owner's thread calls this."""
+    """Reads and writes file descriptions (hash, size, version) in the graph. Owner
+    thread only.
+    """
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
-        """Return how a file is described, None if it is not, or is deleted."""
+        """Return a file's state in the graph, None if it is unknown or deleted."""
 
     def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:
-        """Return a description, also a deleted one."""
+        """Return a file's last description, even if it is deleted."""
 
     def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
         """Return the key that an item has, or else a free one."""
@@ -66,14 +71,14 @@ class FileDescriptions(Protocol):
     def describing(
         self, replica: Replica, key: NodeKey, stored: StoredAttachment
     ) -> Iterator[Executable]:
-        """Yield what writes a description."""
+        """Yield commands that write a file's description."""
 
     def origin(self, stored: StoredAttachment) -> FileVersion:
-        """Return the counters that a first version has beside its hash."""
+        """Return extra version counters for a file's first version."""
 
 
 class AttachmentIntake:
-    """Takes changed and new attachments of one folder. All methods block."""
+    """Writes a folder's new and changed attachments to the graph. Methods block."""
 
     def __init__(
         self,
@@ -90,7 +95,9 @@ class AttachmentIntake:
         self._wall_ms = wall_ms
 
     def take(self, files: Sequence[StoredAttachment]) -> dict[str, _Result]:
-        """Return the results by path; a file that is refused costs only itself."""
+        """Write attachments to the graph; return the results by path. A refusal affects
+        only its file.
+        """
         try:
             return self._in_owner(partial(self._take, files))
         except RefusedError as error:
@@ -100,7 +107,7 @@ class AttachmentIntake:
             return self.take(files[:half]) | self.take(files[half:])
 
     def common_bases(self, stored: StoredAttachment, other: DescribedFile) -> list[str]:
-        """Return hashes of versions from which two others descend, the best first."""
+        """Return the hashes of common ancestors of two file versions, best first."""
         if (entry := stored.entry) is None or not (own := version_in(entry)):
             return []
         common = [
@@ -126,14 +133,14 @@ class AttachmentIntake:
         return [e.hex() for e in reversed([*found]) if e != entry.digest]
 
     def version_before(self, stored: StoredAttachment) -> FileVersion:
-        """Return the version of a file, without a change that is not taken yet."""
+        """Return a file's version before its pending change."""
         if stored.entry is not None and (version := version_in(stored.entry)):
             return version
         first = first_version((stored.entry or stored).digest.hex())
         return first | self._nodes.origin(stored)
 
     def _versions(self, entry: BaselineEntry) -> Iterator[tuple[bytes, FileVersion]]:
-        """Yield the version of an entry, and the kept ones from which it descends."""
+        """Yield the hash and version of a baseline entry and its stored ancestors."""
         own = version_in(entry)
         read = partial(read_bases, folder=self._source.folder, node=entry.node)
         states = self._in_owner(lambda replica: replica.read_store(read))
@@ -146,7 +153,7 @@ class AttachmentIntake:
     ) -> dict[str, _Result]:
         self._source.notes(replica).follow(())
         for each in files:
-            if each.node is None:  # before any file of these gets a key
+            if each.node is None:  # before any of these files gets a key
                 self._source.set_apart_at(replica, each.item)
         changes: _Changes = {}
         results = {each.path: self._stage(replica, each, changes) for each in files}
@@ -215,7 +222,7 @@ class AttachmentIntake:
         known: Sequence[FileVersion],
         counter: str = "",
     ) -> DescribedFile:
-        """Return a description that follows that of a node, and `known` versions."""
+        """Return `file` with a version that follows the node's and all of `known`."""
         last = self._nodes.last_file(replica, key)
         after = partial(successor, folder=self._mark + counter, now_ms=self._wall_ms())
         if last is None:
@@ -232,7 +239,7 @@ class AttachmentIntake:
         merged: MergedFile,
         changes: _Changes,
     ) -> FileVersion:
-        """Let a node describe a merge, and a copy its conflicts.
+        """Stage a merged file for its node, and a conflict copy if it needs one.
 
         Returns the version of the file. The merge descends from it even if it has the
         node's bytes, so that no third device with that version merges it again.
@@ -249,7 +256,7 @@ class AttachmentIntake:
             if not self._renew_copy(replica, copy, merged.disputed, sides, changes):
                 self._add_copy(replica, copy, (), changes)
         file = self._replacing(replica, key, merged.file, [own], _MERGES)
-        # By this a device of 0.5.0 or 0.6.0 that has this file follows.
+        # This lets a device of 0.5.0 or 0.6.0 that has this file accept the merge.
         file = replace(file, before=with_replaced(stored.file.hash, file.before))
         # Another folder may still have to merge its edits with a settled conflict.
         file = replace(file, base=present.base if file.hash == present.hash else None)
@@ -264,11 +271,12 @@ class AttachmentIntake:
         sides: tuple[FileVersion, FileVersion],
         changes: _Changes,
     ) -> bool:
-        """Write one of the few copies that a writer has for some `disputed` settings.
+        """Stage a conflict copy for `disputed` settings; return False if no slot can be
+        used.
 
-        Else a plugin that writes a value all the time would pile them up. A copy is
-        outdated if both sides were written after its merge; if none is, and no name is
-        free, the oldest one goes. Returns False if none can be used.
+        Each writer has only a few slots, or a plugin that keeps changing a value would
+        pile up copies. An outdated copy, whose merge both sides descend from, is
+        replaced first; then a free slot is used; then the oldest copy is replaced.
         """
         writer = last_writer(sides[0]).removesuffix(_MERGES)
         ranked: list[tuple[int, int, str, NodeKey]] = []
@@ -330,7 +338,7 @@ class AttachmentIntake:
 
 
 def _combined(commands: Iterable[Executable]) -> list[Executable]:
-    """Join the writes to the node that lists the editor's files: each copies it."""
+    """Combine the writes to the shared state node, since each write copies it."""
     fields: Metadata = {}
     others = []
     for command in commands:

@@ -65,7 +65,7 @@ class AttachmentNodes:
         )
 
     def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:
-        """Return what a node describes, also in the trash."""
+        """Return a node's file description, even if the node is in the trash."""
         node = any_node(replica, key)
         return None if node is None else described_file(node)
 
@@ -78,7 +78,7 @@ class AttachmentNodes:
     def describing(
         self, replica: Replica, key: NodeKey, stored: StoredAttachment
     ) -> Iterator[Executable]:
-        """Yield what changes the file of a node, and nothing else of it."""
+        """Yield commands that change only a node's file description."""
         item, entry = stored.item, stored.entry
         own = as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
         own |= first_meetings.birth_marks(replica, self._settings, key, item)
@@ -87,11 +87,11 @@ class AttachmentNodes:
         return self._putting(replica, item, _new_node(key, item, stored.file), own)
 
     def origin(self, stored: StoredAttachment) -> FileVersion:
-        """Return no counters: it does not matter who made an attachment first."""
+        """Return no extra version counters: an attachment's creator is irrelevant."""
         return {}
 
     def repairing(self, replica: Replica, key: NodeKey) -> Iterator[Executable]:
-        """Yield what replaces a conflict copy of 0.6.0 that never had a file."""
+        """Yield commands that replace a fileless conflict copy made by 0.6.0."""
         node = visible_node(replica, key)
         if node is None or node.type != OTHER_VERSION or node.has_body:
             return

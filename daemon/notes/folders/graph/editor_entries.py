@@ -47,18 +47,21 @@ class EditorEntries:
         self._reported: dict[NodeKey, object] = {}
 
     def all_keys(self, replica: Replica) -> list[NodeKey]:
-        """Return the keys of all, also of deleted ones."""
+        """Return the keys of all editor files, including deleted ones."""
         self._reported = {}
         return self.changed_keys(replica)
 
     def changed_keys(self, replica: Replica) -> list[NodeKey]:
-        """Return the keys of those that have changed since keys were last returned."""
-        before, self._reported = self._reported, editor_fields(self._land(replica))
+        """Return the keys of editor files changed since keys were last returned."""
+        before, self._reported = (
+            self._reported,
+            editor_fields(self._state_fields(replica)),
+        )
         changed = (key for key, e in self._reported.items() if e != before.get(key))
         return [key for key in changed if self._find(replica, key) is not None]
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
-        """Return how a file is described, None if it is not, or is deleted."""
+        """Return a file's state in the graph, None if it is unknown or deleted."""
         found = self._find(replica, key)
         if found is None or found.deleted_ms is not None:
             return None
@@ -74,18 +77,18 @@ class EditorEntries:
         )
 
     def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:
-        """Return a description, also a deleted one."""
+        """Return a file's last description, even if it is deleted."""
         found = self._find(replica, key)
         return None if found is None else found.file
 
     def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
-        """Return the key of an item; such files are not renamed."""
+        """Return the key for an editor file's path; editor files are never renamed."""
         return editor_key(self._source, item)
 
     def describing(
         self, replica: Replica, key: NodeKey, stored: StoredAttachment
     ) -> Iterator[Executable]:
-        """Yield what writes a description, and the mode that goes with it."""
+        """Yield commands that write a file's description and mode."""
         last = self._find(replica, key)
         mode = READABLE if self._modes.allowed is None else stored.mode & SHARED
         if (before := self.now(replica, key)) is not None:
@@ -117,7 +120,7 @@ class EditorEntries:
     def deleting(
         self, replica: Replica, key: NodeKey, deleted_ms: int | None
     ) -> Iterator[Executable]:
-        """Yield what deletes a file, or with None restores it."""
+        """Yield commands that delete a file, or restore it if `deleted_ms` is None."""
         if (found := self._find(replica, key)) is None:
             return
         self._reported.pop(key, None)  # a restore would make it look unchanged
@@ -127,7 +130,7 @@ class EditorEntries:
             yield DeleteNode(node.key)
 
     def repairing(self, replica: Replica, key: NodeKey) -> Iterator[Executable]:
-        """Yield what deletes a conflict copy if the node that listed it was deleted."""
+        """Yield commands that delete a conflict copy whose listing node was deleted."""
         node = any_node(replica, key)
         if node is None or node.deleted_ms is None or cause_of(node) is None:
             return
@@ -142,18 +145,21 @@ class EditorEntries:
         return NodeKey(key if is_key(key) else name + copy_mark(name))
 
     def _find(self, replica: Replica, key: NodeKey) -> EditorFile | None:
-        found = decode_editor_file(self._land(replica), key)
+        found = decode_editor_file(self._state_fields(replica), key)
         if found is None or found.source != self._source:
             return None
         is_valid = ALL_EDITOR_FILES.has_file(found.item)
         return found if is_valid and item_at(found.item) == found.item else None
 
-    def _land(self, replica: Replica) -> Metadata:
-        """Return the fields of all files; they are decoded once for many files."""
+    def _state_fields(self, replica: Replica) -> Metadata:
+        """Return the fields of the shared state node, cached until the
+        store changes.
+        """
         changes = replica.read_store(lambda store: store.total_changes())
         if changes != self._read_at:
-            land = any_node(replica, SHARED_STATE_KEY)
-            self._fields, self._read_at = {} if land is None else land.metadata, changes
+            state = any_node(replica, SHARED_STATE_KEY)
+            self._fields = {} if state is None else state.metadata
+            self._read_at = changes
         return self._fields
 
 

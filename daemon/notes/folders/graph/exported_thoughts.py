@@ -1,7 +1,7 @@
-"""Lets an exported folder join a graph that has its thoughts already.
+"""Pairs the files of an exported folder with the nodes that they were exported from.
 
-The file of a thought without an origin is named after its label, so only the hidden
-file of the export tells which node it is. Without that it would become a second node.
+The file of a note without an origin is named after its label, so only the export's
+hidden file identifies its node. Without that it would become a second node.
 """
 
 from collections.abc import Collection, Mapping
@@ -37,7 +37,7 @@ from daemon.notes.folders.notes_disk import NotesDisk
 
 
 def adopt_exported(in_owner: InOwner, source: FolderSource, disk: NotesDisk) -> None:
-    """Make the files of an export those of their nodes, if these have none. Blocks."""
+    """Pair an export's files with their nodes, if those have no file yet. Blocks."""
     content = disk.contents([GRAPH_FILE], MAX_GRAPH_FILE_BYTES).get(GRAPH_FILE)
     if not content:
         return
@@ -79,7 +79,9 @@ def _adopt(
     export: GraphFile,
     keys: Mapping[str, NodeKey],
 ) -> dict[str, NodeKey]:
-    """Give nodes their files as origins; return those that have them now."""
+    """Set the nodes' origins to their exported files; return the paired keys
+    by path.
+    """
     adopted: dict[str, NodeKey] = {}
     commands: list[Executable] = []
     for path, key in keys.items():
@@ -95,7 +97,8 @@ def _adopt(
                 # Else the label would be removed from the text of the file.
                 text = shown_text(ExportedNode(node), origin.item[: -len(SUFFIX)])
                 commands.append(PutBody(key, text, keeps_time=True))
-        elif origin_of(node) == origin:  # a kill may have come before the agreement
+        # A crash may have come before the baseline was stored.
+        elif origin_of(node) == origin:
             adopted[path] = key
     if commands:
         source.write(replica, commands=commands)
@@ -109,9 +112,10 @@ def _agree(
     export: GraphFile,
     files: Mapping[str, bytes],
 ) -> None:
-    """Agree on notes as they were exported, so that only later edits count.
+    """Record the exported contents as the notes' baseline, so that only later edits
+    count.
 
-    If both the file and the node have changed, they meet as in any new folder.
+    If both the file and the node have changed, they are merged as in any new folder.
     """
     notes: list[BaselineEntry] = []
     bases: list[tuple[NodeKey, bytes]] = []

@@ -11,35 +11,39 @@ from daemon.notes.folders.reconcile.versions import FileOrder, order_of
 
 
 class ReadNote(msgspec.Struct, frozen=True):
-    """A note that is to be taken into the graph."""
+    """A note file that was read, and is to be merged into the graph."""
 
     path: str
     mark: FileMark
     content: bytes
     agreed: BaselineEntry | None = None
-    """What was agreed on before, None for a new file."""
+    """The file's baseline entry, None for a new file."""
     item: str = ""
-    """The item of a new file, if it is not what its path says."""
+    """The item of a new file, if it differs from its path."""
     mode: int | None = None
     own: Metadata = {}
-    """Metadata of the program for the node of a new file."""
+    """Internal metadata for the node of a new file."""
 
 
 class MergedFile(msgspec.Struct, frozen=True):
-    """What becomes of two versions of a file."""
+    """The result of merging two versions of a file."""
 
     file: DescribedFile
     other: DescribedFile | None = None
-    """What the conflict copy has, if one is needed."""
+    """The content of the conflict copy, if one is needed."""
     is_whole: bool = False
-    """Whether they could not be merged, so that each of the two is one version."""
+    """Whether merging was impossible, so that the file and its copy are the two
+    original versions.
+    """
     disputed: str = ""
-    """Names the settings in which the two differ."""
+    """Identifies the conflicting settings."""
     cause: CopyCause = "edits"
 
 
 class StoredAttachment(msgspec.Struct, frozen=True):
-    """An attachment that is to be taken into the graph; the store has its bytes."""
+    """An attachment whose bytes are stored, and which is still to be written to the
+    graph.
+    """
 
     path: str
     mark: FileMark
@@ -59,7 +63,7 @@ class StoredAttachment(msgspec.Struct, frozen=True):
 
     @property
     def order(self) -> FileOrder:
-        """How it relates to the file of its node."""
+        """The causal order of this file's version relative to its node's."""
         described = None if self.node is None else self.node.file
         return order_of(self.entry, FileNow(self.mark, self.digest), described)
 
@@ -70,6 +74,6 @@ class RenderedFile(msgspec.Struct, frozen=True):
     now: NodeNow
     digest: bytes
     time_ms: int
-    """When it became like this."""
+    """The modification time of this content."""
     content: bytes | None = None
     """The bytes of a note."""

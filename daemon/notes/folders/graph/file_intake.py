@@ -83,7 +83,9 @@ class _Transaction:
         """The keys of their placeholders, by case-folded name."""
 
     def conflicts(self, staged: _Staged) -> bool:
-        """Whether a file depends on these, and must be staged after their commit."""
+        """Whether a file depends on this transaction's files, and must be staged after
+        their commit.
+        """
         return (
             staged.agreed.node in self._keys
             or staged.agreed.item in self._items
@@ -167,7 +169,9 @@ class FileIntake:
 
     @contextmanager
     def deferring_links(self) -> Iterator[None]:
-        """Let other notes follow changed names once after the block, not per group."""
+        """Defer link updates for changed names to the end of the block, instead of once
+        per group.
+        """
         readings = self._in_owner(self._source.linker).readings
         readings.add(self)
         try:

@@ -1,13 +1,15 @@
-"""Finds out who a file is when it meets the notes of other devices for the first time.
+"""Identifies a file's node when it first syncs with the notes of other devices.
 
-The key of a node follows from the first name of its file, so that two devices which
-write the note of one day make one node. Rules of this file:
+The key of a node is derived from its file's original name, so that two devices which
+write the same daily note create one node. Rules of this file:
 
-1. Files that had only their first name in common are two. Their node is a mixture: it
-   goes to the trash for good, and each device takes its own part as a new one.
-2. A file of an old copy is the node that was once like it, and changes nothing.
+1. Files that shared only their original name are different notes. Their node is a
+   *mixture*: it goes to the trash for good, and each device imports its own part as a
+   new node.
+2. A file in an old copy belongs to the node that once had its content, and changes
+   nothing.
 
-Only the thread that owns the replica uses this.
+Only the owner thread uses this module.
 """
 
 from collections import Counter, defaultdict
@@ -66,7 +68,9 @@ _LASTING_NS: Final = 600 * 10**9
 def birth_marks(
     replica: Replica, folder: NotesFolder, key: NodeKey, item: str
 ) -> Metadata:
-    """Return what the node of a new file gets; nothing if it has a file elsewhere."""
+    """Return metadata that records where a new file was created; empty if its node has
+    a file already.
+    """
     node = any_node(replica, key)
     if node is not None and node.deleted_ms is None and origin_of(node) is not None:
         return {}
@@ -77,7 +81,9 @@ def birth_marks(
 
 
 def edit_marks(replica: Replica, agreed: BaselineEntry, mark: FileMark) -> Metadata:
-    """Return what a node gets whose file was edited, so that old copies are known."""
+    """Return metadata that records an edited file's replaced content, so that old
+    copies are recognised.
+    """
     node = any_node(replica, agreed.node)
     has_lasted = mark.time_ns - agreed.file.time_ns >= _LASTING_NS
     before = {} if node is None else node.metadata
@@ -87,26 +93,28 @@ def edit_marks(replica: Replica, agreed: BaselineEntry, mark: FileMark) -> Metad
 def set_apart(
     replica: Replica, source: str, keys: Iterable[NodeKey], now_ms: int
 ) -> None:
-    """Move those of some nodes to the trash that are mixtures."""
+    """Trash the nodes among `keys` that mix unrelated files with the same original
+    name.
+    """
     commands: list[Executable] = []
     for key in keys:
         node = visible_node(replica, key)
         origin = origin_of(node) if node is not None and is_mixture(node) else None
         if origin is not None and origin.source == source:
-            # By this it stays a mixture, whatever names are still on their way.
+            # This marks it as a mixture, whichever renames arrive later.
             commands += SetOrigin(key=key, origin=origin), DeleteNode(key)
     if commands and not replica.is_read_only:
         replica.apply(commands, now_ms)
 
 
 def has_mixture(replica: Replica, key: NodeKey) -> bool:
-    """Whether a key is that of a mixture."""
+    """Whether the node `key` mixes unrelated files that had the same original name."""
     node = any_node(replica, key)
     return node is not None and is_mixture(node)
 
 
 def has_own_part(replica: Replica, folder: NotesFolder, mixture: Node) -> bool:
-    """Whether a mixture has something of this device.
+    """Whether this device contributed to a node that mixes unrelated files.
 
     Else its file is a copy, which comes again from the device that wrote it.
     """
@@ -121,7 +129,9 @@ def _is_own_edit(change: NodeChange) -> bool:
 def parting(
     replica: Replica, folder: int, mixed: BaselineEntry, taken: TakenNote
 ) -> Iterator[Executable]:
-    """Yield what follows when the file of a mixture is taken as a new note."""
+    """Yield commands that reduce a note, split off from a mixed node, to this device's
+    own text.
+    """
     take = taken.commands[0]
     content = replica.read_store(partial(read_content, folder=folder, note=mixed))
     if isinstance(take, TakeItem):
@@ -132,10 +142,10 @@ def parting(
 
 
 def _own_text(replica: Replica, key: NodeKey, text: str, agreed: str) -> str:
-    """Return the text of a file of a mixture as this device alone has made it.
+    """Return only this device's part of a file whose node mixed unrelated notes.
 
-    The file may have got lines of the other notes before their new names came. And it
-    may lack what was just written into the node here. It had `agreed` last.
+    The file may have received lines of the other notes before their renames arrived,
+    and may lack recent local edits of the node. `agreed` is its baseline text.
     """
     node = any_node(replica, key)
     present = now = _counted(body_text(replica, key))
@@ -167,7 +177,7 @@ def _own_text(replica: Replica, key: NodeKey, text: str, agreed: str) -> str:
         f"{line}\n"
         for line in present
         if line in added[OWN_DEVICE] and line not in has and line not in had
-        # A line of known words only is what a merge has made.
+        # A line made only of known words is a product of the merge.
         if line not in merged or any(word not in known for word in line.split())
     ]
     return _with_lines(kept, more)
@@ -185,7 +195,9 @@ def _counted(text: str) -> Counter[str]:
 def former_owners(
     replica: Replica, keys: Collection[NodeKey]
 ) -> dict[str, list[NodeKey]]:
-    """Return those of some nodes that ever changed, by the `item_tag` of each name."""
+    """Index the nodes that ever changed by the `item_tag` of each current or former
+    path.
+    """
     owners = defaultdict[str, list[NodeKey]](list)
     for key in keys:
         node = any_node(replica, key)
@@ -223,7 +235,7 @@ def is_version_of(replica: Replica, key: NodeKey, file: ArchivedFile) -> bool:
 
 
 def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
-    """Yield the file of a note as it is and as it was, the newest version first."""
+    """Yield a note's current and former file contents, newest first."""
     if (node := any_node(replica, key)) is None:
         return
     text, last = body_text(replica, key), None
@@ -239,7 +251,7 @@ def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
 
 
 def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:
-    """Yield a node with the metadata that it has, and with those that it had."""
+    """Yield a node with its current metadata, then with each earlier version of it."""
     yield node
     for each in past:
         if each.before.fields is not None:

@@ -132,9 +132,11 @@ class FolderGraph:
         self._update(is_joining=False)
 
     def _drop_outdated(self, disk: NotesDisk, entries: Sequence[BaselineEntry]) -> None:
-        """Delete the entries of a backup, except where they are still the true base.
+        """Delete baseline entries restored from a backup, unless they are still the
+        merge base.
 
-        That needs the very folder of the backup, and a note that is as it was then.
+        An entry stays only in the original folder, and only if its node is unchanged
+        since.
         """
         marks = {each.node: disk.mark(each.path) for each in entries}
         is_same_folder = any(each.file.is_renamed(marks[each.node]) for each in entries)
@@ -153,7 +155,8 @@ class FolderGraph:
         paths: Iterable[str],
         former: Callable[[str], Sequence[bytes]] = lambda _: (),
     ) -> set[str]:
-        """Give entries to files that come from nodes; return the paths of the notes.
+        """Create baseline entries for old copies of nodes; return the paths of the
+        notes.
 
         `former` returns the earlier contents of a note's file, the newest first.
         """
@@ -245,7 +248,7 @@ class FolderGraph:
         self._settings = replace(self._settings, **changes)
 
     def erased(self, new: Mapping[str, FileMark]) -> set[str]:
-        """Return those of these new files that may be old copies of erased nodes."""
+        """Return the `new` files that may be old copies of erased nodes."""
 
         def find(paths: Sequence[str], replica: Replica) -> list[str]:
             is_old = partial(old_copies.may_be_erased, replica, self._settings)
@@ -322,7 +325,7 @@ class FolderGraph:
         return self._in_owner(find) if gone else {}
 
     def linking(self, keys: Collection[NodeKey]) -> set[NodeKey]:
-        """Return the nodes that link to any of these."""
+        """Return the nodes that link to any of `keys`."""
 
         def find(replica: Replica) -> set[NodeKey]:
             return {source for key in keys for _, source in replica.index.sources(key)}
@@ -343,7 +346,9 @@ class FolderGraph:
             nodes = {key: shown.exported(replica, key) for key in keys}
 
             def current(key: NodeKey) -> ExportedNode | None:
-                """A new label can change the links in the other notes."""
+                """Reread a node, since a new label can change the links in
+                other notes.
+                """
                 is_same = replica.totals.events == events
                 return nodes[key] if is_same else shown.exported(replica, key)
 

@@ -1,4 +1,4 @@
-"""The source of one folder: what is known of its notes, and the one way to write it."""
+"""The source of one folder: its cached notes, and the single write path to them."""
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
@@ -39,7 +39,7 @@ from daemon.notes.links.placeholders import unneeded
 
 
 class FolderSource:
-    """Used in the thread that owns the replica."""
+    """Reads and writes a folder's nodes and baseline, in the owner thread."""
 
     def __init__(
         self,
@@ -65,18 +65,20 @@ class FolderSource:
         return self._notes
 
     def forget_notes(self) -> None:
-        """Let `notes` begin anew."""
+        """Drop the cache behind `notes`."""
         self._notes = None
 
     def set_apart_at(self, replica: Replica, item: str) -> None:
-        """Learn which node has the item of a new file, and trash it if it is mixed."""
+        """Find the node at a new file's path, and trash it if it mixes
+        unrelated files.
+        """
         notes = self.notes(replica)
         notes.find_untold(item)
         if (key := notes.keys().get(item)) is not None:
             first_meetings.set_apart(replica, self.name, [key], self._wall_ms())
 
     def content(self, replica: Replica, note: BaselineEntry) -> bytes | None:
-        """Return the bytes that were agreed on last."""
+        """Return a note's content at its last sync."""
         return replica.read_store(partial(read_content, folder=self.folder, note=note))
 
     def write(
@@ -88,10 +90,10 @@ class FolderSource:
         gone: Sequence[NodeKey] = (),
         commands: Iterable[Executable] = (),
     ) -> None:
-        """Write agreements and changes of the graph in one transaction.
+        """Write baseline entries and graph changes in one transaction.
 
-        Raises a `RefusedError` and writes nothing if a note cannot be taken: else its
-        file would count as agreed on, and the node would be written over it.
+        Raises a `RefusedError` and writes nothing if a note is refused. Otherwise its
+        file would count as synced, and the node would be written over it.
         """
         asked = _with_one_state_change(commands)
 
@@ -126,7 +128,7 @@ class FolderSource:
             replica.apply(unused, self._wall_ms())
 
     def _keep_former(self, store: Connection, entry: BaselineEntry) -> None:
-        """Keep what may become the base of a merge."""
+        """Store the versions of a file that a later merge may need as its base."""
         planned, now_ms = entry.planned, self._wall_ms()
         if (is_canvas(entry.path) and entry.file.size <= MAX_CANVAS_BYTES) or (
             is_settings(entry.path) and entry.file.size <= MAX_SETTINGS_BYTES
@@ -138,7 +140,9 @@ class FolderSource:
 
 
 def _with_one_state_change(commands: Iterable[Executable]) -> list[Executable]:
-    """Join the changes of the land's node: each costs as much as the whole node."""
+    """Combine the changes to the shared state node: each costs as much as the whole
+    node.
+    """
     fields: Metadata = {}
     joined: list[Executable] = []
     for each in commands:

@@ -1,4 +1,4 @@
-"""Tells whether a folder would bring anything new to a space."""
+"""Checks whether a folder would add anything new to a space."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -41,7 +41,9 @@ def are_known(
 
 
 def _is_version(replica: Replica, source: str, item: str, content: bytes) -> bool:
-    """`content` is a note's bytes, or the hash of another file."""
+    """Whether a file is a version of the node at `item`; `content` is a note's bytes or
+    an attachment's hash.
+    """
     key = replica.read_store(partial(item_key, source=source, item=item))
     if key is None or (node := any_node(replica, key)) is None:
         return False

@@ -20,11 +20,11 @@ from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
 
 _AT_ONCE: Final = 20
-"""So many of the longest paths fit into one command."""
+"""The number of paths per command, which fit even at their maximum length."""
 
 
 class ListedFolders:
-    """These folders, and their baseline. All methods block."""
+    """The empty folders that the graph lists, and their baseline. All methods block."""
 
     def __init__(
         self, in_owner: InOwner, source: FolderSource, wall_ms: Callable[[], int]
@@ -35,7 +35,7 @@ class ListedFolders:
         self._wall_ms = wall_ms
 
     def read(self) -> tuple[set[str], set[str]]:
-        """Return the agreed folders, and the listed ones."""
+        """Return the empty folders in the baseline, and those in the graph."""
 
         def read(store: Connection) -> tuple[set[str], set[str]]:
             own = (e for e in read_empty_folders(store) if e.startswith(self._prefix))
@@ -66,7 +66,9 @@ class ListedFolders:
             self._in_owner(lambda replica: replica.write_store(agree))
 
     def deleted_here(self, keys: Sequence[NodeKey]) -> list[NodeKey]:
-        """Return those of some nodes that were deleted here, but not with a folder."""
+        """Return the nodes among `keys` that this device deleted, other than with their
+        folder.
+        """
 
         def is_own(replica: Replica, key: NodeKey) -> bool:
             node, number = any_node(replica, key), replica.index.keys.number(key)

@@ -29,7 +29,7 @@ from daemon.attachments.editor_files import (
 from daemon.notes.folders.in_owner import InOwner
 
 NEW_FILE: Final = AgreedModes(READABLE, READABLE)
-"""What counts as agreed on a file that a person has just made."""
+"""The baseline modes that are assumed for a newly created file."""
 
 
 class NodeModes:
@@ -47,9 +47,10 @@ class NodeModes:
     def merge(
         self, files: Mapping[NodeKey, tuple[int, AgreedModes | None]]
     ) -> dict[NodeKey, tuple[int, int]]:
-        """Give visible nodes what has changed in files: (mode, what was agreed).
+        """Merge mode changes into visible nodes; `files` has each file's mode and
+        baseline modes.
 
-        Returns for each which bits its file must change, and its shared mode now.
+        Returns, by node, the bits that its file must change, and its new shared mode.
         """
         return self._in_owner(partial(self._merge, files)) if files else {}
 
@@ -60,7 +61,9 @@ class NodeModes:
         mode: int | None,
         agreed: AgreedModes | None,
     ) -> Metadata:
-        """Return the metadata that a node gets together with the bytes of its file."""
+        """Return the mode metadata to write to a node together with its
+        file's content.
+        """
         if mode is None or self.allowed is None:
             return {}
         node = any_node(replica, key)
@@ -70,7 +73,7 @@ class NodeModes:
         return as_mode(node.metadata, shared_mode(node.metadata) & ~lost)
 
     def lost(self, mode: int, agreed: AgreedModes | None) -> int:
-        """Return the rights to read that were taken from a file since it was agreed."""
+        """Return the read permissions that a file has lost since its last sync."""
         if self.allowed is None:
             return 0
         return (agreed or self._first(None)).file & ~mode & READABLE
@@ -90,20 +93,22 @@ class NodeModes:
         outcomes = replica.apply(commands, self._wall_ms()) if commands else []
         for command, outcome in zip(commands, outcomes, strict=True):
             if isinstance(outcome, RefusedError):
-                del merged[command.key]  # nothing is agreed, so it is tried again
+                del merged[command.key]  # no baseline is stored, so it is retried
         return merged | self._merge_editor(files, replica)
 
     def _merge_editor(
         self, files: Mapping[NodeKey, tuple[int, AgreedModes | None]], replica: Replica
     ) -> dict[NodeKey, tuple[int, int]]:
-        """Do the same for the editor's files, which are fields of one node."""
+        """Merge the mode changes of the editor's files, which are fields of the shared
+        state node.
+        """
         keys = [*filter(is_editor_key, files)]
-        if not keys or (land := any_node(replica, SHARED_STATE_KEY)) is None:
+        if not keys or (state := any_node(replica, SHARED_STATE_KEY)) is None:
             return {}
         merged: dict[NodeKey, tuple[int, int]] = {}
         fields: Metadata = {}
         for key in keys:
-            file = decode_editor_file(land.metadata, key)
+            file = decode_editor_file(state.metadata, key)
             if file is None or file.deleted_ms is not None:
                 continue
             (mode, agreed), shared = files[key], file.mode & SHARED
@@ -117,7 +122,8 @@ class NodeModes:
         return merged
 
     def _first(self, node: Node | None) -> AgreedModes:
-        """Return what counts as agreed if the modes were never compared.
+        """Return the baseline modes to assume for a file whose modes were never
+        compared.
 
         A file that came from another device may be private only by the umask.
         """

@@ -1,4 +1,4 @@
-"""Gives notes other names in the graph, and lets labels and links follow."""
+"""Renames notes in the graph, and updates labels and links."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
@@ -58,7 +58,7 @@ class NewNames:
         self._wall_ms = wall_ms
 
     def renaming(self, items: Mapping[NodeKey, str]) -> Iterator[Executable]:
-        """Yield what gives nodes other items."""
+        """Yield commands that change the source paths of nodes."""
         for key, item in items.items():
             node = visible_node(self._replica, key)
             if node is not None:
@@ -70,9 +70,9 @@ class NewNames:
                     yield PatchNode(key, label=label)
 
     def giving(self, actions: Sequence[GiveItem]) -> Iterator[Executable]:
-        """Yield what gives nodes items of their own.
+        """Yield commands that assign each node a unique source path.
 
-        Equal notes with one name are one: another program has carried the file.
+        Equal notes with the same path are merged: another program has copied the file.
         """
         for each in actions:
             key, first, item = each.node, each.first, each.item
@@ -102,9 +102,10 @@ class NewNames:
         return b"" if file is None else file.hash.encode()
 
     def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
-        """Let links follow notes whose names lost against others: (note, new item).
+        """Update the links to notes whose local names lost to a concurrent rename.
 
-        Whoever knew the name here has done with the links what they wanted.
+        `notes` has (baseline entry, new item). A note is skipped if the renaming device
+        knew the local name, as it has handled the links.
         """
         for agreed, item in notes:
             name, former = _name_of(item), _name_of(agreed.item)
@@ -117,7 +118,9 @@ class NewNames:
                     self._replica.apply(commands, self._wall_ms())
 
     def moving(self, key: NodeKey, item: str, former: str) -> Iterator[Executable]:
-        """Yield what gives a note another item, and its name to the links to it."""
+        """Yield commands that move a note to the path `item`, and update the links to
+        it.
+        """
         notes, name = self._notes, _name_of(item)
         if notes.is_free(name, key):
             yield from notes.relink(key, name, _name_of(former))
@@ -155,5 +158,5 @@ class NewNames:
 
 
 def _name_of(item: str) -> str:
-    """Return the name by which links mean a note."""
+    """Return the name by which links refer to the note at a path."""
     return basename(item)[: -len(SUFFIX)]

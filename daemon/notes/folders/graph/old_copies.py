@@ -1,4 +1,6 @@
-"""Lets a folder join that may be an old copy: it brings nothing back that is gone."""
+"""Pairs the files in an old copy of a folder with their nodes, so that deleted content
+does not return.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -53,10 +55,11 @@ def based_file(node: Node, path: str, base: bytes | None) -> BasedFile:
 def possible_nodes(
     in_owner: InOwner, source: str, paths: Collection[str]
 ) -> dict[str, list[NodeKey]]:
-    """Return the nodes of which files may be old versions, by their names.
+    """Return, by path, the nodes of which each file may be an old version, judging by
+    names.
 
-    The node that has the name now comes first. One whose present name another file has
-    is that other file.
+    The node that has the name now comes first. A node is left out if another file has
+    its current name.
     """
     if not paths:
         return {}
@@ -81,7 +84,8 @@ def old_notes(
     read: Callable[[Collection[str]], Mapping[str, Sequence[bytes]]],
     paired: Collection[NodeKey],
 ) -> Iterator[list[BasedFile]]:
-    """Yield entries for notes, so that each follows its node as after a long pause.
+    """Yield baseline entries for old copies of notes, which then sync as after a long
+    pause.
 
     `read` returns the contents that files have and had, the newest first. The first one
     that a node had too is the base. Without any, a file belongs to the visible node

@@ -26,7 +26,9 @@ from fractality_client.messages import Message, join_messages
 
 
 class Remarks:
-    """The remarks on the notes of one folder."""
+    """Warnings about a folder's notes: unreadable front matter, or a substitute file
+    name.
+    """
 
     def __init__(self, in_owner: InOwner, source: FolderSource) -> None:
         self._in_owner = in_owner

@@ -1,4 +1,4 @@
-"""Finds out from which text a program made the one that it saved.
+"""Infers the version of a note on which an editor's save was based.
 
 A program may have a note open while another device changes it. If it does not read the
 file again, it saves what it had, with the person's own words. Such a save is *stale*:
@@ -36,13 +36,13 @@ from crdt.yjs.text_difference import (
 )
 
 _COMPARED: Final = 4
-"""So many former texts, the nearest ones, are compared word by word."""
+"""The number of most similar former texts that are compared word by word."""
 _SHORT_WORD: Final = 4
 """Unrelated words often have fewer letters than this in common."""
 _FEW_LETTERS: Final = 30
 """The size of a few words, such as a value, a link or a tag."""
 _PROOF_LETTERS: Final = 100
-"""So many equal new letters, in several lines, are no coincidence."""
+"""This many equal new letters, in several lines, are no coincidence."""
 _MARKUP_WEIGHT: Final = 1 / 8
 """Unrelated texts have markup in common, so it counts less than a letter."""
 _KEPT_WEIGHT: Final = 1 / 2
@@ -61,7 +61,8 @@ def text_before(
     is_elsewhere: Callable[[str], bool] = lambda _: False,
     is_usual: Callable[[str], bool] = lambda _: False,
 ) -> bytes:
-    """Return from which text a saved one was made: what the file held, or a former one.
+    """Return the base of a save: the file's previous content `held`, or one of
+    `former`.
 
     `former` begins with the oldest. `is_elsewhere` says whether a line has just been
     added to another file, and `is_usual` whether several notes have a word.
@@ -70,7 +71,9 @@ def text_before(
         return held
     places = {each: at for at, each in enumerate(former) if each != held}
     counted = Counter(saved.splitlines())
-    nearest = sorted(places, key=lambda e: _rough_way(Counter(e.splitlines()), counted))
+    nearest = sorted(
+        places, key=lambda e: _word_distance(Counter(e.splitlines()), counted)
+    )
     base, end = held, len(former)
     # The nearest text may itself have a change that the save lacks, so this goes on.
     for each in nearest[:_COMPARED]:
@@ -197,7 +200,9 @@ def _has_removed_words(passage: _Versions) -> bool:
 
 
 def _is_typo(passage: _Versions, is_usual: Callable[[str], bool]) -> bool:
-    """Whether a change only gave a word a letter more, less, replaced or swapped."""
+    """Whether a change only added, removed, replaced or swapped a letter in
+    one word.
+    """
     old, new = _words(passage.old.lower()), _words(passage.new.lower())
     right, wrong = (" ".join(each.elements()) for each in (old - new, new - old))
     short, long = sorted((right, wrong), key=len)
@@ -213,7 +218,7 @@ def _is_typo(passage: _Versions, is_usual: Callable[[str], bool]) -> bool:
     )
 
 
-def _rough_way(lines: Counter[bytes], others: Counter[bytes]) -> int:
+def _word_distance(lines: Counter[bytes], others: Counter[bytes]) -> int:
     """Return how many bytes of words two texts do not share, in whatever order."""
     one, other = (
         Counter(b" ".join(each.elements()).split())

@@ -1,4 +1,4 @@
-"""Shows the nodes of a source as notes, for the thread that owns the replica."""
+"""Renders the nodes of a source as note files, in the owner thread."""
 
 import hashlib
 from collections.abc import Iterable
@@ -46,7 +46,7 @@ _encode: Final = msgspec.json.Encoder(order="deterministic").encode
 
 
 class ShownNotes:
-    """The nodes of one source, as their notes show them."""
+    """Renders the nodes of one source as note files."""
 
     def __init__(self, source: str, *, has_new_thoughts: bool) -> None:
         """With `has_new_thoughts`, nodes without a source are included."""
@@ -82,7 +82,9 @@ class ShownNotes:
     def _learn_item(
         self, replica: Replica, key: NodeKey, node: Node | None
     ) -> Origin | None:
-        """Return where a node has its note or file, None if it has none here."""
+        """Return a node's origin and cache its path; None if it has no file in this
+        source.
+        """
         origin = (
             None if node is None else origin_of(node) or self._place_of(replica, node)
         )
@@ -101,7 +103,7 @@ class ShownNotes:
         return origin
 
     def forget_names(self) -> None:
-        """Read anew by which names links mean notes and files."""
+        """Drop the cached names by which links refer to notes and files."""
         self._names = None
 
     def all_keys(self, replica: Replica) -> list[NodeKey]:
@@ -114,7 +116,7 @@ class ShownNotes:
         return [key for key, _ in origins]
 
     def _place_of(self, replica: Replica, node: Node) -> Origin | None:
-        """Return where a thought gets a note that has none."""
+        """Choose the origin (file path) for a note that has no file yet."""
         is_bare_topic = node.type == TOPIC_TYPE and not node.has_body
         if not self._has_new_thoughts or is_bare_topic:
             return None
@@ -155,7 +157,7 @@ class ShownNotes:
             return written_note(exported, tags, path, _NO_NAMES, removed).content
         for edge in edges:
             if edge.target not in self._items:
-                # It may have come just now, and nobody has told of it yet.
+                # The node may have just arrived, before its change notification.
                 self._learn_item(
                     replica, edge.target, visible_node(replica, edge.target)
                 )
@@ -256,7 +258,9 @@ def _unusual_edges(replica: Replica, nodes: Iterable[int]) -> dict[int, list[int
 
 
 def _edges(replica: Replica, numbers: Iterable[int]) -> tuple[list[Edge], set[str]]:
-    """Return the visible ones of some edges, and the tags that a person has removed."""
+    """Return the visible edges among `numbers`, and the tags that a person
+    has removed.
+    """
     index = replica.index
     edges: list[Edge] = []
     removed: set[str] = set()

@@ -20,11 +20,15 @@ from daemon.notes.folders.graph.save_base import added_lines, text_before
 from daemon.notes.folders.in_owner import InOwner
 
 OPEN_MS: Final = 5 * 60_000
-"""So long a person may write before saving. Later, what is missing was removed."""
+"""How long an editor may hold an outdated text before saving. In later saves, missing
+text counts as deleted.
+"""
 
 
 class StaleSaves:
-    """Methods that take a replica run in its thread; the others wait for it."""
+    """Detects saves based on an outdated text. Methods with a `replica` run in the
+    owner thread; the others wait for it.
+    """
 
     def __init__(
         self, in_owner: InOwner, source: FolderSource, wall_ms: Callable[[], int]
@@ -37,7 +41,9 @@ class StaleSaves:
         self._expired_ms = 0
 
     def base_of(self, replica: Replica, read: ReadNote, held: bytes) -> bytes:
-        """Return from which bytes a file was made: `held`, unless the save is stale."""
+        """Return the content on which a saved file is based: `held`, unless the save is
+        stale.
+        """
         last_ms = self._last_ms(replica, read.agreed.node) if read.agreed else None
         if last_ms is None:
             return held
@@ -50,7 +56,9 @@ class StaleSaves:
         )
 
     def note_lines(self, replica: Replica, files: Iterable[ReadNote]) -> None:
-        """Learn which lines some saves add: they may have been moved there."""
+        """Record the lines that these saves add, which may have been moved from another
+        file.
+        """
         now_ms = self._wall_ms()
         for read in files:
             held = self._source.content(replica, read.agreed) if read.agreed else None
@@ -59,23 +67,25 @@ class StaleSaves:
                 self._added_ms[line] = now_ms
 
     def look_ahead(self, files: Sequence[ReadNote]) -> None:
-        """Do the same for files that are taken later."""
+        """Record the added lines of files that are merged in a later transaction."""
         self._in_owner(partial(self.note_lines, files=files))
 
     def are_possible(self, nodes: Sequence[NodeKey]) -> bool:
-        """Whether a save of any of some notes may be stale."""
+        """Whether a save of any of `nodes` could be based on an outdated text."""
         return self._in_owner(
             lambda replica: any(self._last_ms(replica, e) is not None for e in nodes)
         )
 
     def rule_out(self, nodes: Sequence[NodeKey]) -> None:
-        """Store that no editor has a former text of some notes."""
+        """Record that no editor holds an outdated text of `nodes`."""
         if nodes:
             forget = partial(forget_replaced, folder=self._source.folder, nodes=nodes)
             self._in_owner(lambda replica: replica.write_store(forget))
 
     def expire(self) -> None:
-        """Forget now and then what no later save needs. No file may wait to be read."""
+        """Periodically drop old data that no later save needs. Call only when no file
+        awaits reading.
+        """
         until_ms = self._wall_ms() - OPEN_MS
         if abs(until_ms - self._expired_ms) < OPEN_MS:
             return

@@ -54,7 +54,7 @@ def twin_items(replica: Replica, place: SharedPath) -> dict[NodeKey, str]:
 
 
 def shared_hashes(folder: Path, paths: Iterable[str]) -> dict[str, bytes]:
-    """Return the SHA-256 of those of some files that are shared; empty if deleted."""
+    """Return the SHA-256 of each shared file among `paths`; empty if it is deleted."""
     disk, found = disk_at(folder), dict[str, bytes]()
     disk.ignore.read()
     for path in filterfalse(disk.is_ignored, paths):
@@ -81,7 +81,9 @@ def clear_twins(
     crossed: Mapping[NodeKey, tuple[bytes, BaselineEntry | None]],
     now_ms: int,
 ) -> None:
-    """Clear some nodes; `crossed` has the hash and the baseline of each shared file."""
+    """Trash or move aside the personal nodes at a shared path; `crossed` has each
+    shared file's hash and baseline.
+    """
     shown = ShownNotes(place.vault, has_new_thoughts=False)
     commands: list[Executable] = []
     for node in filter(None, (visible_node(replica, key) for key in keys)):

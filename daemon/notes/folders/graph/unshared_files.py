@@ -64,7 +64,7 @@ class UnsharedFolder(msgspec.Struct, frozen=True):
     request: str
     """The id of the request to unshare."""
     path: str
-    """Where it is in the vault."""
+    """The folder's path in the vault."""
 
 
 def outdated_versions(replica: Replica, source: str) -> list[str]:
@@ -189,7 +189,7 @@ def _tag_of(content: bytes) -> str:
 
 
 def _versions(folder: UnsharedFolder, entry: BaselineEntry) -> list[bytes]:
-    """Return the last agreed content of a file, and the contents before it."""
+    """Return a file's content at its last sync, and its earlier contents."""
 
     def find(replica: Replica) -> list[bytes]:
         read = partial(read_content, folder=folder.number, note=entry)
@@ -249,7 +249,7 @@ def personal_ancestries(
 
 
 def sources_of(replica: Replica, ancestries: Iterable[Ancestry]) -> Counter[str]:
-    """Count the ancestors of some notes by their sources in the space."""
+    """Count the ancestor notes in the shared space by their source."""
     nodes = filter(None, (any_node(replica, each.key) for each in ancestries))
     return Counter(each.source for each in map(origin_of, nodes) if each)
 

@@ -83,7 +83,9 @@ class AttachmentHandler:
         return FileNow(mark, self._transfers.result(Transfer(path, mark, "hash"), work))
 
     def take(self, files: Sequence[IncomingFile]) -> Iterator[tuple[str, TakeResult]]:
-        """Let nodes describe the files whose bytes are stored by now."""
+        """Write attachments to their nodes once their bytes are stored; yield each
+        result.
+        """
         ready: list[StoredAttachment] = []
         for each in files:
             try:
@@ -118,7 +120,9 @@ class AttachmentHandler:
         return self._transfers.result(job, write)
 
     def expected(self, entry: BaselineEntry) -> bytes | FileMark:
-        """Return the mark, as the file may be large; the hash while it is young."""
+        """Return the value that proves a file unchanged: its stat, or its hash if it
+        was modified too recently.
+        """
         return entry.digest if entry.file.touched_ns == YOUNG else entry.file
 
     def _is_moved(self, entry: BaselineEntry, path: str, mark: FileMark) -> bool:
@@ -160,11 +164,15 @@ class AttachmentHandler:
         return self._transfers.result(job, work)
 
     def _to_store(self, path: str, chunks: Iterator[bytes]) -> Iterator[bytes]:
-        """Return the bytes of a file on the disk; a subclass may refuse them."""
+        """Pass through the bytes read from a file; a subclass may validate and refuse
+        them.
+        """
         return chunks
 
     def _to_write(self, path: str, chunks: Iterator[bytes]) -> Iterator[bytes]:
-        """Return the bytes for a file on the disk; a subclass may refuse them."""
+        """Pass through the bytes to write to a file; a subclass may validate and refuse
+        them.
+        """
         return chunks
 
     def _stored(

@@ -48,7 +48,7 @@ class _Precedence(msgspec.Struct, frozen=True):
 
     is_own: bool = False
     is_first_sync: bool = False
-    """Whether the other one was in its folder before that opted in."""
+    """Whether the losing version was in its folder before that folder opted in."""
 
     @property
     def cause(self) -> CopyCause:
@@ -56,12 +56,14 @@ class _Precedence(msgspec.Struct, frozen=True):
 
 
 class EditorFileHandler(AttachmentHandler):
-    """The `FileHandler` of these files."""
+    """The `FileHandler` of the editor's settings and plugins."""
 
     def _merged(
         self, stored: StoredAttachment, other: DescribedFile
     ) -> MergedFile | None:
-        """Return what becomes of a file that is concurrent, or may be a stale save."""
+        """Merge a file with its node's version, if they are concurrent or the save may
+        be stale.
+        """
         entry, order = stored.entry, stored.order
         own, theirs = self._intake.version_before(stored), version_of(other)
         if order in (FileOrder.SAME, FileOrder.OLDER):
@@ -143,7 +145,9 @@ def _unmerged(
     *,
     is_new: bool,
 ) -> MergedFile | None:
-    """Return one version, with the other as its copy unless the file `is_new`."""
+    """Pick the winning version; the loser becomes a conflict copy unless the file
+    `is_new`.
+    """
     if is_new:
         return None if stored.order is FileOrder.NEWER else MergedFile(stored.file)
     kept, copy = (stored.file, other) if precedence.is_own else (other, stored.file)
@@ -151,7 +155,9 @@ def _unmerged(
 
 
 def _valid(chunks: Iterator[bytes], reason: str) -> Iterator[bytes]:
-    """Return the bytes of a JSON file, or raise `BlockedFileError` if they are none."""
+    """Pass through a file's bytes, or raise `BlockedFileError` if they are invalid
+    JSON.
+    """
     content = b""
     for chunk in chunks:
         content += chunk

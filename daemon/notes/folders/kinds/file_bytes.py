@@ -1,4 +1,4 @@
-"""Says what a notes folder needs from the store of attachments."""
+"""The interface to the attachment store that a notes folder uses."""
 
 import hashlib
 from collections.abc import Collection, Iterable, Iterator, Sequence, Set
@@ -29,7 +29,7 @@ class FileBytes(Protocol):
         """Return a small file that is here, even if no node describes it any more."""
 
     def lacking(self, hashes: Collection[str]) -> Set[str]:
-        """Return those of some files that should be stored here, and are not."""
+        """Return the `hashes` whose files should be stored locally but are missing."""
 
 
 def add_file(store: FileBytes, path: str, chunks: Iterable[bytes]) -> DescribedFile:
@@ -41,7 +41,7 @@ def add_file(store: FileBytes, path: str, chunks: Iterable[bytes]) -> DescribedF
 def add_merge(
     store: FileBytes, path: str, content: bytes, other: bytes | None
 ) -> MergedFile:
-    """Store the result of a merge, and that for its conflict copy."""
+    """Store a merged file, and the content `other` of its conflict copy, if any."""
     copy = None if other is None else add_file(store, path, [other])
     return MergedFile(add_file(store, path, [content]), copy)
 
@@ -49,7 +49,9 @@ def add_merge(
 def read_base(
     store: FileBytes, hashes: Sequence[str], other: DescribedFile, max_bytes: int
 ) -> bytes | None:
-    """Return the first of some files that can be had; `other.base` is fetched."""
+    """Return the first available merge base among `hashes`; only `other.base` is
+    fetched from peers.
+    """
     base = other.base
     for each in hashes:
         if (content := store.held(each, max_bytes)) is not None:
@@ -61,7 +63,9 @@ def read_base(
 
 
 def checked_chunks(store: FileBytes, digest: bytes) -> Iterator[bytes]:
-    """Yield the bytes of a file; raise `BlockedFileError` if it is another one."""
+    """Yield a stored file's bytes; raise `BlockedFileError` if they do not match
+    `digest`.
+    """
     hashed = hashlib.sha256()
     for chunk in store.read(digest.hex()):
         hashed.update(chunk)

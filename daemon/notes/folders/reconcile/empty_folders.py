@@ -9,22 +9,23 @@ import msgspec
 
 
 class SubfolderStates(msgspec.Struct, frozen=True):
-    """The three states of subfolders."""
+    """The subfolders in the baseline, in the graph and on the disk."""
 
     agreed: Set[str]
     listed: Set[str]
-    """In the graph."""
+    """The empty folders that the graph lists."""
     present: Set[str]
-    """Those of the others that the disk has."""
+    """The listed folders that exist on the disk."""
     empty: Set[str] = frozenset()
-    """On the disk, without a file or folder."""
+    """The folders that are empty on the disk."""
     filled: Set[str] = frozenset()
-    """Those into which this device puts a file. Another device may only seem to have
-    one there, as it has not heard of a move yet."""
+    """The folders into which this device puts a file. Other devices do not count: they
+    may not have received a move yet.
+    """
 
 
 class SubfolderPlan(msgspec.Struct, frozen=True):
-    """What to do on each side."""
+    """The subfolders to create or remove on disk, and list or unlist in the graph."""
 
     make: Set[str]
     remove: Set[str]
@@ -33,7 +34,7 @@ class SubfolderPlan(msgspec.Struct, frozen=True):
 
 
 def plan_subfolders(states: SubfolderStates, *, is_read_only: bool) -> SubfolderPlan:
-    """Let the side that did not change follow the other one."""
+    """Plan the three-way sync of empty folders between the disk and the graph."""
     agreed, listed = states.agreed, states.listed
     missing, remove = listed - states.present, agreed - listed
     if is_read_only:

@@ -1,4 +1,4 @@
-"""Finds files that have only other paths, and nodes that have only other keys."""
+"""Detects moved files and rekeyed nodes."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -29,16 +29,16 @@ _COMPARED: Final = 100
 
 
 def file_moved(known: Known, key: NodeKey, path: str) -> FileMoved:
-    """Return what follows if a file has another path; a new name of its node wins."""
+    """Return the action for a moved file. A concurrent rename of its node wins."""
     node = known.nodes.visible.get(key)
     is_followed = node is not None and node.item == known.baseline.entries[key].item
     return FileMoved(key, path, item_at(path) if is_followed else None)
 
 
 def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
-    """Yield the files whose nodes got other keys.
+    """Yield an action for each file whose node got a new key.
 
-    A note that was called like its node follows it.
+    A file that was named after its node is renamed, too.
     """
     entries = known.baseline.entries
     left = {
@@ -66,9 +66,10 @@ def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRena
 
 
 def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem]:
-    """Yield items for new nodes, and for those that have the same as another one.
+    """Yield actions that assign paths to new nodes, and to nodes whose paths clash.
 
-    The first one keeps it. Two devices may have given it to two files while apart.
+    The first node keeps the path. Two devices may have used it for different files
+    while offline.
     """
     for item in sorted({nodes.visible[e].item for e in touched if e in nodes.visible}):
         first, *others = sorted(nodes.with_item(item), key=lambda e: (e.is_new, e.key))
@@ -81,9 +82,9 @@ def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem
 def moved_files(
     known: Known, files: Scanned, found: Mapping[str, FileNow]
 ) -> dict[NodeKey, str]:
-    """Return the new paths of files that have only another name.
+    """Return the new paths of files that were renamed but not edited.
 
-    It can be the former name of a file that was renamed as well, and so on.
+    Renames may form chains: a new path can be the former path of another renamed file.
     """
     entries, keys = known.baseline.entries, known.baseline.paths
     gone: list[BaselineEntry] = []
@@ -125,7 +126,7 @@ def moved_files(
 def _best(
     entry: BaselineEntry, paths: Collection[str], inodes: Mapping[int, str]
 ) -> str:
-    """Return which of some files with the bytes of a file is most likely its own."""
+    """Pick the likeliest new path of a file among `paths` with identical content."""
     same_file = inodes.get(entry.file.inode, "")
     if same_file in paths:
         return same_file

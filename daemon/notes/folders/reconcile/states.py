@@ -38,7 +38,7 @@ class NodeNow(msgspec.Struct, frozen=True):
     file: DescribedFile | None = None
     """For an attachment, the description of its file."""
     time_ms: int = 0
-    """When that file got its present content."""
+    """When the attachment got its current content."""
     has_properties: bool = False
 
     def has_new_name(self, before: "NodeNow | None") -> bool:

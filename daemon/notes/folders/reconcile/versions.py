@@ -1,7 +1,7 @@
 """Orders the versions of an attachment by version vectors.
 
-Of two descriptions that were written apart the graph keeps one. A folder that has the
-other file sees by the vectors that it was not replaced on purpose. Specification:
+Of two concurrent descriptions, the graph keeps one. A folder that has the other file
+sees from the vectors that it was not replaced on purpose. Specification:
 docs/protocol/files.md.
 """
 
@@ -19,16 +19,19 @@ from daemon.notes.folders.reconcile.states import FileNow
 FileVersion: TypeAlias = dict[str, int]
 _HASH_BYTES: Final = 32
 _MOST_COUNTERS: Final = 64
-"""Without the oldest ones, a file may get a needless conflict copy."""
+"""The most counters in a version vector. Dropping the oldest may cause a needless
+conflict copy.
+"""
 _OPTED_IN: Final = "since/"
-"""Before a folder's mark, in the first version of one of the editor's files: when the
-folder opted in. It says who began, and does not order versions."""
+"""The prefix of a counter in an editor file's first version that records when a folder
+opted in. It decides precedence, and does not order versions.
+"""
 _BROUGHT: Final = f"{_OPTED_IN}had/"
-"""The same if the folder had the file by then."""
+"""Replaces `_OPTED_IN` if the folder already had the file when it opted in."""
 
 
 class FileOrder(Enum):
-    """How a file relates to the one that its node describes."""
+    """The causal order of a file on disk relative to its node's version."""
 
     SAME = auto()
     NEWER = auto()
@@ -37,24 +40,26 @@ class FileOrder(Enum):
 
 
 def version_of(file: DescribedFile) -> FileVersion:
-    """Return the version of a description; a first one is named by its hash."""
+    """Return a file's version vector; a first version is derived from its hash."""
     return file.version or first_version(file.hash)
 
 
 def encode_state(digest: bytes, version: FileVersion | None = None) -> bytes:
-    """Return the state of an attachment. Every version replaces an empty one."""
+    """Encode an attachment's hash and version for the baseline. Any version supersedes
+    an empty one.
+    """
     if version is None:
         version = first_version(digest.hex())
     return digest + msgspec.msgpack.encode(version, order="deterministic")
 
 
 def state_of_file(file: DescribedFile) -> bytes:
-    """Return the state of a node with this description."""
+    """Encode the hash and version of a described file for the baseline."""
     return encode_state(bytes.fromhex(file.hash), version_of(file))
 
 
 def decode_version(state: bytes) -> FileVersion:
-    """Return the version in a state."""
+    """Return the version vector in the result of `encode_state`."""
     return msgspec.msgpack.decode(state[_HASH_BYTES:], type=FileVersion)
 
 
@@ -64,18 +69,18 @@ def version_in(entry: BaselineEntry) -> FileVersion:
 
 
 def descends(later: FileVersion, earlier: FileVersion) -> bool:
-    """Whether a version is another one, or was written in its knowledge."""
+    """Whether `later` equals `earlier` or causally follows it."""
     return all(later.get(name, -1) >= n for name, n in _writes(earlier).items())
 
 
 def joined(*versions: FileVersion) -> FileVersion:
-    """Return the earliest version that descends from some others."""
+    """Return the least upper bound of version vectors."""
     counters = sorted((n, name) for each in versions for name, n in each.items())
     return {name: count for count, name in counters}
 
 
 def successor(versions: Iterable[FileVersion], folder: str, now_ms: int) -> FileVersion:
-    """Return the version that a folder writes after some others.
+    """Return the version vector for a folder's write that follows `versions`.
 
     A counter is at least the time, so it grows even if a writer has dropped the vector.
     """
@@ -97,7 +102,8 @@ def opted_in(folder: str, since_ms: int, file_ms: int) -> FileVersion:
 
 
 def began(version: FileVersion) -> tuple[int, bool]:
-    """Return when the first of its folders opted in, and if that had the file by then.
+    """Return when the first folder opted in to a file, and whether it already had the
+    file.
 
     The time is 0 if it is not known, as for a file of 0.7.0.
     """
@@ -134,7 +140,7 @@ def had_file(file: DescribedFile, digest: bytes) -> bool:
 
 
 def has_more(entry: BaselineEntry, file: DescribedFile) -> bool:
-    """Whether an unchanged file has something that its node lacks."""
+    """Whether a file that matches its baseline has changes that its node lacks."""
     if file.hash == entry.digest.hex():
         return 0 <= entry.file.size != file.size  # 0.6.0 could mix two descriptions
     return entry.file.size != 0 and not supersedes(

@@ -85,10 +85,10 @@ class Notes(msgspec.Struct):
     unreadable: dict[str, str] = {}
     """Files that could not be read, with the reason; filled while streaming."""
     remarks: list[str] = []
-    """What the person should know of how it was read."""
+    """Notices for the person about how the folder was read."""
 
     ignore_file: bytes | None = None
-    """Is sent in place of the one on the disk."""
+    """The content to send instead of the ignore file on disk."""
 
     def all_remarks(self) -> list[str]:
         """Return the remarks, with one on ignored files."""
@@ -170,7 +170,7 @@ class Notes(msgspec.Struct):
                         if cloud_files.means_dataless(error, self.folder / file)
                         else error.strerror or "it is unreadable"
                     )
-                    # The daemon must know of it, or it would take it for deleted.
+                    # The daemon must be told of the file, or would treat it as deleted.
                     yield RecordFailure(path, self.unreadable[path])
                     continue
                 size, changed_ms = max(opened.size, len(first)), opened.changed * 1000
@@ -182,7 +182,7 @@ class Notes(msgspec.Struct):
 
 
 def _chunks(file: Path, opened: OpenedFile, first: bytes, size: int) -> Iterator[bytes]:
-    """Yield so many bytes of a large file; `first` was read from it."""
+    """Yield `size` bytes of a large file, starting with the already read `first`."""
     yield first
     left = size - len(first)
     while left:
@@ -222,7 +222,8 @@ def find_notes(folder: Path) -> Notes:
     top = platform.long_path(folder)
 
     def unread(error: OSError) -> None:
-        # To read it fails again. So it is named, and nothing in it counts as deleted.
+        # Reading it will fail again, so it is reported, and nothing in it counts as
+        # deleted.
         if Path(error.filename).name != "lost+found":
             others.append((Path(error.filename).relative_to(top), 0))
 
@@ -303,7 +304,7 @@ def has_markdown(files: Iterable[Path]) -> bool:
 
 
 def is_sent(file: Path, *, may_be_keep: bool = False) -> bool:
-    """Whether a file with this relative path is the person's, or explains those."""
+    """Whether an import includes a file: the person's own, or metadata about it."""
     from daemon.formats.markdown.graph_file import GRAPH_FILE
 
     if may_be_keep and is_hidden_json(file.as_posix()):
@@ -327,7 +328,7 @@ class Readable(Protocol):
 
 
 class Unpacked(msgspec.Struct):
-    """What became of the files of an archive."""
+    """The result of unpacking an archive."""
 
     written: int = 0
     """Number of notes."""

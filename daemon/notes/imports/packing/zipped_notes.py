@@ -99,7 +99,7 @@ def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) ->
 
 
 def _order(file: Path) -> tuple[bool, bool, str]:
-    """Sort as in a folder: the files that explain the notes, the notes, the others."""
+    """Return a sort key: metadata files first, then notes, then other files."""
     path = file.as_posix()
     return not path.startswith("."), not path.lower().endswith(NOTE), path
 
