@@ -1,4 +1,4 @@
-"""Lets this device follow into a space, or leave it, when the person asks."""
+"""Joins or leaves one of the person's shared spaces on this device, on request."""
 
 from contextlib import suppress
 from typing import Final
@@ -25,7 +25,8 @@ _SEND_SECONDS: Final = 3.0
 async def choose_to_follow(
     person: PersonSpaces, space_id: str, words: str | None, *, discards: bool
 ) -> None:
-    """Get into a space through another own device, or with the recovery phrase.
+    """Join a space through another of the person's devices, or with the recovery
+    phrase.
 
     With `discards`, a removed copy is deleted first. Raises a `RefusedError`.
     """
@@ -53,7 +54,7 @@ async def choose_to_follow(
 
 
 async def leave_space(person: PersonSpaces, space_id: str) -> None:
-    """Delete this device's copy, and stay out."""
+    """Delete this device's copy of a space, and do not rejoin it automatically."""
     held = await person.spaces.find(space_id)
     local = person.state.of(space_id)
     local.choice, local.seed, local.has_followed = "out", None, False
@@ -85,7 +86,9 @@ async def forget_folders(person: PersonSpaces, space: RunningSpace) -> None:
 
 
 async def _retire(space: RunningSpace) -> int:
-    """Ask to be removed; return this device's last envelope that another one has."""
+    """Request this device's removal; return the sequence of its last envelope that
+    another device has.
+    """
     mesh, own = space.mesh, space.identity.device
     sent = max(
         (mesh.view.record(e).vector.get(own, 0) for e in mesh.view.others), default=0

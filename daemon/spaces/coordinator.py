@@ -1,4 +1,4 @@
-"""Keeps this device's shared spaces as the person's records say.
+"""Reconciles this device's shared spaces with the person's membership records.
 
 Rules of this file:
 
@@ -57,7 +57,7 @@ _RETRY_MS: Final = 30_000
 
 
 class SpaceCoordinator(MeshListener):
-    """Runs a step whenever a record, a roster or a folder has changed."""
+    """Reconciles the shared spaces whenever a record, roster or folder changes."""
 
     person: PersonSpaces
 
@@ -71,13 +71,13 @@ class SpaceCoordinator(MeshListener):
         self._reported: dict[str, list[Attention]] = {}
 
     async def begin(self, personal: RunningSpace, spaces: SharedSpaces[Any]) -> None:
-        """Read the state."""
+        """Load the person's records and this device's state of their shared spaces."""
         state = await personal.owner.run(lambda e: e.read_store(read_local_spaces))
         self.person = PersonSpaces(personal, spaces, state)
         self.person.read()
 
     def check_now(self) -> None:
-        """Run a step soon."""
+        """Schedule a reconciliation step."""
         self._news += 1
         self._has_news.set()
 
@@ -90,7 +90,7 @@ class SpaceCoordinator(MeshListener):
             self.check_now()
 
     async def run(self) -> None:
-        """Work until this is cancelled. Without spaces, only news wake it."""
+        """Reconcile until cancelled. Without shared spaces, wake only on changes."""
         person = self.person
         while True:
             self._has_news.clear()
@@ -139,7 +139,7 @@ class SpaceCoordinator(MeshListener):
     async def attention(
         self, space_id: str, space: RunningSpace | None
     ) -> list[Attention]:
-        """Return what needs attention where a shared space meets the person."""
+        """Return the problems with the person's membership and folders in a space."""
         found = [*membership_attention(self.person, space_id, space)]
         found += self._reported.get(space_id, ())
         if space is not None and space.notes_folders.paths:
@@ -164,7 +164,7 @@ class SpaceCoordinator(MeshListener):
         return VaultFolders(self.person)
 
     def _state(self) -> object:
-        """Return all that a step depends on, as far as it is in memory."""
+        """Return the in-memory inputs of a reconciliation step, to detect changes."""
         person = self.person
         if not (person.records or person.spaces.opened or person.state.recovery_seed):
             return self._news

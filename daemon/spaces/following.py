@@ -43,7 +43,7 @@ _MAX_ACCESS_BYTES: Final = 256 * 1024
 """Other members decide how large a roster is, and must not fill the personal space."""
 _MAX_ESCROWS_BYTES: Final = 2 * 1024 * 1024
 _ESCROW_MS: Final = 30 * 24 * 3600 * 1000
-"""Its addresses are renewed so often."""
+"""The interval at which the addresses in a recovery escrow are renewed."""
 
 
 def wants_to_follow(person: PersonSpaces, space: str) -> bool:
@@ -85,7 +85,9 @@ async def follow_space(person: PersonSpaces, space: str) -> None:
 
 
 async def take_welcome(person: PersonSpaces, space: RunningSpace) -> None:
-    """Let a recovered device in through another own one: its sponsor may be revoked."""
+    """Admit a recovered device with the access that another own device sealed to it:
+    the lost device that sponsors it may be revoked.
+    """
     own, view = space.identity, space.mesh.view
     joined = person.others(space.space, "joined").values()
     if sealed := max(
@@ -105,7 +107,7 @@ async def take_welcome(person: PersonSpaces, space: RunningSpace) -> None:
 
 
 def _learn_addresses(space: RunningSpace, access: SpaceAccess) -> None:
-    """Add the addresses in a welcome: a backup may have none, or outdated ones."""
+    """Add the device addresses in `access`; a backup's may be missing or outdated."""
     addresses = space.mesh.device_addresses
     for device, text in access.addresses:
         if device in space.mesh.view.other_devices:
@@ -189,7 +191,7 @@ def _asking(person: PersonSpaces, space: RunningSpace) -> list[DeviceRecord]:
 
 
 def _escrow_tag(space: RunningSpace) -> bytes:
-    """Return a hash of whom a recovered device could ask."""
+    """Return a hash of the contacts that a recovered device could use."""
     view, known = space.mesh.view, space.mesh.device_addresses.known
     others = [
         (each, str(known(each)) if view.is_relay(each) else bool(known(each)))

@@ -34,7 +34,7 @@ _UNSENT: Final = Message(
 
 
 def device_with(access: SpaceAccess, identity: Identity) -> NewDevice:
-    """Return what a store begins with. Raises a `PeerError`."""
+    """Return the initial data for a new device's store. Raises a `PeerError`."""
     own = Membership.of(identity, access.keys, map(decode_statement, access.statements))
     addresses = [(DeviceId(device), text) for device, text in access.addresses]
     held, statements = Secrets(identity, own.keys), own.roster.statements
@@ -42,7 +42,7 @@ def device_with(access: SpaceAccess, identity: Identity) -> NewDevice:
 
 
 def has_unaccepted(replica: Replica) -> bool:
-    """Whether a removed device has written more than the others accept of it."""
+    """Whether this removed device has changes after its cut, which others refuse."""
     own = replica.roster.member(replica.identity.device)
     if own is None or not own.is_removed:
         return False

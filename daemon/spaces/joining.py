@@ -69,7 +69,9 @@ _CAUSES: Final = {
     PairingFault.CLASH: _BROKE_OFF,
     PairingFault.FAILED: _BROKE_OFF,
 }
-"""The texts of pairing would advise commands for one's own devices."""
+"""Error texts for joining a space; those of pairing would advise commands for one's own
+devices.
+"""
 
 
 class _Attempt(Generic[Served]):
@@ -77,7 +79,7 @@ class _Attempt(Generic[Served]):
         loop = asyncio.get_running_loop()
         self.proposal: asyncio.Future[Proposal] = loop.create_future()
         self.name: asyncio.Future[str] = loop.create_future()
-        """Of this device in the space, once the person has agreed."""
+        """This device's name in the space, set once the person has accepted."""
         self.task: asyncio.Task[SharedSpace[Served]]
 
 
@@ -99,7 +101,7 @@ class SpaceJoiner(Generic[Served]):
         self._tasks: set[asyncio.Task[SharedSpace[Served]]] = set()
 
     async def ask(self, link: PairingLink, address: TypedPlace | None) -> Proposal:
-        """Return what a code offers, in place of an earlier offer."""
+        """Fetch the invitation behind a code, replacing any pending one."""
         self._spaces.check_room()
         former, attempt = self._waiting, _Attempt[Served]()
         self._waiting = attempt
@@ -128,14 +130,14 @@ class SpaceJoiner(Generic[Served]):
         return await asyncio.shield(attempt.task)
 
     async def decline(self) -> None:
-        """Tell the inviter that the offer is not taken, if there is one."""
+        """Decline the pending invitation, if any, and notify the inviter."""
         attempt, self._waiting = self._waiting, None
         if attempt is not None:
             attempt.task.cancel()
             await asyncio.wait([attempt.task])
 
     async def close(self) -> None:
-        """End all attempts."""
+        """Cancel all attempts to join."""
         for each in self._tasks:
             each.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)

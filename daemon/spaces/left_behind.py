@@ -40,13 +40,13 @@ _HIDDEN: Final = Message(
 
 
 class NotesLeftBehind:
-    """Finds such notes in one space."""
+    """Finds notes whose edits or conflicts did not move with them to another space."""
 
     def __init__(self) -> None:
         self._events = -1
         self._hidden: list[Attention] = []
         self._sequence: int | None = None
-        """Up to where the feed of changes was read."""
+        """The last position read in the feed of changes."""
         self._revived: dict[NodeKey, str] = {}
         self._doubled: tuple[object, list[str]] = None, []
         """A cache key, and the revived notes whose file names another space has."""
@@ -69,7 +69,9 @@ class NotesLeftBehind:
         ]
 
     def _read(self, replica: Replica) -> list[Attention]:
-        """Update the revived notes, and return the conflicts that did not cross."""
+        """Update the moved notes that an edit revived; return the conflicts that stayed
+        behind.
+        """
         after, known = self._sequence, [*self._revived]
         self._revived = replica.read_store(
             lambda store: revived_after_move(store, after, known)

@@ -105,7 +105,9 @@ async def remove_member(devices: Overview, pairing: Pairing, name: str) -> None:
 
 
 async def check_leaving(devices: Overview, files: Attachments) -> None:
-    """Raise `ConflictError` if others would miss this device's copy or its rights."""
+    """Raise `ConflictError` if the other members still need this device's data or its
+    admin role.
+    """
     view = devices.mesh.view
     own = view.member(view.identity.device)
     if await devices.owner.run(has_unaccepted):
@@ -161,7 +163,9 @@ def _check_admin(view: SpaceView) -> None:
 
 
 async def prepare_for_newcomer(space: RunningSpace) -> None:
-    """Drop the first labels and properties of notes, which are part of their state."""
+    """Drop the original labels and properties that edited notes still store, so that a
+    new member cannot read them.
+    """
 
     def drop(some: Sequence[ShardNumber], replica: Replica) -> None:
         replica.erasures.drop_first_values(some, space.wall_ms())

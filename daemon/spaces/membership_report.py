@@ -1,4 +1,4 @@
-"""Says what needs attention about this device's membership of a shared space."""
+"""Reports problems with this device's membership of a shared space."""
 
 from collections.abc import Iterator
 from typing import Final
@@ -46,7 +46,7 @@ _NO_ESCROW: Final = Message(
 def membership_attention(
     person: PersonSpaces, space_id: str, space: RunningSpace | None
 ) -> Iterator[Attention]:
-    """Yield the entries for a space; `space` is None if it is not open here."""
+    """Yield a space's membership problems; `space` is None if it is not open here."""
     yield from pending_revocations(person, space_id, space)
     if wants_to_follow(person, space_id):
         yield Attention("waiting", "space", "", _JOINING, _JOINING_FIX)

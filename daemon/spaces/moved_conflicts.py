@@ -38,7 +38,7 @@ from crdt.yjs.text_difference import lines_of
 from daemon.spaces.open_space import RunningSpace
 
 _ARRIVAL_MS: Final = 24 * 3_600_000
-"""So long a moved note is looked for: the folder that got its file may be paused."""
+"""How long a moved note is awaited in its new space, whose folder may be paused."""
 
 
 class NodeWithText(msgspec.Struct, frozen=True):
@@ -49,16 +49,18 @@ class NodeWithText(msgspec.Struct, frozen=True):
 
 
 class MovedConflicts:
-    """Finds the notes whose files this device moved, and gives them their conflicts."""
+    """Copies open conflicts to the notes that this device moved to another space."""
 
     def __init__(self) -> None:
         self._carried: set[tuple[str, NodeKey, int | None]] = set()
-        """Spaces and keys, each with the time of its move."""
+        """The notes already handled, as (space, key, time of the move)."""
         self._tried: dict[tuple[str, str], object] = {}
-        """By source and target: what was looked for in vain, and among what."""
+        """The inputs of the last failed search, by source and target space."""
 
     async def carry(self, source: RunningSpace, spaces: Sequence[RunningSpace]) -> None:
-        """Carry what has left a space to the first of some others that has its note."""
+        """Copy the conflicts of each note that left `source` to the first of `spaces`
+        that has the note.
+        """
         since_ms = source.wall_ms() - _ARRIVAL_MS
         read = partial(self._waiting, space=source.space, since_ms=since_ms)
         waiting = await source.owner.run(read)
@@ -115,10 +117,10 @@ async def carry_unshared(
 def adoption(
     old: NodeWithText, key: NodeKey, text: str, *, is_shared: bool
 ) -> AdoptConflicts:
-    """Return what gives a node the conflicts of a note whose text it has.
+    """Return the command that copies the conflicts of `old` to the node `key`.
 
-    In `text`, lines may have other links than in the note. `is_shared` tells of the
-    node's space.
+    Its `text` may differ from the old one in links. `is_shared` is true if the node is
+    in a shared space.
     """
     is_copy = old.node.type == OTHER_VERSION
     return AdoptConflicts(
@@ -174,7 +176,7 @@ def _crossing(conflict: TextConflict, relinked: Mapping[str, str]) -> TextConfli
 
 
 def _adopt(replica: Replica, notes: Sequence[NodeWithText], now_ms: int) -> list[Node]:
-    """Give the conflicts of some notes to their new nodes; return those notes."""
+    """Copy moved notes' conflicts to their new nodes; return the matched notes."""
     by_name: dict[str, list[NodeKey]] = {}
     for number, path in replica.read_store(read_paths):
         by_name.setdefault(basename(path), []).append(replica.index.keys.key(number))

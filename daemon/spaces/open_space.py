@@ -21,7 +21,7 @@ from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.overview import Overview
 
 CATCH_UP_SECONDS: Final = 15
-"""So long a restored folder waits for newer notes: its files may have their texts."""
+"""How long a restored folder waits for newer notes, which its files may match."""
 
 
 class RunningSpace(Protocol):
@@ -35,11 +35,11 @@ class RunningSpace(Protocol):
 
     @property
     def wall_ms(self) -> Callable[[], int]:
-        """The clock."""
+        """The wall clock, in milliseconds."""
 
     @property
     def mesh(self) -> Mesh:
-        """Its links."""
+        """The space's connections to other devices."""
 
     @property
     def devices(self) -> Overview:
@@ -93,21 +93,21 @@ def vault_around(personal: RunningSpace, path: Path) -> NotesFolderReport | None
 async def change_roster(
     space: RunningSpace, make: Callable[[Membership], Membership]
 ) -> None:
-    """Store statements, and send them. Raises `ConflictError`."""
+    """Store and send the roster statements that `make` adds. Raises `ConflictError`."""
     change = await space.owner.run(lambda e: e.make_statements(make, space.wall_ms()))
     if change.statements or change.has_new_keys:
         space.mesh.roster_changed(change)
 
 
 async def ask_admins(space: RunningSpace, requests: Iterable[MemberRequest]) -> None:
-    """Make those of some requests that this device has not made yet."""
+    """Send the admins the `requests` that this device has not sent yet."""
     made = space.mesh.view.member_devices.requests[space.identity.device]
     if new := [each for each in requests if each not in made]:
         await change_roster(space, partial(with_requests, requests=new))
 
 
 def access_to(space: RunningSpace) -> SpaceAccess:
-    """Return all that a further device needs."""
+    """Return the keys, roster and addresses with which a device opens a space."""
     identity, mesh = space.identity, space.mesh
     # A removed device announces no other one, but its next key needs them.
     devices = filterfalse(mesh.view.is_relay, mesh.view.holding.roster.ranked)
@@ -123,7 +123,7 @@ def access_to(space: RunningSpace) -> SpaceAccess:
 
 
 async def wait_while(is_busy: Callable[[], bool], seconds: float) -> None:
-    """Wait for a state that many things decide, but at most so long."""
+    """Poll until `is_busy` returns False, for at most `seconds`."""
     with suppress(TimeoutError):
         async with asyncio.timeout(seconds):
             while is_busy():  # noqa: ASYNC110  # no single event tells

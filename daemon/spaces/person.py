@@ -27,12 +27,13 @@ from daemon.spaces.spaces import SharedSpaces
 
 
 class PersonSpaces:
-    """Reads and writes both in the personal space. One task at a time changes them."""
+    """Reads and writes the person's membership records and this device's state, in the
+    personal space. Only one task at a time may change them.
+    """
 
     def __init__(
         self, personal: RunningSpace, spaces: SharedSpaces[Any], state: LocalSpaces
     ) -> None:
-        """`state` is the stored one."""
         self.personal: Final = personal
         self.spaces: Final[SharedSpaces[RunningSpace]] = spaces
         self.device: Final = personal.identity.device
@@ -44,15 +45,15 @@ class PersonSpaces:
 
     @property
     def roster(self) -> Roster:
-        """That of the personal space."""
+        """The roster of the personal space."""
         return self.personal.mesh.view.holding.roster
 
     def read(self) -> None:
         """Read the records again."""
-        land = self.personal.reader.shared_state()
-        self.records = decode_device_records(land, self.roster)
-        self.folders = decode_folder_records(land)
-        self.unshared = decode_unshare_records(land)
+        state = self.personal.reader.shared_state()
+        self.records = decode_device_records(state, self.roster)
+        self.folders = decode_folder_records(state)
+        self.unshared = decode_unshare_records(state)
         if self.state.spaces or self.records:
             self.state.note_devices(self.roster.members)
         for space, records in self.records.items():
@@ -87,7 +88,7 @@ class PersonSpaces:
         return self.records.get(space, {}).get(self.device)
 
     def others(self, space: str, state: str) -> dict[DeviceId, DeviceRecord]:
-        """Return the records with a state, of other devices that are not revoked."""
+        """Return the records in `state` of the person's other, unrevoked devices."""
         return {
             device: record
             for device, record in self.records.get(space, {}).items()
@@ -115,11 +116,11 @@ class PersonSpaces:
         return next((each.name for each in self.records.get(space, {}).values()), space)
 
     def pending_unshares(self) -> list[UnshareRecord]:
-        """Return the records on which this device has not acted yet."""
+        """Return the unshare requests on which this device has not acted yet."""
         return [e for e in self.unshared if e.id not in self.state.of(e.space).unshared]
 
     def outdated_devices(self, since: tuple[int, int] = (0, 7)) -> list[str]:
-        """Return the names of own devices that are not known to have a release."""
+        """Return the names of own devices not known to run release `since` or later."""
         return sorted(
             self.device_name(device)
             for device in self.personal.mesh.view.other_devices
@@ -127,7 +128,9 @@ class PersonSpaces:
         )
 
     def _versions(self, device: DeviceId) -> list[str]:
-        """Return versions that a device has at least. Its records reach it anywhere."""
+        """Return lower bounds on a device's release. Its records supply them even
+        without a connection.
+        """
         peer = self.personal.mesh.view.record(device)
         if peer.version is not None:
             return [peer.version]

@@ -1,4 +1,4 @@
-"""The records of a person's shared spaces, as fields of the personal land's node.
+"""The records of a person's shared spaces, as fields of the personal shared state node.
 
 Specification: docs/protocol/memberships.md. Rule: any own device can write any field,
 so a device's record counts only with the signatures of both its keys.
@@ -48,19 +48,19 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     key: bytes = b""
     """Its `member_key` in the space."""
     proof: bytes = b""
-    """That key's signature of the record's field name."""
+    """The signature of the record's field name, made with `key`."""
     spreads: bool = False
     is_recovered: bool = False
     """Whether it still depends on the key of a lost device, which may be revoked."""
     sent: Annotated[int, msgspec.Meta(ge=0)] = 0
-    """Of a device that left: its last envelope that another one has."""
+    """For a device that left, its last envelope's sequence that another device has."""
     escrow: bytes = b""
     escrow_tag: bytes = b""
     """Changes when the escrow is outdated."""
     welcomes: dict[DeviceId, bytes] = {}
-    """The sealed `SpaceAccess` for each device that is added, but still asks."""
+    """The sealed `SpaceAccess` for each added device that has not joined yet."""
     version: str = "0.7.0"
-    """Of its program. Records came with 0.7.0, and tell this from 0.9.0 on."""
+    """The device's release. Records exist since 0.7.0, this field since 0.9.0."""
 
     @property
     def device(self) -> DeviceId:
@@ -80,7 +80,7 @@ class FolderRecord(msgspec.Struct, frozen=True):
 
     @property
     def field(self) -> str:
-        """The name of its field."""
+        """The name of the record's field in the shared state node."""
         return f"{_FOLDER}{self.space}/{key_hash(self.source):016x}"
 
 
@@ -104,12 +104,12 @@ class UnshareRecord(msgspec.Struct, frozen=True):
 
     @property
     def field(self) -> str:
-        """The name of its field."""
+        """The name of the record's field in the shared state node."""
         name = self.source or f"/{self.vault}/{self.path}"
         return f"{_UNSHARED}{self.space}/{key_hash(name):016x}"
 
     def ends(self, folder: FolderRecord) -> bool:
-        """Whether it is about this folder."""
+        """Whether this record unshares `folder`."""
         return (self.space, self.source) == (folder.space, folder.source)
 
 
@@ -141,12 +141,12 @@ def encode_device_record(record: DeviceRecord, space: str, own: Identity) -> Met
 
 
 def decode_device_records(
-    land: Metadata, personal: Roster
+    state: Metadata, personal: Roster
 ) -> dict[str, dict[DeviceId, DeviceRecord]]:
     """Return the valid records by space, and by present or former personal device."""
     found: dict[str, dict[DeviceId, DeviceRecord]] = {}
     authors = {format_id(device): each for device, each in personal.members.items()}
-    for field, value in land.items():
+    for field, value in state.items():
         if field.startswith(_DEVICE) and isinstance(value, str):
             space, _, device = field.removeprefix(_DEVICE).partition("/")
             author = authors.get(device)
@@ -155,23 +155,23 @@ def decode_device_records(
     return found
 
 
-def decode_folder_records(land: Metadata) -> list[FolderRecord]:
+def decode_folder_records(state: Metadata) -> list[FolderRecord]:
     """Return the shared folders whose paths stay inside their vaults."""
-    ended = decode_unshare_records(land)
-    folders = _places(land, _FOLDER, FolderRecord)
+    ended = decode_unshare_records(state)
+    folders = _places(state, _FOLDER, FolderRecord)
     return [each for each in folders if not any(e.ends(each) for e in ended)]
 
 
-def decode_unshare_records(land: Metadata) -> list[UnshareRecord]:
-    """Return the same for folders that were unshared."""
-    return _places(land, _UNSHARED, UnshareRecord)
+def decode_unshare_records(state: Metadata) -> list[UnshareRecord]:
+    """Return the records of unshared folders whose paths stay inside their vaults."""
+    return _places(state, _UNSHARED, UnshareRecord)
 
 
-def _places(land: Metadata, prefix: str, kind: type[_Place]) -> list[_Place]:
+def _places(state: Metadata, prefix: str, kind: type[_Place]) -> list[_Place]:
     found: list[_Place] = []
-    for field in sorted(name for name in land if name.startswith(prefix)):
+    for field in sorted(name for name in state if name.startswith(prefix)):
         with suppress(msgspec.ValidationError):
-            record = msgspec.convert(land[field], kind)
+            record = msgspec.convert(state[field], kind)
             parts = record.path.split("/")
             is_inner = all(part and not part.startswith(".") for part in parts)
             is_plain = not has_control_characters(record.path)

@@ -96,11 +96,13 @@ class StatementExchange(MeshListener):
         self._hurry = asyncio.Event()
 
     def sync_now(self) -> None:
-        """Try at once."""
+        """Exchange statements now, without waiting for the backoff."""
         self._hurry.set()
 
     async def begin(self) -> None:
-        """Make the sponsor's statements, so that an admin can write at once."""
+        """Sign the statements that add this device with the lost device's key, so that
+        an admin can write at once.
+        """
         self._sponsor = await self._space.owner.run(
             lambda e: e.read_store(read_sponsor)
         )
@@ -109,7 +111,7 @@ class StatementExchange(MeshListener):
                 await self._act_as(self._sponsor)
 
     async def run(self) -> None:
-        """Try with exponential backoff while it is needed."""
+        """Exchange statements with exponential backoff, as long as needed."""
         seconds = _FIRST_SECONDS
         while True:
             self._hurry.clear()
@@ -142,7 +144,9 @@ class StatementExchange(MeshListener):
             self._admitted()
 
     async def _act_as(self, sponsor: Identity) -> None:
-        """Make what brings this device in, and take the keys sealed to the sponsor."""
+        """As the lost device `sponsor`, sign the statements that admit this one, and
+        adopt its keys.
+        """
 
         def make(own: Membership) -> Membership:
             lost = Membership.of(sponsor, own.keys, own.roster.statements)

@@ -86,7 +86,9 @@ def _kept(person: PersonSpaces, space: RunningSpace) -> set[DeviceId]:
 def _remaining(
     person: PersonSpaces, space: RunningSpace
 ) -> dict[tuple[DeviceId, DeviceId], set[DeviceId]]:
-    """Return what is present or waits, for each revoked (personal id, id here)."""
+    """Map each revoked device's (personal id, id in the space) to its present or
+    pending devices: itself and those that it added.
+    """
     devices, own = space.mesh.view.member_devices, space.identity.device
     kept = _kept(person, space) | {own}
     possible = devices.siblings(own) | space.mesh.view.other_devices

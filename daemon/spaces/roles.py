@@ -1,4 +1,4 @@
-"""An admin's side of the members' requests, and changes of roles on both sides."""
+"""Serves members' requests as an admin, and changes the roles of devices."""
 
 import secrets
 from collections.abc import Set
@@ -38,7 +38,9 @@ from daemon.spaces.open_space import (
 from fractality_client.messages import Message
 
 _FETCH_SECONDS: Final = 15.0
-"""A thief who keeps writing delays a removal no longer."""
+"""The longest that a removal waits for a device's last changes, so that a thief cannot
+delay it.
+"""
 
 
 async def serve_requests(space: RunningSpace) -> None:
@@ -54,7 +56,7 @@ async def serve_requests(space: RunningSpace) -> None:
 
 
 async def remove_present(space: RunningSpace, devices: Set[DeviceId]) -> None:
-    """Remove those of some devices that are present.
+    """Remove the `devices` that are still members.
 
     A removal drops what they wrote and only a relay has. So that is fetched first, and
     a recovered device removes nobody before it has the space.
@@ -90,7 +92,7 @@ def _with_next_addition(admin: Membership) -> Membership:
 
 
 async def publish_next_key(space: RunningSpace) -> None:
-    """Let admins change this device's role, also while it is offline."""
+    """Publish this device's next key, so admins can change its role in its absence."""
     view, own = space.mesh.view, space.identity
     if is_admitted(space) and not view.member_devices.next_key(own.device):
         key = member_key(next_identity(own), view.keys.space, own_member(space))

@@ -1,7 +1,8 @@
-"""Shares a folder of a vault, and moves files across the edge of a shared one.
+"""Shares a folder of a vault, and moves files into or out of shared folders.
 
 Only files are changed here; the notes folders of both spaces then follow them, and so
-do open conflicts. This loads what reads notes, so it is imported on first use.
+do open conflicts. This module loads the Markdown parser, so it is imported on first
+use.
 """
 
 import asyncio
@@ -53,14 +54,14 @@ class Crossing(msgspec.Struct, frozen=True):
 
     vault: VaultFiles
     moves: Mapping[str, str]
-    """The path of each before and afterwards."""
+    """Maps each file's old path to its new one."""
     folder: str | None
     """The shared folder that gets them; None for the personal space."""
     embedded: Sequence[str]
-    """What their notes embed from outside that folder."""
+    """The files that the moved notes embed from outside the target folder."""
 
     def finish(self, *, with_embedded: bool) -> None:
-        """Keep the pictures of the notes working, once these have crossed."""
+        """Keep the embeds of the notes working after their move to the other space."""
         copied = self.embedded if with_embedded else ()
         copies = self.vault.copy_into(self.folder, copied) if self.folder else {}
         if copies or any(path != to for path, to in self.moves.items()):
@@ -88,7 +89,9 @@ async def disk_path(person: PersonSpaces, text: str, field: str) -> Path:
 async def plan_sharing(
     person: PersonSpaces, folder: Path, space: RunningSpace | None
 ) -> Crossing:
-    """Return what a folder brings to a space, or to a new one. May be refused."""
+    """Return the files that sharing a folder would add to `space`, or to a new space.
+    May be refused.
+    """
     root = _vault(person, folder, "path")
     is_reader = space is not None and space.owner.replica.is_read_only
     if space and is_reader and await _former_source(person, folder, space) is None:
@@ -108,7 +111,8 @@ async def plan_sharing(
 
 
 async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) -> None:
-    """Make a folder one of a space, unless it is. Raises a `RefusedError`.
+    """Add a folder to a shared space, unless it is there already. Raises a
+    `RefusedError`.
 
     In place of a former folder it joins as an old copy does, and deletes nothing.
     """
@@ -199,7 +203,7 @@ def is_unrecorded(person: PersonSpaces, folder: Path, space: RunningSpace) -> bo
 
 
 async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Crossing:
-    """Return what a move into a folder changes. Raises a `RefusedError`."""
+    """Plan a move of files into the folder `to`. Raises a `RefusedError`."""
     root = _vault(person, paths[0], "paths")
     if any(_vault(person, each, "paths") != root for each in (*paths, to / "any")):
         raise _outside("to")
@@ -239,7 +243,9 @@ async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Cr
 
 
 async def carry_conflicts(person: PersonSpaces) -> None:
-    """Carry the conflicts of notes that have crossed, after `Crossing.finish`."""
+    """Copy the conflicts of notes that moved to another space; call it after
+    `Crossing.finish`.
+    """
     spaces = [person.personal, *person.spaces.opened]
     for each in spaces:
         if await each.owner.run(lambda e: e.read_store(moved_with_conflicts)):
@@ -248,7 +254,7 @@ async def carry_conflicts(person: PersonSpaces) -> None:
 
 
 async def await_scans(spaces: Sequence[RunningSpace]) -> None:
-    """Wait a while until the graphs have what is in their folders."""
+    """Wait, for a limited time, until the spaces have read their notes folders."""
     for each in spaces:
         each.notes_folders.scan()
     await asyncio.gather(
@@ -257,7 +263,7 @@ async def await_scans(spaces: Sequence[RunningSpace]) -> None:
 
 
 async def _conflict_copies(person: PersonSpaces, paths: Sequence[Path]) -> list[Path]:
-    """Return the conflict copies of some files, which are their other sides."""
+    """Return the conflict copies that belong to `paths`."""
     found, moved = list[Path](), {*paths}
     for space in (person.personal, *person.spaces.opened):
         folders = {each.source: each.path for each in space.notes_folders.reports()}

@@ -138,17 +138,17 @@ class SharedSpaces(RunningPart, Generic[Served]):
 
     @property
     def held(self) -> list[SharedSpace[Served]]:
-        """All, also those that are still opening. Any thread may ask."""
+        """All shared spaces, including those still opening. Thread-safe."""
         return [*self._spaces.values()]
 
     @property
     def opened(self) -> list[Served]:
-        """Those that are open now."""
+        """The shared spaces that are open now."""
         found = [each.served for each in self.held]
         return [each for each in found if each is not None]
 
     async def all(self) -> list[SharedSpace[Served]]:
-        """Return all, once each is open or has failed."""
+        """Return all shared spaces, once each is open or has failed."""
         found = [await self.find(each) for each in [*self._spaces]]
         return [each for each in found if each is not None]
 
@@ -161,7 +161,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
         return found
 
     async def get(self, space: str) -> SharedSpace[Served]:
-        """Return what `find` does, or raise `NotFoundError`."""
+        """Return a space once it is open or has failed, or raise `NotFoundError`."""
         found = await self.find(space)
         if found is None:
             raise NotFoundError(UNKNOWN_SPACE)
@@ -195,7 +195,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
             await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
 
     async def add(self, space: str, unfinished: Path) -> SharedSpace[Served]:
-        """Make a folder with a complete store that of a space, and open it."""
+        """Install a staging folder with a complete store as a space, and open it."""
         self.check_room(space)
         self._rename(unfinished, self._folder / space)
         self._begin(self._folder / space)

@@ -155,7 +155,9 @@ def _record(
     space: str | None,
     folder: NotesFolderReport | None,
 ) -> UnshareRecord | None:
-    """Return what tells the other devices; None if the folder is not theirs."""
+    """Return the record that makes other own devices unshare a folder; None if they do
+    not have it.
+    """
     item = item_at(path.relative_to(vault.path).as_posix())
     shared = [e for e in person.folders if (e.vault, e.path) == (vault.source, item)]
     if space is not None and folder is not None:

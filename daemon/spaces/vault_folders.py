@@ -65,7 +65,7 @@ from fractality_client.messages import Message
 
 
 class VaultFolders:
-    """Brings the records, the disk and the personal graph into agreement."""
+    """Reconciles shared folders' records with the disk and the personal graph."""
 
     def __init__(self, person: PersonSpaces) -> None:
         self._person = person
@@ -80,7 +80,7 @@ class VaultFolders:
         """Leftovers with unknown files, and the digest that their space had then."""
 
     async def step(self, space_id: str, space: RunningSpace | None) -> list[Attention]:
-        """Do what can be done for a space now; return what remains."""
+        """Reconcile a space's folders; return the remaining problems."""
         if self._personal.owner.replica.installation is not None:
             return []  # a record may have come before the deletions of its twins
         for folder in space.notes_folders.reports() if space else ():
@@ -102,7 +102,7 @@ class VaultFolders:
             vault = vault_around(self._personal, Path(folder.path))
             if space and vault and not (folder.is_restored or folder.source in ended):
                 record = records.pop(folder.source, None)
-                found.append(await self._keep(space, folder, vault, record))
+                found.append(await self._reconcile_folder(space, folder, vault, record))
         for record in records.values():
             await self._clear(SharedPath(space_id, record.vault, record.path), {})
             if space is not None and is_admitted(space):
@@ -149,14 +149,16 @@ class VaultFolders:
                 )
                 yield Attention("notice", "notes_folder", folder.path, cause, fix)
 
-    async def _keep(
+    async def _reconcile_folder(
         self,
         space: RunningSpace,
         folder: NotesFolderReport,
         vault: NotesFolderReport,
         record: FolderRecord | None,
     ) -> Attention | None:
-        """Look after a folder that this device has."""
+        """Reconcile a local shared folder's path with its record; return a problem that
+        prevents this.
+        """
         is_read = folder.is_idle and (vault.is_idle or vault.cause is not None)
         if not is_read or not is_admitted(space):
             return None
@@ -276,7 +278,9 @@ class VaultFolders:
     async def _follow_rename(
         self, space: RunningSpace, restored: NotesFolderReport, to: Path
     ) -> None:
-        """Move the very folder of a backup to the name that another device gave it."""
+        """Rename a restored folder as another device did, if it is the original from
+        the backup.
+        """
         stamp = await space.notes_folders.marker_stamp(restored.path)
 
         def may_move() -> bool:
@@ -296,7 +300,9 @@ class VaultFolders:
         path: Path,
         files: Mapping[str, FileMark],
     ) -> bool:
-        """Whether a marked folder is that of a backup, or has nothing new."""
+        """Whether an existing marked folder may be synced: it is the backup's original,
+        or adds nothing to the space.
+        """
         folders = space.notes_folders
         if str(path) in folders.paths:
             known = await folders.marker_stamp(str(path))
@@ -337,12 +343,12 @@ class VaultFolders:
 
         def clear(replica: Replica, keys: Sequence[NodeKey]) -> None:
             # The record may have arrived with these notes, after this step began.
-            land = any_node(replica, SHARED_STATE_KEY)
+            state = any_node(replica, SHARED_STATE_KEY)
             done = self._person.state.of(place.space).unshared
             if not any(
                 (each.space, each.vault) == (place.space, place.vault)
                 and each.id not in done
-                for each in decode_unshare_records(land.metadata if land else {})
+                for each in decode_unshare_records(state.metadata if state else {})
             ):
                 clear_twins(replica, place, keys, crossed, now_ms)
 
