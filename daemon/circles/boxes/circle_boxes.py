@@ -1,11 +1,10 @@
-"""Keeps the boxes of one circle in step, one at each of its relays.
+"""Syncs the mailboxes of one circle, one at each of its relays.
 
 Specification: docs/protocol/circle-box.md. Rules of this file:
 
-1. A device uses the box of the present epoch. In the boxes of former epochs it only
-   leaves the statements that lead on from there, and removes the texts of posts.
-2. A fault at one relay does not concern the others. It is tried again, more and more
-   rarely.
+1. A device uses the box of the current epoch. In the boxes of earlier epochs it only
+   leaves the statements that lead to the next epoch, and removes the texts of posts.
+2. A failure at one relay does not affect the others. It is retried with backoff.
 """
 
 import asyncio
@@ -47,11 +46,11 @@ from daemon.sync.store_and_forward.visits import Visits
 from transport.waiting import wait_at_most
 
 REREAD_SECONDS: Final = 3600.0
-"""After this time, refused items are read again: an author may have room now."""
+"""Refused items are reread after this time: their author may be within quota again."""
 
 
 class BoxUse(msgspec.Struct, frozen=True):
-    """What this person may exchange by boxes at the moment."""
+    """The records that this person may currently exchange through mailboxes."""
 
     kinds: Collection[ItemKind] = tuple(ItemKind)
     is_paused: bool = False
@@ -86,16 +85,16 @@ class CircleBoxes:
 
     @property
     def has_all(self) -> bool:
-        """Whether a relay has everything that this device may give to the circle."""
+        """Whether a relay has all records that this device may send to the circle."""
         return any(each.is_in_step for each in self._visits.values())
 
     def check_now(self) -> None:
-        """Try every relay at once: the network or a pause may have changed."""
+        """Poll every relay now, as after a change of network or of the pause state."""
         for each in self._visits.values():
             each.visits.hurry()
 
     async def run(self) -> None:
-        """Keep in step with each relay of the circle, until cancelled."""
+        """Sync with each relay of the circle, until cancelled."""
         async with asyncio.TaskGroup() as tasks:
             while True:
                 for relay in self.relays:
@@ -123,7 +122,7 @@ class CircleBoxes:
 
 
 class RelayVisitor:
-    """Keeps the boxes of a circle at one relay in step."""
+    """Syncs the mailboxes of a circle at one relay."""
 
     def __init__(
         self,
@@ -145,14 +144,18 @@ class RelayVisitor:
         self._latest: EpochKey | None = None
         """The epoch whose box this device wanted to use last."""
         self._left: set[tuple[EpochKey, frozenset[bytes]]] = set()
-        """By which statements a former epoch leads on, as far as they are there."""
+        """The earlier epochs whose mailboxes have their transition statements, with the
+        hashes of those.
+        """
         self.visits: Final = Visits("circle sync through a relay")
         self._changed = self.visits.is_due
         """Set when the box or the records of this device have changed."""
         self.is_in_step = False
 
     def note(self, change: RecordsChange) -> None:
-        """Bring what is new, and read again what a new member makes valid."""
+        """Schedule an upload of new records, and a reread of items that a new member
+        makes valid.
+        """
         if change.are_members_changed:
             for view in self._views.values():
                 view.refused.clear()
@@ -160,9 +163,9 @@ class RelayVisitor:
         self.visits.wake()
 
     async def keep_in_step(self, is_wanted: Callable[[], bool]) -> None:
-        """Visit the relay until the circle uses it no longer.
+        """Sync with the relay until the circle no longer uses it.
 
-        Then it is visited once more, so that others find there what the circle uses.
+        One last sync follows, so that other members find the circle's new relays there.
         """
 
         async def visit() -> float | None:
@@ -181,7 +184,9 @@ class RelayVisitor:
         await self.visits.keep(visit, is_wanted)
 
     async def _exchange(self, epoch: EpochKey, is_wanted: Callable[[], bool]) -> None:
-        """Exchange until another epoch begins, or this device may not."""
+        """Sync an epoch's mailbox until the next epoch begins, or this device may no
+        longer sync.
+        """
         membership = self._records.membership
         keys = BoxKeys.of_epoch(self._records.circle, epoch)
         contents = self._contents(epoch)
@@ -189,7 +194,7 @@ class RelayVisitor:
         def is_over() -> bool:
             return self._epoch() != epoch
 
-        # After a start nobody knows whether the last box was read to its end.
+        # After a restart, it is unknown whether the last box was read completely.
         latest = self._latest or next(reversed(former_epochs(membership)), None)
         if latest is not None and latest != epoch:
             await self._read_box(latest)
@@ -217,9 +222,11 @@ class RelayVisitor:
         return None if use.is_paused else self._records.membership.present_epoch
 
     async def _read_box(self, epoch: EpochKey) -> None:
-        """Read what may be in this box alone, before this device lets it be emptied.
+        """Read an old epoch's mailbox before it is emptied: it may hold the only copy
+        of a record.
 
-        A removal that was made while the relay was out of reach ends its use at once.
+        A member's removal ends the use of a mailbox at once, even if the relay is
+        unreachable.
         """
         if self._is_own():
             keys = BoxKeys.of_epoch(self._records.circle, epoch)
@@ -229,7 +236,7 @@ class RelayVisitor:
     def _contents(
         self, epoch: EpochKey, kinds: Collection[ItemKind] = ()
     ) -> BoxContents:
-        """Return the records for a box: of some kinds, or all that may be exchanged."""
+        """Return the records for an epoch's mailbox, optionally limited to `kinds`."""
         keys = BoxKeys.of_epoch(self._records.circle, epoch)
         return BoxContents(
             self._records,
@@ -243,7 +250,9 @@ class RelayVisitor:
         return entered(enter, self._relay, keys, self._changed, is_own=is_own)
 
     def _is_own(self) -> bool:
-        """Whether this person has the allowance: then a card of theirs names it."""
+        """Whether the relay's allowance is this person's, that is, one of their cards
+        names it.
+        """
         records = self._records
         own = (each for each in records.sets.cards if each.author == records.author)
         return any(self._relay in relays_in(card.addresses) for card in own)

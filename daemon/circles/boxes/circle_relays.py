@@ -1,4 +1,4 @@
-"""Chooses the relays of a circle, from what its members name in their cards.
+"""Chooses the relays of a circle from its members' cards.
 
 Specification: docs/protocol/circle-box.md. Rule: the same records give the same relays
 on every device. So members with different relays meet at the same ones.
@@ -16,9 +16,9 @@ from transport.pairing.circle_ticket import MAX_TICKET_ADDRESSES, reachable
 from transport.relay.relay_address import RelayAddress, parse_relay_invitation
 
 MAX_RELAYS: Final = 3
-"""That a circle uses at the same time."""
+"""The most relays that a circle uses at the same time."""
 MAX_OWN_RELAYS: Final = 2
-"""That a card names."""
+"""The most relays that one card names."""
 _SEPARATOR: Final = "#"
 
 
@@ -42,9 +42,9 @@ def own_relays(
 ) -> list[CircleRelay]:
     """Return this person's relays for a circle.
 
-    `named` are the addresses in the last card of this device. They tell the allowance
-    of a relay that did not answer yet. Two circles rarely get the same allowance. So
-    one rarely uses up the room of another.
+    `named` are the addresses in this device's last card, which supply the allowance of
+    a relay that has not responded yet. Circles rarely share an allowance, and so rarely
+    use up each other's quota.
     """
     before = {each.address: each for each in relays_in(named)}
     found = []

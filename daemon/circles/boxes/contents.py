@@ -19,7 +19,7 @@ from daemon.circles.boxes.read_texts import ReadTexts
 from daemon.circles.records.records import CircleRecords
 
 ItemPlaces: TypeAlias = Mapping[bytes, tuple[ItemKind, bytes]]
-"""By name in the box, the kind and id of each record that belongs there."""
+"""Maps a mailbox item's name to the kind and id of its record."""
 _FINAL: Final = {RejectionReason.SUPERSEDED, RejectionReason.BEYOND_BOUND}
 
 
@@ -42,7 +42,7 @@ class BoxContents:
         self._named: dict[ItemKind, tuple[SetSum, ItemPlaces]] = {}
 
     async def places(self) -> ItemPlaces:
-        """Return what belongs into the box by what this device has."""
+        """Return the local records that belong in the mailbox, by item name."""
         found: dict[bytes, tuple[ItemKind, bytes]] = {}
         for kind in self._kinds():
             found.update(await self._places_of(kind))
@@ -57,7 +57,7 @@ class BoxContents:
     async def sealed(
         self, names: Sequence[bytes], places: ItemPlaces
     ) -> list[SealedItem]:
-        """Return those of these items that this device still has."""
+        """Encrypt the named records as mailbox items, skipping deleted ones."""
         wanted: defaultdict[ItemKind, dict[bytes, bytes]] = defaultdict(dict)
         for name in names:
             kind, identity = places[name]
@@ -70,10 +70,9 @@ class BoxContents:
         return found
 
     async def keep(self, items: Iterable[SealedItem]) -> set[bytes]:
-        """Store the valid ones of some items from the box.
+        """Validate and store items from the mailbox; return the names of obsolete ones.
 
-        Return the names of those that can never stand again: newer ones replace them.
-        The texts of posts that are withdrawn or hidden are among them.
+        These are superseded records, and the texts of withdrawn or hidden posts.
         """
         opened: defaultdict[ItemKind, dict[bytes, bytes]] = defaultdict(dict)
         for item in items:
@@ -81,7 +80,7 @@ class BoxContents:
                 found = self._keys.open(item)
                 opened[ItemKind(found.kind)][item.name] = found.content
             except (PeerError, ValueError):
-                continue  # a member of the circle has spoilt it
+                continue  # a member of the circle corrupted it
         gone: set[bytes] = set()
         for kind in sorted(opened.keys() & set(self._kinds())):
             await self._records.keep(kind, list(opened[kind].values()), self._origin)

@@ -1,15 +1,15 @@
-"""Brings a box and the records of this device in step.
+"""Syncs a mailbox with the records of this device.
 
 Specification: docs/protocol/circle-box.md. Rules of this file:
 
-1. First everything is read, then the device brings what the box lacks. A statement that
-   was read may begin a new epoch: then nothing more is brought to this box.
-2. What a relay has lost, or somebody has removed, is brought again.
-3. What newer items replace goes after these have come: so a break leaves others one of
-   them. Only a full relay makes room first.
-4. Texts come last, whole notes after excerpts, and give way in reverse order at a full
-   relay. None is left in a box that the circle no longer uses: nobody would remove it
-   when it is withdrawn.
+1. The device reads everything first, then uploads missing items. If a statement that it
+   read begins a new epoch, it uploads nothing more to this box.
+2. Items that the relay lost, or that somebody removed, are uploaded again.
+3. A superseded item is removed after its replacement is uploaded, so an interruption
+   leaves one of them. Only at a full relay is it removed first.
+4. Texts are uploaded last, whole notes after excerpts, and are evicted in reverse order
+   at a full relay. None is left in a box that the circle no longer uses: nobody would
+   remove it when it is withdrawn.
 """
 
 from collections.abc import Callable
@@ -34,7 +34,8 @@ async def bring_in_step(
     is_over: Callable[[], bool],
     is_wanted: Callable[[], bool],
 ) -> bool:
-    """Read what is new in a box, and bring what it lacks; return whether all is there.
+    """Read a mailbox's new items and upload missing ones; return whether it is
+    complete.
 
     `is_over` tells whether the circle no longer uses this box, and `is_wanted` whether
     it still uses its relay. Raises the errors of `BoxClient`, except for texts that
@@ -78,9 +79,8 @@ async def remove_texts(client: BoxClient, view: BoxView, contents: BoxContents) 
 async def read_new(
     client: BoxClient, view: BoxView, contents: BoxContents
 ) -> tuple[set[bytes], set[bytes]]:
-    """Read the items that this device lacks; return their names.
-
-    Also return the names of those that can never stand again.
+    """Read the items that this device lacks; return their names, and the names of
+    superseded or withdrawn items.
     """
     await client.list(view)
     places = await contents.places()
@@ -108,7 +108,7 @@ async def _read(
 async def bring(
     client: BoxClient, view: BoxView, contents: BoxContents, places: ItemPlaces
 ) -> None:
-    """Bring those of these records that the box lacks; list it before."""
+    """Upload the records in `places` that an already listed mailbox lacks."""
     lacking = sorted(places.keys() - view.names, key=lambda name: places[name])
     for start in range(0, len(lacking), ITEMS_AT_ONCE):
         names = lacking[start : start + ITEMS_AT_ONCE]
@@ -122,7 +122,7 @@ async def _bring_evicting(
     places: ItemPlaces,
     evictable: set[bytes],
 ) -> bool:
-    """Bring records, removing texts to make room; return whether all records fit."""
+    """Upload records, evicting texts from a full mailbox; return whether all fit."""
     present = evictable & view.names
     notes = await contents.whole_notes_among(present)
     for spare in ([*notes], [*present - notes]):

@@ -14,14 +14,17 @@ from crdt.roster.circle_membership import CircleMembership
 from daemon.sync.connections.shown_statements import with_ancestors
 
 MAX_FORMER: Final = 4
-"""For so many former epochs, the newest ones, statements are left."""
+"""The number of most recent earlier epochs whose mailboxes get
+transition statements.
+"""
 
 
 def ways_on(membership: CircleMembership) -> Mapping[EpochKey, frozenset[bytes]]:
-    """Return, by the key of a former epoch, the hashes of the statements to leave.
+    """Map each earlier epoch's key to the hashes of the statements to leave in its
+    mailbox.
 
-    They are the beginning of the next epoch and what came before it. Somebody who was
-    removed then can read them, and learns nothing of what came later.
+    These are the statement that began the next epoch, and its predecessors. A member
+    who was removed then can read them, but learns nothing later.
     """
     statements, present = membership.roster.statements, membership.present_epoch
     if present is None:

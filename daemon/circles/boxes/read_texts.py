@@ -23,7 +23,9 @@ from crdt.circle_records.lww_map import LwwEntry
 _UNWANTED: Final = frozenset(
     {RecordFault.SUPERSEDED, RecordFault.HIDDEN, RecordFault.FORM}
 )
-"""Not quarantine: other devices may decide otherwise, and would bring it back."""
+"""Reasons to remove a text from a mailbox. Quarantine is not one: other devices may
+decide otherwise, and would upload the text again.
+"""
 
 
 class _Read(msgspec.Struct, frozen=True):
@@ -34,7 +36,7 @@ class _Read(msgspec.Struct, frozen=True):
 
 
 class ReadTexts:
-    """The texts that were read in one box, by their names there."""
+    """The excerpts and whole notes that were read from one mailbox, by item name."""
 
     def __init__(self, sets: RecordSets) -> None:
         self._sets = sets
@@ -53,7 +55,7 @@ class ReadTexts:
         return fault in _UNWANTED
 
     def acceptable_now(self) -> set[bytes]:
-        """Return the texts that came too early, and would be accepted now."""
+        """Return the names of texts that arrived too early, and are valid now."""
         return {
             name
             for name, each in self._read.items()
@@ -62,9 +64,9 @@ class ReadTexts:
         }
 
     def take_changed(self, refused: Container[bytes]) -> set[bytes]:
-        """Return the refused ones that would be judged differently now.
+        """Return the names in `refused` whose texts would now be validated differently.
 
-        They are forgotten, as are all that are not refused.
+        These texts are forgotten, as are all that are not in `refused`.
         """
         waiting = {name: each for name, each in self._read.items() if name in refused}
         self._read = {

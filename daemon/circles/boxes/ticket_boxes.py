@@ -29,28 +29,28 @@ from transport.pairing.circle_messages import CircleJoinRequest
 logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 60.0
-"""How often the inviter looks for requests."""
+"""The interval at which the inviter polls for join requests."""
 SOON_SECONDS: Final = 3.0
 EXPECTED_SECONDS: Final = 600.0
-"""For so long after a ticket was made, it looks soon again: somebody may be waiting."""
+"""How long after creating a ticket the inviter polls more often."""
 MAX_ANSWERED: Final = 16
-"""Requests that are answered at one visit."""
+"""The most join requests that are answered in one poll."""
 _NUMBER_BYTES: Final = 2
 
 
 class TicketItemKind(IntEnum):
-    """What is in the box of a ticket. The numbers differ from those of records."""
+    """The kinds of item in a ticket's mailbox, numbered apart from record kinds."""
 
     REQUEST = 64
     ANSWER = 65
 
 
 Answers: TypeAlias = AsyncIterator[tuple[int, bytes]]
-"""The pieces of a sealed answer, each with its number."""
+"""The numbered chunks of an encrypted response to a join request."""
 
 
 class TicketDesk(Protocol):
-    """Decides about requests: `daemon.circles.members.inviting`."""
+    """Decides on join requests; implemented in `daemon.circles.members.inviting`."""
 
     async def open_tickets(self) -> Sequence[bytes]:
         """Return the hashes of the secrets of valid tickets."""
@@ -59,11 +59,11 @@ class TicketDesk(Protocol):
         """Decrypt a request; None if it is not for this device."""
 
     def answer_at_once(self, request: CircleJoinRequest) -> Answers:
-        """Yield all pieces of the answer; nothing for no answer."""
+        """Yield all chunks of the response to a join request; none if it is ignored."""
 
 
 class TicketBoxes:
-    """Answers those who left a request while the inviter was off."""
+    """Answers the join requests left at relays while the inviter was offline."""
 
     def __init__(
         self,
@@ -84,16 +84,16 @@ class TicketBoxes:
         self._expected_until = 0.0
 
     def expect(self) -> None:
-        """Note that a ticket was made."""
+        """Poll more often for a while, because a ticket was just created."""
         self._expected_until = asyncio.get_running_loop().time() + EXPECTED_SECONDS
         self._visits.wake()
 
     def check_now(self) -> None:
-        """Look for requests at once."""
+        """Poll for join requests now."""
         self._visits.hurry()
 
     async def run(self) -> None:
-        """Look for requests again and again, until cancelled."""
+        """Poll for join requests until cancelled."""
         await self._visits.keep(self._look_everywhere)
 
     async def _look_everywhere(self) -> float:
@@ -125,13 +125,13 @@ class TicketBoxes:
     async def _answer(
         self, client: BoxClient, view: BoxView, keys: BoxKeys, item: SealedItem
     ) -> bool:
-        """Answer an item if it is a request without an answer; return whether."""
+        """Answer an item if it is an open join request; return whether it was."""
         sealed = _content(keys, item, TicketItemKind.REQUEST)
         request = None if sealed is None else self._desk.opened(sealed)
         if request is None or _answer_name(keys, request.nonce, 0) in view.names:
             return False
         nonce = request.nonce
-        # The first piece comes last: who finds it finds the others, too.
+        # The first chunk is uploaded last, so its presence implies all the others.
         pieces = [
             keys.seal(_answer_name(keys, nonce, number), TicketItemKind.ANSWER, piece)
             async for number, piece in self._desk.answer_at_once(request)
@@ -154,7 +154,7 @@ async def leave_request(
 async def read_answer(
     client: BoxClient, keys: BoxKeys, nonce: bytes, number: int
 ) -> bytes | None:
-    """Return a piece of the sealed answer, None if it is not there (yet)."""
+    """Return a chunk of the inviter's encrypted response, None if still missing."""
     async for items in client.fetch([_answer_name(keys, nonce, number)]):
         return _content(keys, items[0], TicketItemKind.ANSWER)
     return None
@@ -166,7 +166,7 @@ def _answer_name(keys: BoxKeys, nonce: bytes, number: int) -> bytes:
 
 
 def _content(keys: BoxKeys, item: SealedItem, kind: TicketItemKind) -> bytes | None:
-    """Return what an item contains, None if it is of another kind or spoilt."""
+    """Decrypt an item; return None if it is of another kind or corrupt."""
     try:
         opened = keys.open(item)
     except PeerError:

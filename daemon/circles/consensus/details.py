@@ -23,7 +23,7 @@ class Detail(msgspec.Struct, frozen=True):
 
 
 class PublishedWords(msgspec.Struct, frozen=True):
-    """The part of a contribution from which details follow."""
+    """The fields of a post from which a topic's details are computed."""
 
     id: bytes
     author: Author
@@ -32,7 +32,7 @@ class PublishedWords(msgspec.Struct, frozen=True):
 
 
 class Details(msgspec.Struct):
-    """The details of each circle's last result."""
+    """Caches the keywords, weeks and authorship of each circle's latest topics."""
 
     _known: dict[CircleId, tuple[bytes, Mapping[bytes, Detail]]] = {}
 

@@ -69,7 +69,6 @@ class Engine:
         self._is_stopped = True
 
     def replace_all(self, records: Sequence[Contribution]) -> None:
-        """Replace all records by these."""
         ids = {record.id for record in records}
         self._resonance.drop(
             [each for each in self._resonance.records if each.id not in ids]

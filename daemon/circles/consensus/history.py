@@ -1,13 +1,13 @@
-"""Keeps the history of a circle's consensus nodes: notes each new result.
+"""Records the history of a circle's consensus nodes.
 
-It is this device's own history: what it saw, when somebody looked. A node that fades is
-noted as one with nobody in it.
+The history is local: it has the results that this device computed on request. A node
+that fades is recorded with no members.
 
 Rules of this file:
 
-1. If a result cannot be noted, no change is lost: the next result is compared with the
-   one that was noted last.
-2. A node that gets another key stays the same node: it takes its history along.
+1. If a result cannot be recorded, no change is lost: the next result is compared with
+   the last recorded one.
+2. A node whose key changes keeps its history.
 """
 
 import asyncio
@@ -45,7 +45,7 @@ class _News(msgspec.Struct, frozen=True):
     faded: Sequence[bytes]
     """Keys of nodes that are gone, and that no other node continues."""
     continued: Mapping[bytes, bytes]
-    """By the keys of former nodes, the keys of the nodes that continue them."""
+    """Maps the key of each former node to that of its successor."""
 
 
 class ConsensusHistory:
@@ -60,7 +60,7 @@ class ConsensusHistory:
         self._last: Mapping[bytes, SeenNode] | None = None
 
     async def note(self, result: Result) -> None:
-        """Note durably how a result differs from the last one.
+        """Durably record how a result differs from the last one.
 
         Raises a `StoreError`.
         """
@@ -79,12 +79,12 @@ class ConsensusHistory:
         self._last = present
 
     async def seen(self) -> Sequence[SeenNode]:
-        """Return the nodes of the result that was noted last."""
+        """Return the consensus nodes of the last recorded result."""
         circle = self._circle
         return await self._store.read(lambda connection: read_seen(connection, circle))
 
     async def aliases(self) -> Mapping[bytes, bytes]:
-        """Return which node continues each earlier one, by their keys."""
+        """Map the key of each former consensus node to that of its successor."""
         circle = self._circle
         return await self._store.read(
             lambda connection: read_aliases(connection, circle)

@@ -107,7 +107,7 @@ class VectorChecker:
         self._cause: str | None = None
 
     def arrived(self, contributions: Iterable[Contribution]) -> None:
-        """Check these contributions next; without any, look for a model again."""
+        """Queue contributions for checking; without any, look for a model again."""
         if self._tag is not None:  # else `_next` finds them among all that there are
             self._queue.update((each.id, None) for each in contributions)
         self._arrived.set()
@@ -160,7 +160,7 @@ class VectorChecker:
         self._checked |= checked & held
 
     async def _check_some(self) -> bool:
-        """Check some contributions; return whether more wait."""
+        """Check one batch of contributions; return whether more are queued."""
         tag = await self._model.present_tag()
         if tag is None:
             raise NoModelError(_NO_MODEL)
@@ -195,7 +195,7 @@ class VectorChecker:
         return contribution.is_live and contribution.model == tag and not is_own
 
     def _next(self, tag: bytes) -> list[bytes]:
-        """Return the ids of some contributions to check by the model of this tag."""
+        """Return the next batch of contribution ids to check with the model `tag`."""
         if self._tag != tag:
             self._tag = tag
             self._queue = {
@@ -244,7 +244,7 @@ class VectorChecker:
 
 
 class VectorCheckers(RunningPart):
-    """Has a checker for each circle."""
+    """Runs a `VectorChecker` for each circle."""
 
     def __init__(
         self, store: CircleStore, model_of: Callable[[Preset], EmbeddingModel]
@@ -255,7 +255,7 @@ class VectorCheckers(RunningPart):
         self._checking = AsyncExitStack()
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Check until the end; the rest is checked when the program runs again."""
+        """Run the checkers; unfinished checks resume at the next start."""
         await parts.enter_async_context(self._checking)
 
     def opened(self, records: CircleRecords) -> None:

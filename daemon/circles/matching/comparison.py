@@ -21,7 +21,7 @@ class NoteMatch(msgspec.Struct, frozen=True):
 
 
 class ComparedNotes:
-    """The person's notes as vectors. Making this blocks."""
+    """The person's notes as vectors. The constructor blocks."""
 
     def __init__(
         self,
@@ -40,7 +40,7 @@ class ComparedNotes:
 
 
 class ComparedPosts:
-    """The posts of the other members as vectors. Making this blocks."""
+    """The other members' posts as vectors. The constructor blocks."""
 
     def __init__(
         self, posts: Sequence[IndexedPost], get: Callable[[str], bytes], dimension: int
@@ -57,7 +57,7 @@ class ComparedPosts:
 
 
 class Comparison:
-    """Both sides. All methods block."""
+    """Compares the person's notes with the other members' posts. All methods block."""
 
     def __init__(self, own: ComparedNotes, others: ComparedPosts) -> None:
         self.own: Final = own

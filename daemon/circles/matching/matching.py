@@ -72,7 +72,7 @@ class _OfModel:
         self.stored: Final = stored
         self.notes: Mapping[NodeKey, IndexedNote] | None = None
         self.compared: tuple[int, ComparedNotes] | None = None
-        """The number of vectors that were missing, and the notes as prepared then."""
+        """The prepared notes, preceded by the number of vectors that they lacked."""
 
 
 class _OfCircle:

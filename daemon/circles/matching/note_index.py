@@ -24,7 +24,7 @@ from daemon.circles.publishing.saved_notes import SavedPosts, saved_posts
 from daemon.core.writer.graph import Graph
 
 MOST_NOTES: Final = 20_000
-"""So many of the most recently changed notes are compared."""
+"""The most notes that are compared; the most recently changed are chosen."""
 _AT_ONCE: Final = 200
 _NO_NOTES: Final = frozenset(
     {
@@ -38,7 +38,7 @@ _NO_NOTES: Final = frozenset(
 
 
 class IndexedNote(msgspec.Struct, frozen=True):
-    """A note with what is embedded of it."""
+    """A note with the texts that are embedded for matching."""
 
     key: NodeKey
     title: str
@@ -58,14 +58,14 @@ class IndexedNote(msgspec.Struct, frozen=True):
 
 
 def indexed_note(key: NodeKey, label: str, body: str) -> IndexedNote:
-    """Return what is compared of a note."""
+    """Extract the texts by which a note is matched with posts."""
     title, text = " ".join(label[:MAX_TEXT_BYTES].split()), digest(label, body)
     compared = "" if text == label else text
     return IndexedNote(key, title, compared, not says_nothing(title), saved_posts(body))
 
 
 class OwnNoteIndex:
-    """Reads all notes when it is first asked, and later those that have changed."""
+    """Caches the person's notes: reads all on first use, then only changed ones."""
 
     def __init__(self, graph: Graph) -> None:
         self._graph = graph
@@ -83,7 +83,9 @@ class OwnNoteIndex:
                 self._changed = None
 
     async def notes(self, also: NodeKey | None = None) -> Mapping[NodeKey, IndexedNote]:
-        """Return the notes; the same object until they change. `also` may be old."""
+        """Return the recent notes, and the note `also` whatever its age. The same
+        object is returned until they change.
+        """
         async with self._lock:
             changed, self._changed = self._changed, set()
             try:

@@ -19,7 +19,7 @@ _AT_ONCE: Final = 500
 
 
 class IndexedPost(MappedPost, frozen=True, kw_only=True):
-    """A post with all that readers need of it."""
+    """A post with its excerpt and the text by which it is matched."""
 
     title: str
     model: bytes
@@ -54,7 +54,7 @@ def indexed_post(post: Contribution, excerpt: Excerpt | None) -> IndexedPost:
 
 
 class PostIndex:
-    """Reads only the records that are new since it was last asked."""
+    """Caches a circle's posts, reading only the records added since the last call."""
 
     def __init__(self, records: CircleRecords) -> None:
         self.records: Final = records

@@ -31,7 +31,7 @@ logger = logging.getLogger(__name__)
 TextId = TypeVar("TextId", bound=Hashable)
 
 _AT_ONCE: Final = 100
-"""So many vectors are written or looked up at once; other work runs in between."""
+"""The number of vectors per read or write; other work runs between batches."""
 
 
 class StoredVectors(Generic[TextId]):
@@ -53,10 +53,10 @@ class StoredVectors(Generic[TextId]):
         self._unsaved: defaultdict[str, set[TextId]] = defaultdict(set)
 
     async def follow(self, texts: Mapping[TextId, str], vectors: TextVectors) -> None:
-        """Replace the texts, and delete the stored vectors of former ones.
+        """Set the tracked texts, and delete the stored vectors of all others.
 
-        Adds to `vectors` those that the store has. A new text whose vector is already
-        among them is saved at once.
+        Loads stored vectors into `vectors`. If `vectors` already has one for a new
+        text, it is saved at once.
         """
         texts = {name: text for name, text in texts.items() if text}
         former = self._texts or {}
@@ -79,7 +79,7 @@ class StoredVectors(Generic[TextId]):
         await self.save({text: vectors.get(text) for text in self._unsaved})
 
     async def of_search(self, texts: Sequence[str]) -> dict[str, bytes]:
-        """Return the vectors that search has of some texts, which are not saved."""
+        """Return the search index's vectors for `texts`, without storing copies."""
         found: dict[str, bytes] = {}
         for start in range(0, len(texts), _AT_ONCE):
             some = texts[start : start + _AT_ONCE]
@@ -89,7 +89,7 @@ class StoredVectors(Generic[TextId]):
         return found
 
     async def save(self, vectors: Mapping[str, bytes]) -> None:
-        """Store the vectors of those texts that are followed and have none yet."""
+        """Store the vectors of tracked texts that have no stored vector yet."""
         await self._put(
             {
                 name: HashedVector(text_hash(text), vector)
@@ -165,7 +165,9 @@ def _of_search(
 def _recognised(
     stored: Mapping[TextId, HashedVector], texts: Mapping[TextId, str]
 ) -> tuple[dict[TextId, str], dict[str, bytes]]:
-    """Return the text of each stored vector, empty if it is gone, and the vectors."""
+    """Return the text of each stored vector by id (empty if outdated), and the vectors
+    by text.
+    """
     by_hash = {text_hash(text): text for text in texts.values()}
     former = {name: by_hash.get(each.text_hash, "") for name, each in stored.items()}
     return former, {text: stored[name].vector for name, text in former.items() if text}

@@ -16,7 +16,7 @@ _BATCH: Final = 16
 
 
 class TextVectors:
-    """The vectors by one model. Each group of texts has a name."""
+    """One model's vectors for named groups of texts, embedded in the background."""
 
     def __init__(
         self,
@@ -49,7 +49,7 @@ class TextVectors:
         return len(self._missing.get(group, ()))
 
     def add(self, vectors: Mapping[str, bytes]) -> None:
-        """Take stored vectors by their texts, which are about to be wanted."""
+        """Cache stored vectors, keyed by texts about to be passed to `want`."""
         self._known |= vectors
 
     def want(self, group: Hashable, texts: Iterable[str]) -> None:
@@ -68,12 +68,12 @@ class TextVectors:
         self.resume()
 
     def resume(self) -> None:
-        """Go on after a failure."""
+        """Resume embedding after a failure."""
         if self._queue:
             self._has_work.set()
 
     async def hurry(self, texts: Iterable[str], seconds: float) -> None:
-        """Embed some wanted texts first, and wait for them at most so long."""
+        """Embed queued `texts` first, and wait at most `seconds` for them."""
         first = [text for text in texts if text in self._queue]
         self._urgent |= dict.fromkeys(first)
         with suppress(TimeoutError):
@@ -82,7 +82,7 @@ class TextVectors:
                     await self._has_progress.wait()
 
     async def run(self) -> None:
-        """Work until this is cancelled."""
+        """Embed queued texts until cancelled."""
         while True:
             await self._has_work.wait()
             batch, former = [*islice(self._urgent or self._queue, _BATCH)], self.cause

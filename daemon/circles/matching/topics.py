@@ -20,7 +20,7 @@ from daemon.circles.publishing.saved_notes import SavedKind, post_mark
 _MOST_OWN: Final = 5
 _MAX_TITLES: Final = 3
 _SPELLING: Final = re.compile(r"(?<=\w{3})e?s\b|e\b|[^\w+#]|_")
-"""Plural endings and punctuation make no other title."""
+"""Plural endings and punctuation, which are ignored when titles are compared."""
 
 
 class SavedNote(msgspec.Struct, frozen=True):
@@ -28,7 +28,7 @@ class SavedNote(msgspec.Struct, frozen=True):
 
     note: IndexedNote
     later_posts: int
-    """How many posts it has not had."""
+    """The number of current posts that the saved note does not include."""
 
 
 class MemberTopic(msgspec.Struct, frozen=True):
@@ -38,7 +38,7 @@ class MemberTopic(msgspec.Struct, frozen=True):
     label: str
     people: int
     posts: Sequence[IndexedPost]
-    """First one of each member, and of these first the ones with an excerpt."""
+    """The posts, led by one per member; of these, posts with an excerpt are first."""
     own_notes: Sequence[IndexedNote]
     """The member's notes that are posted in it, or that match one of its posts."""
     is_posted: bool
@@ -69,7 +69,7 @@ class MemberTopics(msgspec.Struct, frozen=True):
     """All topics of a circle."""
 
     topics: Sequence[MemberTopic]
-    """Those of most people first."""
+    """Sorted by number of people, descending."""
     posts: Sequence[IndexedPost]
     compared: ComparisonState
     saved_map: SavedNote | None
@@ -166,7 +166,9 @@ def _side_by_side(
 def saved_note(
     notes: Sequence[IndexedNote], posts: Sequence[IndexedPost], kind: SavedKind
 ) -> SavedNote | None:
-    """Return the note that has most of some posts: the key of a topic can change."""
+    """Return the saved note that includes the most of `posts`. Topic keys can change,
+    so they are not used.
+    """
     marks = [post_mark(each.id, each.excerpt_id) for each in posts]
     found = [
         (each.saved.shared_with(marks), each.key, {*marks} - each.saved.marks, each)

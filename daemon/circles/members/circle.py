@@ -95,10 +95,10 @@ class Circle:
         self.sharing: Final = (
             None if reader is None else OpenSharing(records, reader, sharing)
         )
-        """Brings records to the relay that may read the circle, None in a blind one."""
+        """Uploads records to the relay of an open circle; None in other circles."""
         self.consensus: Final = self._new_consensus()
         self._hidden = records.sets.moderation.hidden
-        """What the consensus leaves out."""
+        """The ids of hidden posts, which the consensus excludes."""
         records.on_change(self._on_change)
 
     @property
@@ -159,7 +159,7 @@ class Circle:
             await asyncio.Event().wait()
 
     def check_relays(self) -> None:
-        """Visit the relays of the circle at once."""
+        """Poll the circle's relays now."""
         self.participation.boxes.check_now()
         self.ticket_boxes.check_now()
         if self.sharing is not None:
@@ -214,7 +214,7 @@ class Circle:
         self._deps.participation.announce()
 
     async def anchor(self, address: str | None) -> tuple[bytes, Sequence[AuthorKey]]:
-        """Sign the present result and bring it to a relay.
+        """Sign the current consensus result and upload it to a relay.
 
         `address` may end with `#` and an access code; None is the relay that reads the
         circle. Returns the hash of the result, and the members who computed another one

@@ -141,7 +141,7 @@ class Circles(RunningPart, MeshListener):
         }
 
     def switchboards(self) -> Iterator[Switchboard]:
-        """Yield what takes the links of each circle."""
+        """Yield each circle's switchboard, which accepts its incoming connections."""
         for circle in list(self._circles.values()):
             yield from circle.participation.connecting.switchboards
 
@@ -300,7 +300,9 @@ class Circles(RunningPart, MeshListener):
         self.check_now()
 
     def check_now(self) -> None:
-        """Do at once what is due: this device may have other addresses or relays."""
+        """Run each circle's periodic checks now, as this device's addresses or relays
+        may have changed.
+        """
         for circle in self._circles.values():
             circle.participation.check_now()
 
@@ -309,7 +311,7 @@ class Circles(RunningPart, MeshListener):
         return announcements(each.own for each in self._circles.values())
 
     def receive(self, _peer: DeviceId, frame: SideFrame, /) -> Awaitable[None] | None:
-        """Return the job of following what another device says about circles."""
+        """Return a job that applies another own device's announcement of circles."""
         return self.hear(frame) if isinstance(frame, AnnouncedCircles) else None
 
     async def hear(self, announcement: AnnouncedCircles) -> None:

@@ -30,9 +30,9 @@ from transport.waiting import wait_at_most
 
 MAX_GUESTS: Final = 8
 GUEST_MS: Final = 30_000
-"""How long a guest may take until there is a link."""
+"""How long a device that is not a neighbour may take to connect after its offer."""
 TURN_SECONDS: Final = 20.0
-"""How long some distant devices are tried before it is the turn of others."""
+"""How long one set of distant devices is dialled before the next set is tried."""
 
 
 class Connecting(RunningPart):
@@ -82,7 +82,7 @@ class Connecting(RunningPart):
 
     @property
     def switchboards(self) -> Sequence[Switchboard]:
-        """The one that takes links of this circle; none while it is not open."""
+        """The switchboard that accepts this circle's connections; empty if closed."""
         return (self._switchboard,) if self._is_open else ()
 
     async def answer(self, sealed: bytes, source: str) -> bytes | None:
@@ -128,7 +128,7 @@ class Connecting(RunningPart):
         self._add_guest(device)
 
     def _add_guest(self, device: DeviceId) -> None:
-        """Make a device a guest if it is not a neighbour and there is room."""
+        """Let a device that is not a neighbour connect, if a guest slot is free."""
         others = self._known.keys() - self._sisters()
         is_near = device in self._sisters() | neighbours(self._me, others)
         self._drop_late_guests()
@@ -152,7 +152,7 @@ class Connecting(RunningPart):
         )
 
     def _choose_links(self) -> None:
-        """Keep links with neighbours and guests only."""
+        """Stay connected only to ring neighbours and to accepted callers (guests)."""
         if not self._is_open:
             return
         self._drop_late_guests()
@@ -164,7 +164,7 @@ class Connecting(RunningPart):
         self._connector.note_present()
 
     def _drop_late_guests(self) -> None:
-        """Make room for others: no link came of these in time."""
+        """Free the guest slots of devices that did not connect in time."""
         now_ms, linked = self._clocks.steady_ms(), self.linked
         self._guests = {
             device: until_ms

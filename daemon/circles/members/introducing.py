@@ -40,7 +40,7 @@ _ANSWERED: Final = b"fractality/1 circle introduction answer\0"
 class ShownCard(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """A question: the card of the asking device, and the newest statements it has."""
+    """An introduction request: the sender's card, and the newest statements it has."""
 
     version: Annotated[int, msgspec.Meta(ge=1, le=1)]
     card: Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_CARD_BYTES)]
@@ -60,7 +60,9 @@ class OwnDevice(Protocol):
 
 
 class CircleIntroductions:
-    """Asks and answers in one circle for this device."""
+    """Sends and answers introductions, by which a circle's devices exchange cards and
+    statements when dialling fails.
+    """
 
     def __init__(
         self,
@@ -76,7 +78,7 @@ class CircleIntroductions:
         self._known = known
 
     async def question(self, peer: DeviceId) -> bytes | None:
-        """Return the question for a device that does not answer; None if unknown."""
+        """Return an introduction request for a silent device; None if unknown."""
         known, card = self._known(peer), self._device.card
         if known is None or card is None or self._device.is_paused:
             return None
@@ -85,7 +87,7 @@ class CircleIntroductions:
         return seal_to(known.hpke_key, self._info(_ASKED, peer), encoded)
 
     async def take(self, sealed: bytes) -> None:
-        """Store the statements of an answer. Raises a `PeerError`."""
+        """Store the statements in an introduction's response. Raises a `PeerError`."""
         plain = self._opened(_ANSWERED, sealed)
         statements = decode_answered(plain).statements
         if statements:

@@ -68,7 +68,7 @@ TOLD_MS: Final = 30 * 24 * 60 * 60 * 1000
 
 
 MAX_WATCHED: Final = 8
-"""For so many tickets, the newest, this device looks for requests at relays."""
+"""The number of newest tickets whose mailboxes this device polls for join requests."""
 
 
 class InvitingDeps(msgspec.Struct, frozen=True):
@@ -84,7 +84,7 @@ class InvitingDeps(msgspec.Struct, frozen=True):
 
 
 class Inviting:
-    """Makes tickets of one circle, and answers those who bring them."""
+    """Creates the tickets of one circle, and answers join requests."""
 
     def __init__(
         self, records: CircleRecords, store: CircleStore, deps: InvitingDeps
@@ -136,7 +136,7 @@ class Inviting:
             return None
 
     async def answer(self, request: CircleJoinRequest) -> bytes | None:
-        """Admit somebody, or say why not; None for no answer at all."""
+        """Admit or refuse an applicant; return the response, or None to send none."""
         answer = await self._answer(request)
         if answer is None:
             return None
@@ -145,9 +145,10 @@ class Inviting:
     async def answer_at_once(
         self, request: CircleJoinRequest
     ) -> AsyncIterator[tuple[int, bytes]]:
-        """Yield all pieces of the answer with their numbers; nothing for no answer.
+        """Yield all numbered chunks of the response to a join request; none if it is
+        ignored.
 
-        So somebody who left a request at a relay does not have to ask for each piece.
+        An applicant who left the request at a relay thus need not request each chunk.
         """
         answer = await self._answer(request)
         if answer is None:
@@ -208,7 +209,7 @@ class Inviting:
     async def _admit(
         self, request: CircleJoinRequest, stored: StoredInvitation
     ) -> None:
-        """Count a use and add the person. If that fails, the use is not counted."""
+        """Count a use of the ticket and add the person; a failure is not counted."""
         applicant = Applicant(
             public_key=request.public_key,
             hpke_key=request.hpke_key,

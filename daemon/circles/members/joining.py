@@ -1,4 +1,5 @@
-"""Joins a circle by a ticket: asks the inviter, and checks what it gives.
+"""Joins a circle with a ticket: sends a request to the inviter, and validates the
+response.
 
 Rules of this file:
 
@@ -44,7 +45,7 @@ HANDLER_NAME: Final = "circlejoin"
 """The name of the handler at the inviter's endpoint."""
 MAX_REPEATS: Final = 6
 FEW_REPEATS: Final = 2
-"""With a ticket that names a relay: there the request can wait."""
+"""The number of retries if the ticket names a relay, where the request can wait."""
 STAGGER_SECONDS: Final = 0.3
 """How long to wait for an answer before the next address is asked as well."""
 
@@ -62,7 +63,7 @@ class NotAdmittedError(ConflictError):
     def __init__(self, cause: CircleJoinFault) -> None:
         super().__init__(REFUSAL_TEXTS[cause])
         self.cause = cause
-        """The reason as a value."""
+        """The machine-readable reason for the refusal."""
 
 
 class JoinedCircle(msgspec.Struct, frozen=True):
@@ -82,9 +83,9 @@ class JoinCircleDeps(msgspec.Struct, frozen=True):
     randomness: Callable[[int], bytes]
     post: PostToHost = post
     repeat_seconds: float = 1.0
-    """How long to wait before a question is asked again."""
+    """The delay before a join request is retried."""
     leave_seconds: float = 20.0
-    """How long relays have to take a request for an inviter who does not answer."""
+    """The timeout for leaving a request at a relay when the inviter does not answer."""
 
 
 def founding_of(ticket: Ticket) -> Statement:
@@ -150,7 +151,7 @@ def apply_with(
     alias: str | None,
     card_of: Callable[[CircleIdentity], bytes],
 ) -> Application:
-    """Return the application with a ticket; errors as of `join_circle`."""
+    """Prepare an application to join a ticket's circle. Raises like `join_circle`."""
     founding = founding_of(ticket)
     who = circle_identity(identity, founding, alias)
     return Application(ticket, founding, who, card_of(who))
@@ -159,7 +160,7 @@ def apply_with(
 def check_provisioning(
     provisioning: CircleProvisioning, who: CircleIdentity, founding: Statement
 ) -> CircleMembership:
-    """Check what the inviter gave, and return the membership in it.
+    """Validate the inviter's provisioning data, and return the membership in it.
 
     Raises a `PeerError` if anything is missing or wrong.
     """
@@ -173,7 +174,7 @@ def check_provisioning(
 
 
 class UnwholeCircleError(PeerError):
-    """Something is missing or wrong in what the inviter gave."""
+    """The inviter's provisioning data is incomplete or invalid."""
 
     def __init__(self, fault: str) -> None:
         super().__init__(
@@ -207,16 +208,16 @@ def _fault(membership: CircleMembership) -> str | None:
 
 
 class _JoinAttempt(msgspec.Struct, frozen=True):
-    """One attempt to join, with repeated questions."""
+    """One attempt to join a circle, with retries."""
 
     joining: CircleJoiner
     addresses: Sequence[Address]
     deps: JoinCircleDeps
     turns: int
-    """How often to repeat a question that nobody answers."""
+    """How often an unanswered request is retried."""
 
     async def run(self) -> CircleProvisioning:
-        """Ask until the inviter has given everything; errors as of `join_circle`."""
+        """Fetch all provisioning data from the inviter. Raises like `join_circle`."""
         action: CircleJoinerAction = self.joining.start()
         while isinstance(action, AskCircle):
             action = await self._ask(action.message)

@@ -1,7 +1,7 @@
-"""Brings the records of an open circle to the relay that its founder lets read it.
+"""Uploads the records of an open circle to the relay that may read it.
 
-Specification: docs/protocol/open-circle.md. Each member's device does this. A visit
-compares the sums of the sets first, so it costs little if the relay has everything.
+Specification: docs/protocol/open-circle.md. Each member's device does this. A sync
+first compares the checksums of the sets, so it is cheap if the relay has everything.
 """
 
 import asyncio
@@ -65,7 +65,7 @@ _LOST: Final = Message(
 
 
 class SharingDeps(msgspec.Struct, frozen=True):
-    """What the visits to a relay need."""
+    """The dependencies of `OpenSharing`."""
 
     store: CircleStore
     clocks: Clocks
@@ -73,10 +73,12 @@ class SharingDeps(msgspec.Struct, frozen=True):
 
 
 class _Compared(msgspec.Struct, frozen=True):
-    """How a set still differed from the relay's after all was brought."""
+    """The difference between a local set and the relay's after a full upload."""
 
     statements: SetSum
-    """The relay's statements: with others it may accept what it has refused."""
+    """The checksum of the relay's statements; once it changes, refused records may be
+    accepted.
+    """
     difference: tuple[int, int]
     refused: int
 
@@ -96,20 +98,20 @@ class OpenSharing(RunningPart):
             "sharing a circle", gather_seconds=PACE.gather, pauses=PACE.pauses
         )
         self._confirmed: Sequence[SetSum] = ()
-        """The sums of this device when the last visit began, if it went well."""
+        """The local sets' checksums at the start of the last sync, if it succeeded."""
         self._compared: dict[ItemKind, _Compared] = {}
         self._refused = 0
         self._withheld = 0
         """Moderation records that a relay of 0.5.0 was not sent."""
         self._active_ms = -math.inf
-        """When this device last made or brought records."""
+        """When this device last created or uploaded records."""
         self._are_visits_cheap = False
-        """A relay that tells no sums is sent all ids at each visit."""
+        """Whether the relay reports checksums; otherwise each sync sends all ids."""
         self._check: asyncio.TimerHandle | None = None
 
     @property
     def has_everything(self) -> bool:
-        """Whether the last visit showed that the relay has all that is here now."""
+        """Whether the last sync showed that the relay has all current local records."""
         return self._confirmed == self._sums() and not (self._refused or self._withheld)
 
     @property
@@ -134,7 +136,9 @@ class OpenSharing(RunningPart):
         await run_with(parts, self._visits.keep(self._visit))
 
     def changed(self, change: RecordsChange) -> None:
-        """Bring a change of this device at once; perhaps check that of another."""
+        """Upload a local change at once; for a remote one, perhaps check later that the
+        relay has it.
+        """
         clocks = self._deps.clocks
         if change.kind not in SHARED:
             return
@@ -148,19 +152,19 @@ class OpenSharing(RunningPart):
                 self._check = loop.call_later(delay, self._visits.wake)
 
     def check_now(self) -> None:
-        """Visit at once: the network or a pause may have changed, or the relay."""
+        """Sync now, as the network, the pause state or the relay may have changed."""
         if self._are_visits_cheap or not self.has_everything:
             self._visits.hurry()
 
     @asynccontextmanager
     async def connected(self) -> "AsyncIterator[OpenRelay]":
-        """Connect with the relay; raises `RelayError`, also in the block."""
+        """Connect to the relay. Raises `RelayError`, also inside the `with` block."""
         async with visiting(parse_relay_address(self.reader.address)) as relay:
             await self._open(relay)
             yield relay
 
     async def bring_all(self, relay: "OpenRelay") -> None:
-        """Bring what the relay lacks. Raises `RelayError`."""
+        """Upload all records that the relay lacks. Raises `RelayError`."""
         self._refused = sum([await self._bring(relay, each) for each in SHARED])
 
     async def bring_roster(self, relay: "OpenRelay") -> None:
@@ -179,7 +183,7 @@ class OpenSharing(RunningPart):
         return tuple(map(self._records.sets.sum, SHARED))
 
     async def _visit(self) -> float:
-        """Bring what the relay lacks; return after how many seconds to come again."""
+        """Upload missing records; return the seconds until the next sync."""
         self._cancel_check()
         if self._deps.is_paused():  # not every end of a pause causes a visit
             return self._pace.rests[1]
@@ -195,7 +199,7 @@ class OpenSharing(RunningPart):
         return self._pace.rest(quiet_ms / 1000, clocks.dice)
 
     async def _open(self, relay: "OpenRelay") -> None:
-        """Name the circle, with the receipt that brings it back if it is lost."""
+        """Open the circle at the relay, with the receipt that restores a lost one."""
         if relay.public_key != self.reader.key:
             raise RelayError(RelayFailure.NOT_PROVED)
         circle, store = self._records.circle, self._deps.store
@@ -205,7 +209,7 @@ class OpenSharing(RunningPart):
             await store.write(lambda db: write_relay_receipt(db, circle, given))
 
     async def _bring(self, relay: "OpenRelay", kind: ItemKind) -> int:
-        """Bring what the relay lacks of a set; return how many items it refuses."""
+        """Upload the missing records of one kind; return how many the relay refuses."""
         records, known = self._records, self._compared.get(kind)
         own, statements = records.sets.sum(kind), relay.sums.get(ItemKind.STATEMENT)
         if kind is ItemKind.MODERATION:
@@ -242,7 +246,8 @@ async def found_at(
     is_on_map: bool = False,
     has_guests: bool = False,
 ) -> tuple[bytes, CircleKeys]:
-    """Return the founding that `make` returns, when the relay has taken the circle.
+    """Found an open circle with `make`, register it at a relay, and return the founding
+    statement and keys.
 
     Raises `InvalidError` for an invalid address, `ConflictError` if the relay refuses.
     """
@@ -287,11 +292,11 @@ async def bring_anchor(
     address: str,
     sharing: OpenSharing | None = None,
 ) -> Sequence[AuthorKey]:
-    """Sign a result and bring it to a relay; return who computed otherwise.
+    """Sign a result and upload it to a relay; return the members whose results differ.
 
-    These are members who say that they have the same records and another result.
-    `result_hash` is that of the present records. Raises `InvalidError` for an
-    invalid address, `ConflictError` if the relay refuses.
+    These members report another result for the same records. `result_hash` is that of
+    the current records. Raises `InvalidError` for an invalid address, `ConflictError`
+    if the relay refuses.
     """
     invitation = parse_relay_invitation(address, "relay")
     statements, held = map(
@@ -310,7 +315,7 @@ async def bring_anchor(
     try:
         async with visiting(invitation.address) as relay:
             if sharing is not None and not invitation.code:
-                await sharing.bring_roster(relay)  # it asks strangers for the code
+                await sharing.bring_roster(relay)  # non-members need the access code
             known = [*map(read_anchor, await relay.anchor(signed, invitation.code))]
     except RelayError as error:
         message = Message(
@@ -326,9 +331,10 @@ async def bring_anchor(
 def check_accepted(
     founding: Statement, *, reading: bool, mapping: bool, guests: bool
 ) -> None:
-    """Raise `ConflictError` if more people read a circle than one has accepted.
+    """Raise `ConflictError` if a circle is more public than the joining person has
+    accepted.
 
-    It tells what that means. Who accepts `mapping` or `guests` accepts `reading`, too.
+    The error explains the exposure. Accepting `mapping` or `guests` implies `reading`.
     """
     reader = reading_relay(founding)
     if reader is None:
@@ -369,7 +375,7 @@ def check_accepted(
 
 @asynccontextmanager
 async def visiting(address: RelayAddress) -> "AsyncIterator[OpenRelay]":
-    """Connect with a relay; raises `RelayError`, also in the block."""
+    """Connect to a relay. Raises `RelayError`, also from within the `with` block."""
     await asyncio.to_thread(import_module, _SHARING)
     from transport.relay.sharing import visiting_open_relay
 

@@ -1,4 +1,4 @@
-"""Describes a circle: its members and records, whether it is in step, and why not."""
+"""Describes a circle's members, records and sync status."""
 
 from collections.abc import Sequence
 from typing import Literal
@@ -33,7 +33,7 @@ class MemberView(msgspec.Struct, frozen=True):
     is_vouched: bool
     state: Literal["member", "left", "removed"]
     links: int
-    """Links with this person's devices."""
+    """The number of connections to this member's devices."""
     devices: int
     contributions: int
 
@@ -57,7 +57,7 @@ class CircleView(msgspec.Struct, frozen=True):
     cause: str | None
     fix: str | None
     sync: CircleHealth = CircleHealth.ALONE
-    """Whether the sets are in step, in one word."""
+    """The sync status of the circle's records."""
     hidden: int = 0
     """Texts that exist and are hidden, including those of guests."""
     own_hidden: int = 0
@@ -112,7 +112,7 @@ def circle_view(
 def circle_health(
     records: CircleRecords, participation: Participation, *, is_left: bool
 ) -> HealthReport:
-    """Return whether a circle is in step, and why not."""
+    """Return a circle's sync status and its cause."""
     own = person(records.roster, records.author)
     return health(
         Facts(

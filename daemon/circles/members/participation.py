@@ -57,14 +57,16 @@ from transport.waiting import wait_at_most
 logger = logging.getLogger(__name__)
 
 FAREWELL_MS: Final = 3_000
-"""How long the device of a removed member keeps its link, to learn of it."""
+"""How long a removed member's device stays connected, to learn of the removal."""
 TURN_MS: Final = 2_000
-"""How long to wait for each member who is ahead of us in the turn order."""
+"""The delay before a roster duty, such as a key change, per member whose turn comes
+earlier.
+"""
 CONNECTING_MS: Final = 30_000
 """How long after joining it is normal that no member has answered yet."""
 _CHECK_SECONDS: Final = 2.0
 _REST_SECONDS: Final = 60.0
-"""The same while nothing is pending."""
+"""The interval between checks of duties and cards while nothing is pending."""
 _SUM_BYTES: Final = 32
 
 
@@ -115,7 +117,9 @@ class Participation(RunningPart):
         self._joined_ms: int | None = None
         self.is_paused = False
         self.ended: Final = asyncio.Event()
-        """Set once this person is gone, and another member or device knows it."""
+        """Set once this person has left or was removed, and another member or device
+        knows it.
+        """
         self._is_due = asyncio.Event()
         self.sessions = self._new_sessions()
         self.introductions: Final = CircleIntroductions(who, records, self, self._find)
@@ -196,7 +200,7 @@ class Participation(RunningPart):
         return with_relays(self._deps.addresses(), self._ticket_relays())
 
     def ticket_boxes(self, desk: TicketDesk) -> TicketBoxes:
-        """Return what lets `desk` answer requests that wait at relays."""
+        """Return a poller that passes the join requests waiting at relays to `desk`."""
         circle, reach = self._who.circle, self._deps.reach_box
         return TicketBoxes(circle, reach, self._ticket_relays, desk)
 
@@ -223,7 +227,7 @@ class Participation(RunningPart):
         self.boxes.check_now()
 
     def check_now(self) -> None:
-        """Check at once what is due."""
+        """Run the periodic checks, such as of duties and cards, now."""
         self._is_due.set()
 
     def receive_own_cards(self, contents: Iterable[bytes]) -> None:
@@ -274,7 +278,7 @@ class Participation(RunningPart):
         self._is_due.set()
 
     def _attend_meetings(self) -> None:
-        """Meet at each relay of the circle those who have the present epoch, too."""
+        """Join the current epoch's rendezvous at each relay of the circle."""
         meet, epoch = self._deps.meet, self._records.membership.present_epoch
         if meet is None or epoch is None or self._is_gone():
             self.connecting.meetings.attend({})
@@ -293,7 +297,7 @@ class Participation(RunningPart):
         return each is not None and not each.is_removed and not self._is_gone()
 
     def _box_use(self) -> BoxUse:
-        """Return what this person may exchange by relays."""
+        """Return which records this person may exchange through mailboxes."""
         kinds = (ItemKind.STATEMENT,) if self._is_gone() else tuple(ItemKind)
         return BoxUse(kinds, self.is_paused)
 

@@ -1,6 +1,6 @@
-"""Says whether a circle is in step on this device; if not, why, and what to do.
+"""Derives a circle's sync status on this device, with its cause and remedy.
 
-Rule: say only what is known. If nobody answers, the circle is alone and not in step.
+Rule: report only known facts. If nobody answers, the status is "alone", not "synced".
 """
 
 from collections.abc import Sequence
@@ -17,10 +17,12 @@ class CircleHealth(StrEnum):
     """The state of a circle in one word."""
 
     SYNCED = "synced"
-    """Every linked device holds the same; or nobody is linked, and a relay does."""
+    """Every connected device has the same records; or none is connected, and a relay
+    has them.
+    """
     SYNCING = "syncing"
     ALONE = "alone"
-    """Nobody is linked."""
+    """No other device is connected."""
     PAUSED = "paused"
     STALLED = "stalled"
     LEFT = "left"

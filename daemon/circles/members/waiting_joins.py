@@ -58,7 +58,7 @@ class WaitingCircle(msgspec.Struct, frozen=True):
 
 
 class WaitingJoinDeps(msgspec.Struct, frozen=True):
-    """What waiting needs of the device."""
+    """The dependencies of `WaitingJoins`."""
 
     store: CircleStore
     reach: ReachBox
@@ -68,12 +68,11 @@ class WaitingJoinDeps(msgspec.Struct, frozen=True):
     enter: Callable[[JoinedCircle], Awaitable[object]]
     """Takes part in a circle that this person has joined."""
     leave_seconds: float
-    """A relay has to take a request in this time. Else the person is told that nobody
-    answers."""
+    """The timeout for leaving a request at a relay; then the join is unanswered."""
 
 
 class _Waiting(msgspec.Struct):
-    """A request, and what has become of it."""
+    """A pending join request and its state."""
 
     request: WaitingJoin
     application: Application
@@ -91,7 +90,7 @@ class _Waiting(msgspec.Struct):
 
 
 class WaitingJoins:
-    """The requests of this person that wait at relays."""
+    """The person's join requests that wait at relays."""
 
     def __init__(self, deps: WaitingJoinDeps, tasks: asyncio.TaskGroup) -> None:
         """`tasks` runs the joins that wait."""
@@ -105,7 +104,7 @@ class WaitingJoins:
         return [each.shown for each in self._waiting.values()]
 
     async def resume(self) -> None:
-        """Go on waiting for what this device had asked before it went off."""
+        """Resume waiting for the join requests stored before the last shutdown."""
         for request in await self._deps.store.read(read_waiting_joins):
             self._begin(request)
 

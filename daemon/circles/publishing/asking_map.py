@@ -1,10 +1,10 @@
-"""Finds what a collective map holds near a thought, without sending the thought.
+"""Finds the collective nodes near a note, without sending the note to the relay.
 
 Rules of this file:
 
 1. The relay gets only ids of branches and cells, sorted. The device compares.
-2. Nothing is asked unless the person does so, and a kept result is not updated: else
-   the relay would see the same cells again and again.
+2. The map is queried only on the person's request, and a saved result is not updated:
+   otherwise the relay would see the same cells again and again.
 """
 
 from collections.abc import AsyncIterator, Iterable, Mapping
@@ -42,15 +42,15 @@ _REVEALS_NOTHING: Final = Message(
 
 
 class MapRelay(msgspec.Struct, frozen=True):
-    """A relay whose map is asked."""
+    """A relay whose collective map is queried."""
 
     address: RelayAddress
     key: bytes | None
-    """Known if a circle of the person is on its map."""
+    """The relay's key; known if one of the person's circles is on its map."""
 
 
 def what_it_reveals(cells: int) -> str:
-    """Return what a person is told before a map with so many cells is asked."""
+    """Return the privacy notice to show before querying a map with `cells` cells."""
     if cells <= SEARCHED:
         return _REVEALS_NOTHING
     return Message(
@@ -73,10 +73,10 @@ async def count_cells(relay: MapRelay, model: bytes) -> int:
 async def nodes_near(
     relay: MapRelay, thought: Embedding, limit: int, cells: int | None
 ) -> list[tuple[NodeOnMap, int]]:
-    """Return the closest nodes, with their similarities in basis points.
+    """Return the closest collective nodes, with their similarities in basis points.
 
-    `cells` is of how many the person was told. Raises `ConflictError`, also if the
-    question would reveal much more by now.
+    `cells` is the map size in the privacy notice that the person saw. Raises
+    `ConflictError`, also if the query would now reveal much more.
     """
     async with _visiting(relay) as visit:
         root = await visit.root(thought.model)
@@ -98,9 +98,9 @@ async def nodes_near(
 def keeping(
     thought: NodeKey, node: str, label: str, figures: Mapping[str, object]
 ) -> tuple[NodeKey, list[Executable]]:
-    """Return the key of a kept collective node, and the commands that keep it.
+    """Return the graph key for a collective node, and the commands that save it there.
 
-    If it is kept already, it gets the new figures; its label stays.
+    An already saved node gets the new figures; its label stays.
     """
     key = NodeKey(f"collective-{node}")
     metadata = {"collective": node, **figures}
@@ -129,12 +129,16 @@ async def _nearest_cells(
 
 
 def _cells_below(root: "MapRoot") -> int:
-    """Return the size of a map. No relay can pass a tree off as fetched whole."""
+    """Return a map's number of cells, so that a relay cannot pass off a tree as fully
+    fetched.
+    """
     return len(root.children) if root.height == 1 else max(root.cells, SEARCHED + 1)
 
 
 def _most_told_by(cells: int) -> int:
-    """Return for how many cells `what_it_reveals` of so many is still about right."""
+    """Return the largest map size for which the privacy notice for `cells` still
+    roughly holds.
+    """
     return SEARCHED if cells <= SEARCHED else 2 * cells
 
 

@@ -48,12 +48,12 @@ _LEAST_PREFIX: Final = 8
 
 
 class Wisdom(msgspec.Struct, frozen=True):
-    """A consensus node near a thought."""
+    """A consensus node that is similar to a note."""
 
     circle: CircleId
     consensus: ConsensusSummary
     resonance: int
-    """The similarity of the thought and the consensus node, in basis points."""
+    """The similarity of the note and the consensus node, in basis points."""
 
 
 class ConsensusView(msgspec.Struct, frozen=True):
@@ -123,7 +123,9 @@ class Bridge:
         return ConsensusView(result, summaries, votes)
 
     async def restore(self, circle: Circle) -> None:
-        """Restore the placement of nodes from the history, after a start."""
+        """After a start, restore from the history which of the person's nodes are in
+        which topics.
+        """
         if circle.id not in self._last:
             await self._update_placement(circle, await circle.history.seen())
 
@@ -163,7 +165,8 @@ class Bridge:
     async def vote(
         self, circle: Circle, text: str, choice: Choice
     ) -> tuple[ConsensusView, ConsensusNode]:
-        """Vote on the consensus node with a key; return both as they are then.
+        """Vote on the consensus node with the key `text`; return the updated view and
+        node.
 
         Raises `NotFoundError`, `InvalidError`, or `ConflictError` if this person is
         not a member.
@@ -175,7 +178,7 @@ class Bridge:
     async def wisdom(
         self, circle: Circle, embedding: Embedding, limit: int
     ) -> list[Wisdom]:
-        """Return the consensus nodes near a thought, nearest first."""
+        """Return the consensus nodes near an embedding, nearest first."""
         view = await self.refresh(circle)
         near = await circle.consensus.nodes_near(
             embedding.vector, embedding.model, limit
@@ -211,7 +214,7 @@ class Bridge:
         return key, sources
 
     async def keeps(self, circle: CircleId) -> bool:
-        """Whether the graph keeps a consensus node of a circle."""
+        """Whether any consensus node of a circle is saved in the graph."""
         return bool(await self._graph.read(lambda reader: kept_nodes(reader, circle)))
 
     async def movements(
@@ -256,7 +259,7 @@ class Bridge:
         nodes: Sequence[ConsensusNode],
         summaries: Mapping[bytes, ConsensusSummary],
     ) -> None:
-        """Update the consensus nodes that the graph keeps."""
+        """Update the consensus nodes that are saved in the graph."""
         kept = await self._graph.read(lambda reader: kept_nodes(reader, circle.id))
         heirs = await successors_of(circle, [each.consensus for each in kept], nodes)
         for each in kept:
@@ -277,7 +280,9 @@ def _continued(
     summaries: Mapping[bytes, ConsensusSummary],
     heirs: Mapping[bytes, bytes],
 ) -> ConsensusSummary | bytes:
-    """Return for a key that is gone the figures of the node that continues it."""
+    """If `change` is the key of a vanished node that has a successor, return the
+    successor's figures.
+    """
     if isinstance(change, bytes) and change in heirs:
         return replace(summaries[heirs[change]], key=change)
     return change
@@ -288,7 +293,7 @@ def _news(
     result: Result,
     summaries: Mapping[bytes, ConsensusSummary],
 ) -> list[ConsensusSummary | bytes]:
-    """Return the changes since the last result that an earlier run noted."""
+    """Return the changes since the last result that was recorded before a restart."""
     before = {node.key: (node.members, node.label) for node in seen}
     changed = [
         summaries[node.key]

@@ -1,8 +1,8 @@
-"""Remembers which excerpts their author has edited, and what the note said then.
+"""Records which excerpts their author has edited, and a hash of the note at that time.
 
-An edited excerpt differs from the note's prose although the note has not changed. Like
-pins, the hashes that tell the two cases apart are fields of the land's node: they reach
-all devices of the person, and no member.
+An edited excerpt differs from the note's prose although the note has not changed. The
+hashes that distinguish the two cases are fields of the shared state node: they reach
+all of the person's devices, and no member.
 """
 
 import hashlib
@@ -15,7 +15,7 @@ _DIGITS: Final = 8
 
 
 def digest_of(excerpt: str, text: str) -> str:
-    """Return a hash of an excerpt, followed by one of the text that it stands for."""
+    """Return the hash of an excerpt, followed by the hash of its source text."""
     return short_hash(excerpt) + short_hash(text)
 
 
@@ -36,7 +36,7 @@ def decode_edit(fields: Metadata, post: Reference, excerpt: str) -> str | None:
 
 
 def encode_edit(post: Reference, digest: str | None) -> Metadata:
-    """Return the fields that mark an excerpt as edited, or with None no longer."""
+    """Return the fields that mark an excerpt as edited; None clears the mark."""
     return {_name(post): digest}
 
 

@@ -1,4 +1,4 @@
-"""Runs the round for the guests of an open circle, as one of its founders.
+"""Lets a founder manage guest voting in an open circle.
 
 Rule: a founder's decisions are records, which reach the relay sooner or later. What
 guests send stays at the relay, so reading it needs a connection.
@@ -59,12 +59,13 @@ _NO_PROPOSAL: Final = Message(
 
 
 class GuestRound:
-    """The round of one circle. Its methods raise `ConflictError` with the reason."""
+    """Guest voting in one circle. Its methods raise `ConflictError` with the reason."""
 
     def __init__(self, circle: Circle, *, is_public: bool = False) -> None:
-        """Raise `ConflictError` unless guests may come, and a founder asks.
+        """Raise `ConflictError` unless the circle allows guests and this person is a
+        founder.
 
-        If what is asked for `is_public`, any member may ask.
+        With `is_public`, for access to public data, any member is accepted.
         """
         if circle.sharing is None or not circle.sharing.reader.has_guests:
             raise ConflictError(_NO_GUESTS)
@@ -79,7 +80,7 @@ class GuestRound:
         self.url: Final = f"{relay.web_url}{PAGE_PATH}/{link_of(self.founding)}"
 
     async def decide(self, *decisions: Decision) -> str | None:
-        """Store decisions and bring them to the relay; return why that failed."""
+        """Store and upload a founder's decisions; return the upload's error, if any."""
         await self._records.decide(*decisions)
         try:
             async with self._visiting():
@@ -90,7 +91,8 @@ class GuestRound:
     async def issue_codes(
         self, count: int, randomness: Callable[[int], bytes]
     ) -> tuple[list[str], str | None]:
-        """Make one-time codes; return them, and what `decide` returns.
+        """Create one-time guest codes; return them, and the reason if their upload
+        failed.
 
         Only their hashes are kept.
         """
@@ -113,7 +115,7 @@ class GuestRound:
         )
 
     async def proposals(self) -> dict[bytes, str]:
-        """Return the texts that wait for a founder, by id, the oldest first."""
+        """Return the guests' texts that await approval, by id, oldest first."""
         async with self._visiting() as relay:
             return self._waiting(await founder_visit.fetch_proposals(relay))
 
@@ -177,7 +179,7 @@ class GuestRound:
 
     @asynccontextmanager
     async def _visiting(self) -> "AsyncIterator[OpenRelay]":
-        """Connect as a founder, after bringing all that the relay lacks."""
+        """Connect to the relay as a founder, after uploading all missing records."""
         if self._circle.participation.is_paused:
             raise ConflictError(_PAUSED)
         key = self._records.identity.author.signing_key()

@@ -11,21 +11,25 @@ from typing import Final
 from consensus.records.contribution import REFERENCE_BYTES, Reference
 
 NOTE_BYTES: Final = 6
-"""So much of the note's own reference is in that of a heading, encrypted."""
+"""How many bytes of a note's reference are encrypted into a heading's reference."""
 _HEADING_BYTES: Final = 6
 _ZEROS: Final = bytes(REFERENCE_BYTES - _HEADING_BYTES - NOTE_BYTES)
-"""Encrypted with it; one reference of a note in 2**32 seems to have them."""
+"""Encrypted padding that marks a heading's reference; one in 2**32 note references
+matches by chance.
+"""
 
 
 def heading_reference(secret: bytes, note: bytes, heading: str) -> Reference:
-    """Return the reference of a heading; `note` is its note's, or the start of that."""
+    """Return the post reference of a heading; `note` is its note's reference, or a
+    prefix of that.
+    """
     start = note[:NOTE_BYTES]
     own = _keyed(secret, b"\0heading" + start + heading.encode())[:_HEADING_BYTES]
     return own + _masked(secret, own, start + _ZEROS)
 
 
 def note_of_heading(secret: bytes, reference: Reference) -> bytes | None:
-    """Return how the reference of a heading's note starts; None if it is no heading."""
+    """Extract the note's reference prefix from a heading's reference; else None."""
     plain = _masked(secret, reference[:_HEADING_BYTES], reference[_HEADING_BYTES:])
     return plain[:NOTE_BYTES] if plain[NOTE_BYTES:] == _ZEROS else None
 

@@ -103,7 +103,7 @@ def add_command(circle: CircleId, consensus: ConsensusSummary) -> AddNode:
 
 
 def kept(node: Node) -> KeptNode | None:
-    """Parse a node as a kept node; return None if it is not one."""
+    """Parse a node as a saved topic; return None if it is not one."""
     if node.type != NODE_TYPE:
         return None
     circle = _hash_of(node.metadata.get(_CIRCLE))
@@ -133,7 +133,7 @@ def update_command(
     present: Mapping[bytes, ConsensusSummary],
     aliases: Mapping[bytes, bytes],
 ) -> PatchNode | None:
-    """Return the command that updates a kept node, None if it is up to date."""
+    """Return the command that updates a saved topic, None if it is up to date."""
     node = kept_node.node
     key = successor(kept_node.consensus, present, aliases)
     if key is None:
@@ -147,13 +147,13 @@ def update_command(
 
 
 def kept_nodes(reader: GraphReader, circle: CircleId) -> list[KeptNode]:
-    """Return the kept nodes of a circle."""
+    """Return the topics of a circle that are saved in the graph."""
     found = map(kept, reader.nodes(limit=MOST_KEPT, node_type=NODE_TYPE))
     return [each for each in found if each is not None and each.circle == circle]
 
 
 def links(reader: GraphReader, circle: CircleId) -> list[PlacedNode]:
-    """Return the kept nodes of a circle and the nodes with an edge to them."""
+    """Return the saved topics of a circle and the nodes with an edge to them."""
     found = []
     for each in kept_nodes(reader, circle):
         key = each.node.key
@@ -164,7 +164,7 @@ def links(reader: GraphReader, circle: CircleId) -> list[PlacedNode]:
 
 
 def existing(reader: GraphReader, keys: Iterable[NodeKey]) -> list[NodeKey]:
-    """Return those of these keys whose nodes exist and are not in the trash."""
+    """Return the keys whose nodes exist and are not in the trash."""
     found = []
     for key in keys:
         try:

@@ -1,4 +1,4 @@
-"""Lists what is published to a circle, since when, and from which node: the ledger.
+"""Lists a circle's posts with their publication times and source nodes: the ledger.
 
 A contribution has a reference from which nobody can compute the key of its node, not
 even the author. For contributions of this device, the store has the node. For those of
@@ -26,9 +26,9 @@ from daemon.circles.records.store import CircleStore
 from daemon.core.writer.graph import Graph
 
 MOST_NODES: Final = 200_000
-"""How many nodes are tried for a reference; this takes about a second."""
+"""The most node keys tried to find a post's source; this takes about a second."""
 AGAIN_MS: Final = 2_000
-"""The pause after the first try. It doubles with each try, up to `RARELY_MS`."""
+"""The first backoff of the search for a post's node. It doubles up to `RARELY_MS`."""
 RARELY_MS: Final = 600_000
 _AT_ONCE: Final = 1_000
 
@@ -46,14 +46,14 @@ class PublishedText(msgspec.Struct, frozen=True):
 
 
 class _Try(msgspec.Struct, frozen=True):
-    """When a reference is tried again, and how long the pause before that is."""
+    """The time of the next search for a post's source node, and the current backoff."""
 
     pause_ms: int
     again_ms: int
 
 
 class Ledger:
-    """Finds out what is published, and from which nodes."""
+    """Lists posts together with their source nodes."""
 
     def __init__(
         self, graph: Graph, store: CircleStore, wall_ms: Callable[[], int]
@@ -64,15 +64,15 @@ class Ledger:
         self._tries: dict[Reference, _Try] = {}
 
     async def own(self, records: CircleRecords) -> list[PublishedText]:
-        """Return what this person has published to a circle, the newest first."""
+        """Return this person's posts in a circle, newest first."""
         return await self._listed(records, await records.contributions(records.author))
 
     async def everything(
         self, records: CircleRecords, *, is_bare: bool = False
     ) -> list[PublishedText]:
-        """Return what all members have published to a circle, the newest first.
+        """Return all members' posts in a circle, newest first.
 
-        Bare ones lack their vectors and encodings, which are most of their memory.
+        `is_bare` omits their vectors and encodings, which take most of their memory.
         """
         left_out = {"vector": b"", "encoded": b""} if is_bare else {}
         found = await records.read_contributions(lambda x: replace(x, **left_out))
@@ -81,7 +81,7 @@ class Ledger:
     async def of_node(
         self, records: CircleRecords, node: NodeKey
     ) -> PublishedText | None:
-        """Return what is published from a node, None if at most its headings are."""
+        """Return the post of a node, or None. Posts of its headings do not count."""
         secret = records.identity.reference_secret
         published = [
             each
@@ -123,7 +123,7 @@ class Ledger:
         return sorted(found, key=lambda each: (-each.since_ms, each.contribution.id))
 
     async def _noted(self, records: CircleRecords) -> dict[Reference, Published]:
-        """Return the nodes that the store has noted, by reference."""
+        """Return the stored source node of each post, by reference."""
         circle = records.circle
         rows = await self._store.read(
             lambda connection: read_ledger(connection, circle)
@@ -133,7 +133,9 @@ class Ledger:
     async def _recognised(
         self, records: CircleRecords, unknown: Mapping[Reference, int]
     ) -> dict[Reference, Published]:
-        """Find and note the nodes of references, given with their publication time."""
+        """Find and store the source nodes of posts; `unknown` maps their references to
+        publication times.
+        """
         due = self._due(unknown)
         if not due:
             return {}
@@ -153,7 +155,9 @@ class Ledger:
         return found
 
     def _due(self, references: Iterable[Reference]) -> frozenset[Reference]:
-        """Return the references to try now, and schedule their next try."""
+        """Return the references whose source nodes are due to be searched, and schedule
+        the next search.
+        """
         now_ms = self._wall_ms()
         due = set()
         for each in references:
@@ -169,7 +173,7 @@ class Ledger:
 def search(
     reader: GraphReader, identity: CircleIdentity, wanted: Collection[Reference]
 ) -> dict[Reference, NodeKey]:
-    """Return the nodes of some references, by trying the keys of a graph."""
+    """Find the source nodes of post references, by hashing each key of the graph."""
     headings: dict[bytes, list[Reference]] = {}
     for each in wanted:
         if (start := note_of_heading(identity.reference_secret, each)) is not None:

@@ -1,4 +1,4 @@
-"""Computes consensus while somebody watches, and tells watchers what changed.
+"""Recomputes consensus while there are subscribers, and notifies them of changes.
 
 Rules of this file:
 
@@ -31,13 +31,13 @@ logger = logging.getLogger(__name__)
 CHANGED: Final = "consensus.changed"
 """The type of the events that report a changed consensus node."""
 CIRCLE_CHANGED: Final = "circle.changed"
-"""The type of the event that reports new records: of members, thoughts or votes."""
+"""The type of the event that reports new records of members, posts or votes."""
 MATCHES_CHANGED: Final = "matches.changed"
 MOST_EVENTS: Final = 100
 """If more nodes than this change at once, there is one event without a key."""
 GATHER_SECONDS: Final = 1.0
 _REST: Final = 4
-"""How many times as long as the last computation the next one waits."""
+"""The pause between computations, as a multiple of the last one's duration."""
 
 Changes: TypeAlias = Iterable[ConsensusSummary | bytes]
 

@@ -59,7 +59,7 @@ _UNSPACED: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{5}")
 
 
 class PostDraft(msgspec.Struct, frozen=True):
-    """What posting a note or a heading sends, unless its author edits the excerpt."""
+    """The content to post for a note or heading, before any edit of its excerpt."""
 
     source: PostSource
     title: str
@@ -69,7 +69,7 @@ class PostDraft(msgspec.Struct, frozen=True):
 
 
 class OfferedPost(msgspec.Struct, frozen=True):
-    """A row of a preview."""
+    """A note or heading as a row in the preview of a bulk post."""
 
     part: PostablePart
     draft: PostDraft
@@ -84,9 +84,10 @@ def offered_posts(
     posted: Mapping[PostSource, str],
     ticks: Mapping[PostSource, bool],
 ) -> list[OfferedPost]:
-    """Return a row for each part; of equal headings in one note, for the first.
+    """Return a preview row for each part; of equal headings in one note, only for the
+    first.
 
-    `posted` has the titles that are posted already, `ticks` what the person has chosen.
+    `posted` has the titles that are posted already, `ticks` the person's selections.
     """
     first: dict[PostSource, PostablePart] = {}
     for part in parts:
@@ -124,7 +125,7 @@ def offered_posts(
 def draft_of(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> PostDraft:
-    """Return what a part sends if `public` are the only other posts of its author."""
+    """Draft the post for a part; `public` are its author's only other posts."""
     texts = part.written, *(each.text for each in part.blocks)
     linked = [each for each in _linked(part, "\n".join(texts), resolve) if each]
     if part.source.heading is None:
@@ -171,7 +172,8 @@ def as_default(
     public: Container[PostSource],
     resolve: ResolveLink,
 ) -> str | None:
-    """Return `excerpt` if it is the default for any public notes, and else None.
+    """Return `excerpt` if it is the part's default excerpt for some set of public
+    notes; else None.
 
     If it names a note that is not in `public`, that name is taken out. This happens
     when a program leaves out a row of a preview.
@@ -207,7 +209,7 @@ def title_fault(title: str) -> UntickedReason | None:
 
 
 def against_note(part: PostablePart) -> UntickedReason | None:
-    """Return why a note starts unticked whatever else is posted, or None."""
+    """Return why a note starts unticked in the preview, regardless of other posts."""
     return title_fault(part.title) or _against_text(part.note) or _against_part(part)
 
 

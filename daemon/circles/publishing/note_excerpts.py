@@ -141,7 +141,7 @@ def compared_text(title: str, excerpt: str) -> str:
 
 
 def without_data(body: str) -> str:
-    """Return a text without the bytes of the pictures that stand in it."""
+    """Return a text without the data of its inline images."""
     return _DATA.sub("", body) if ";base64," in body else body
 
 

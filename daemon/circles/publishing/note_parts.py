@@ -1,4 +1,4 @@
-"""Splits notes into what can be posted: a whole note, or each of its headings."""
+"""Splits notes into postable parts: a whole note, or each of its headings."""
 
 import re
 import unicodedata
@@ -16,7 +16,7 @@ from daemon.formats.markdown.visible_text import VisibleBlock, visible_blocks
 
 _CLOSING_MARKS: Final = re.compile(r"(?<!\S)#++$")
 _HIDING_SIGN: Final = re.compile(r"%%|<[!%/]|=[\"']|\[|:[:/]|`\$?=|(?<!\S)#[^\W\d]")
-"""A label without such a sign stays as it is, also one like `List<T>`."""
+"""Markup that may hide text. A label without it stays unchanged, even `List<T>`."""
 _TEMPLATE_FOLDER: Final = re.compile(
     r"(?:^|/)[\W\d_]*+(?:templates?|templater|vorlagen?)/", re.IGNORECASE
 )
@@ -24,20 +24,20 @@ _TEMPLATE_FIELD: Final = re.compile(r"<%[-_*+]?\s*+tp\.|\{\{\s*+(?:title|date|ti
 
 
 class PostSource(msgspec.Struct, frozen=True):
-    """What a post is made from: a note, or one of its headings."""
+    """The source of a post: a note, or one of its headings."""
 
     key: NodeKey
     heading: str | None = None
 
 
 class PostableNote(msgspec.Struct, frozen=True):
-    """A note, with all that its posts are made from."""
+    """A note with the data needed to draft its posts."""
 
     key: NodeKey
     title: str
     body: str
     path: str = ""
-    """Of its file, from the top of its source; empty if it has none."""
+    """The path of its file, relative to its source; empty if it has none."""
     parents: Sequence[NodeKey] = ()
     """The notes that could be its parent, the best first."""
     linked: Sequence[NodeKey] = ()
@@ -63,11 +63,11 @@ class PostablePart(msgspec.Struct, frozen=True):
     source: PostSource
     title: str
     text: str
-    """A change of it makes an edited excerpt outdated."""
+    """The source text. Changing it outdates an edited excerpt."""
     blocks: Sequence[VisibleBlock]
-    """All that may be sent of the text."""
+    """The blocks of the text that may be sent."""
     above: Sequence[PostSource]
-    """What could be its parent, the best first."""
+    """The candidates for its parent, best first."""
     written: str = ""
     """The visible line of a heading, with its links."""
 

@@ -65,7 +65,7 @@ Answer = TypeVar("Answer")
 EmbedTitles: TypeAlias = Callable[
     [Preset, Sequence[str], float], Awaitable[Sequence[Embedding]]
 ]
-"""Does for many texts what `EmbedText` does for one."""
+"""Embeds several texts with a preset's model; the batch form of `EmbedText`."""
 
 _TWICE: Final = Message(
     "circle.post_given_twice", "this note or heading is given twice"
@@ -73,10 +73,10 @@ _TWICE: Final = Message(
 
 
 class NamesReader(Protocol):
-    """Answers questions about links, in a thread of its own."""
+    """Runs link resolution queries in a dedicated thread."""
 
     async def read(self, question: Callable[["GraphNames"], Answer]) -> Answer:
-        """Return what `question` returns."""
+        """Run `question` in the reader's thread, and return its result."""
 
 
 class WantedPost(msgspec.Struct, frozen=True):
@@ -88,11 +88,13 @@ class WantedPost(msgspec.Struct, frozen=True):
     """None sends the title alone."""
     parent: PostSource | None = None
     links: Sequence[PostSource] | None = None
-    """With None, these and the parent are taken from the note."""
+    """The linked posts; with None, the links and the parent are taken from the note."""
     digest: str | None = None
-    """That of the preview. Without it, the excerpt is compared with the note."""
+    """The excerpt's digest from the preview. Without it, the excerpt is compared with
+    the note.
+    """
     whole: str | None = None
-    """The whole note. An excerpt without it takes a posted one back."""
+    """The whole note's text. An excerpt without it withdraws a posted whole note."""
 
 
 class PostingResult(msgspec.Struct, frozen=True):
@@ -116,12 +118,11 @@ class _Planned(msgspec.Struct, frozen=True):
 
     @property
     def kept(self) -> OwnPost | None:
-        """The post that has this title already, and so keeps its votes."""
+        """The existing post if its title is unchanged, so that it keeps its votes."""
         return self.former if self.former and self.former.title == self.title else None
 
     @property
     def is_unchanged(self) -> bool:
-        """Whether there is nothing to do."""
         if self.kept is None or self.excerpt is None:
             return self.kept is not None
         sent = self.kept.record
@@ -152,7 +153,7 @@ class NotePosting:
     async def read(
         self, records: CircleRecords, question: Callable[[OwnPosts], Answer]
     ) -> Answer:
-        """Answer a question about this person's posts and notes, in another thread."""
+        """Run a query on this person's posts and notes, in another thread."""
         published = await self._ledger.own(records)
         ids = [each.contribution.id for each in published]
         excerpts, whole = await records.excerpts(ids), await records.whole_notes(ids)
@@ -175,7 +176,7 @@ class NotePosting:
     async def post(
         self, records: CircleRecords, wanted: Sequence[WantedPost]
     ) -> PostingResult:
-        """Send what differs from what is posted.
+        """Send the wanted posts that are new or changed.
 
         Raises `InvalidError`, `EmbeddingError`, or `ConflictError` beyond the quota or
         for a former member; then nothing was sent.
@@ -324,7 +325,7 @@ def _post(
 
 
 def room_of(own: OwnPosts) -> int:
-    """Return how many more posts of a person can take part in topics."""
+    """Return the person's remaining quota of posts that can take part in topics."""
     return max(0, QUOTA - len(own.by_reference))
 
 

@@ -57,7 +57,7 @@ class NoteReading:
         return None if node is None else node.key
 
     def note(self, key: NodeKey) -> PostableNote | None:
-        """Return a note; None for a tag, an attachment, or what does not exist."""
+        """Return a note; None for a tag, an attachment or a missing node."""
         if key not in self._notes:
             node = self._names.node(key)
             is_minor = node is None or node.type in MINOR_TYPES
@@ -80,7 +80,7 @@ class NoteReading:
         return None if note is None else whole_note(note)
 
     def resolve(self, note: PostableNote, link: MarkdownLink) -> NodeKey | None:
-        """Return the existing note that a link in a note means."""
+        """Return the existing note to which a link in `note` resolves."""
         asked = note.key, link
         if asked not in self._resolved:
             self._resolved[asked] = self._meant(self._names.node(note.key), link)

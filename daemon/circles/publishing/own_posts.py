@@ -40,7 +40,7 @@ class OwnPost(msgspec.Struct, frozen=True):
 
     @property
     def reference(self) -> Reference:
-        """The name under which the circle knows it."""
+        """The pseudonymous id of the post's source within the circle."""
         return self.published.contribution.reference
 
     @property
@@ -69,7 +69,7 @@ class OwnPosts:
         fields: Metadata,
         notes: NoteReading,
     ) -> None:
-        """Find the note of each post; `fields` are those of the land's node."""
+        """Find the note of each post; `fields` are those of the shared state node."""
         self.notes = notes
         self.fields = fields
         self.identity = identity
@@ -116,7 +116,7 @@ class OwnPosts:
         return None if post.source is None else self.notes.part(post.source)
 
     def relatives(self, post: OwnPost) -> tuple[OwnPost | None, list[OwnPost]]:
-        """Return the parent and the links that were sent and are not withdrawn."""
+        """Return a post's parent and linked posts, omitting withdrawn ones."""
         if post.record is None:
             return None, []
         held = self.by_reference
@@ -124,7 +124,9 @@ class OwnPosts:
         return held.get(post.record.parent or b""), links
 
     def changes(self, post: OwnPost, part: PostablePart) -> list[PostChange]:
-        """Return in what a post differs from its note; an edit is no difference."""
+        """Return the ways in which a post differs from its note. Manual edits of the
+        excerpt do not count.
+        """
         found: list[PostChange] = [] if post.title == part.title else ["title"]
         if post.excerpt is None:
             return found

@@ -18,7 +18,7 @@ class PlacedNode(msgspec.Struct, frozen=True):
     node: NodeKey
     consensus: bytes
     is_kept: bool = False
-    """Whether it is the kept consensus node itself."""
+    """Whether the node is the saved copy of the consensus node itself."""
 
 
 class Placement(msgspec.Struct):

@@ -19,7 +19,9 @@ from daemon.circles.publishing.own_posts import OwnPosts
 
 PostExtent: TypeAlias = Literal["title", "excerpt", "whole"]
 _MAX_NOTES: Final = 3_000
-"""A larger folder cannot be previewed, and its field would not fit into a command."""
+"""The most notes in a posted folder. More cannot be previewed, nor recorded in one
+command.
+"""
 
 
 class _PostedFolder(msgspec.Struct, frozen=True):

@@ -1,4 +1,4 @@
-"""Makes a circle's question and description from what a founder typed."""
+"""Normalises and validates a circle's question and description."""
 
 import unicodedata
 from typing import Final
@@ -22,7 +22,8 @@ _UNFIT: Final = Message(
 
 
 def question_of(question: str, description: str) -> SetQuestion:
-    """Return both in Unicode NFC, trimmed, and with LF as the end of a line.
+    """Normalise a question and its description: Unicode NFC, trimmed, with LF line
+    endings.
 
     Raises `InvalidError` naming the one that cannot be published.
     """

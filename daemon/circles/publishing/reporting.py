@@ -1,6 +1,6 @@
-"""Finds what a circle thinks of its contributions, and makes its report.
+"""Analyses the votes on a circle's contributions, and builds its report.
 
-Rule: only what was asked for last is kept in memory, and facets of a few nodes.
+Rule: only the last requested circle is cached, with the facets of a few nodes.
 """
 
 import asyncio
@@ -26,7 +26,7 @@ _KEPT_NODES: Final = 64
 
 
 class Reporting:
-    """The opinions of the circle that was asked for last."""
+    """Computes opinions and reports, caching those of the last requested circle."""
 
     def __init__(self) -> None:
         self._texts: tuple[object, list[ToldText | None]] = None, []
@@ -51,7 +51,7 @@ class Reporting:
         return found
 
     async def facets(self, circle: Circle, node: ConsensusNode) -> tuple[Facet, ...]:
-        """Return the facets of a node."""
+        """Return the subtopics of a consensus node."""
         sets = circle.records.sets
         places = map(sets.maps[ItemKind.CONTRIBUTION].find, node.members)
         ids = taken_ids({each.name.id: each.author for each in places if each})
@@ -68,7 +68,6 @@ class Reporting:
         return found
 
     async def report(self, circle: Circle, method: int = METHOD) -> CircleReport:
-        """Return the report of a circle."""
         result = await circle.consensus.result()
         nodes = {node.key: node for node in result.nodes}
         topics = [*map(topic_of, result.nodes)]

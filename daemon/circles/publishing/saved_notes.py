@@ -33,18 +33,18 @@ _POST_DIGITS: Final = 8
 
 
 class SavedPosts(msgspec.Struct, frozen=True):
-    """What a saved note has had."""
+    """The record of the posts that were ever inserted into a saved note."""
 
     kind: str
     circle: str
     marks: frozenset[str]
 
     def is_of(self, circle: CircleId) -> bool:
-        """Whether it is from this circle."""
+        """Whether the note was saved from `circle`."""
         return circle.hex().startswith(self.circle)
 
     def shared_with(self, marks: Iterable[str]) -> int:
-        """Return how many of some posts it has had, in any version."""
+        """Count the posts in `marks` that the note has received, in any version."""
         own = {each[:_POST_DIGITS] for each in self.marks}
         return sum(each[:_POST_DIGITS] in own for each in marks)
 
@@ -72,12 +72,12 @@ class SavedTopic(msgspec.Struct, frozen=True):
 
 
 def post_mark(post: bytes, excerpt: bytes) -> str:
-    """Return the short name of a post with a version of its excerpt."""
+    """Return a short id for a post and the version of its excerpt."""
     return post.hex()[:_POST_DIGITS] + (excerpt or b"\0").hex()[:2]
 
 
 def saved_posts(body: str) -> SavedPosts | None:
-    """Return what a note has had; None unless it was saved from a circle."""
+    """Parse a note's record of inserted posts; None unless saved from a circle."""
     found = _COMMENT.search(body) if _START in body else None
     if found is None:
         return None
@@ -97,7 +97,7 @@ def new_text(
 
 
 def with_later_posts(body: str, topics: Sequence[SavedTopic]) -> tuple[str, int]:
-    """Return a saved note with the posts that it has not had, and their number."""
+    """Insert the posts that a saved note never had; return the text and their count."""
     saved, found = saved_posts(body), _COMMENT.search(body)
     if saved is None or found is None:
         return body, 0
@@ -122,7 +122,9 @@ def with_later_posts(body: str, topics: Sequence[SavedTopic]) -> tuple[str, int]
 
 
 def _section_end(text: str, topic: SavedTopic) -> int | None:
-    """Find a topic by its heading, or by a quote: a later post can change its label."""
+    """Return where a topic's section ends. It is found by its heading or by a quote,
+    since later posts can change its label.
+    """
     label = _inline(topic.label)
     headings = (each.end() for each in _HEADING.finditer(text) if each[1] == label)
     lines = (_quoted(each).partition("\n")[0] for each in topic.posts)

@@ -22,7 +22,7 @@ from daemon.circles.publishing.kept_nodes import successor
 async def successors_of(
     circle: Circle, keys: Collection[bytes], nodes: Sequence[ConsensusNode | SeenNode]
 ) -> dict[bytes, bytes]:
-    """Return for keys of consensus nodes the keys of the nodes that continue them.
+    """Map the keys of consensus nodes to those of their current successors.
 
     A key of `nodes` is its own successor. Keys of nodes that have faded are left out.
     """

@@ -1,4 +1,4 @@
-"""Compares a thought with a circle, and publishes it if the person asked for that.
+"""Compares a note with a circle, and publishes it if the person asked for that.
 
 Rule: the comparison happens on this device. A text that the person did not ask to
 publish is not sent to anybody.

@@ -1,7 +1,7 @@
-"""Runs jobs in the background that find out what a new thought resonates with.
+"""Runs background jobs that find the nodes and posts similar to a new note.
 
-A thought is a node like any other, and is stored before its job begins. Jobs are in
-memory only: after a restart their results are gone, but can be computed again.
+The note is stored before its job begins. Jobs are in memory only: after a restart their
+results are gone, but can be computed again.
 """
 
 import asyncio
@@ -25,7 +25,7 @@ from fractality_client.messages import Message
 logger = logging.getLogger(__name__)
 
 RESONANCE: Final = "thought.resonance"
-"""The type of the events that report what a thought resonates with."""
+"""The type of the events that report the similarity results for a note."""
 TIMEOUT_SECONDS: Final = 120.0
 MOST_JOBS: Final = 1_000
 _JOB_BYTES: Final = 9
@@ -53,7 +53,7 @@ class Job(msgspec.Struct):
 
 
 class Thoughts:
-    """The jobs of the newest thoughts."""
+    """Runs and tracks the similarity jobs of the newest notes."""
 
     def __init__(
         self, meaning: Meaning, owner: Owner, randomness: Callable[[int], bytes]
@@ -71,7 +71,7 @@ class Thoughts:
         circle: CircleId | None = None,
         consider: Consider | None = None,
     ) -> str:
-        """Begin to find out what a thought resonates with; return the id of the job.
+        """Start a job that finds the texts similar to a note; return its id.
 
         `consider` compares it with the circle, if one is named.
         """

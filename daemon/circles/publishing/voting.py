@@ -59,10 +59,10 @@ def names_of(circle: Circle, node: ConsensusNode) -> list[bytes]:
 async def cast(
     circle: Circle, node: ConsensusNode, votes: NodeVotes, choice: Choice
 ) -> None:
-    """Vote on a node; `votes` has those that count for it now.
+    """Vote on a consensus node and its current label; `votes` are its current votes.
 
-    It is a vote on the node's present label, too. A withdrawal takes back the vote that
-    counts. Raises `ConflictError` if this person is not a member.
+    A withdrawal cancels the person's vote that counts. Raises `ConflictError` if this
+    person is not a member.
     """
     stance, former = STANCE_OF_CHOICE.get(choice), votes.get(circle.records.author)
     key = node.label_id if stance or former is None else former.key
@@ -82,6 +82,6 @@ async def cast_on_text(
 
 
 def room_for_votes(circle: Circle) -> int:
-    """Return on how many more keys this person can vote before an old vote goes."""
+    """Return how many more votes this person can cast before an old one is evicted."""
     held = circle.records.sets.maps[ItemKind.VOTE]
     return VOTES_OF_AN_AUTHOR - len(held.entries_of(circle.records.author))

@@ -1,4 +1,4 @@
-"""Describes changes of a circle's records to those who listen for them."""
+"""Describes changes of a circle's records for listeners."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -28,13 +28,15 @@ class RecordsChange(msgspec.Struct, frozen=True):
     new: Sequence[Item] = ()
     """Items to hand on to other members."""
     origin: DeviceId | None = None
-    """The device that brought it; None if it was made here."""
+    """The device that sent the records; None for a local change."""
     contributions: Sequence[Contribution] = ()
     """New contributions, retractions too."""
     gone: frozenset[AuthorKey] = frozenset()
     """Former members whose records were dropped."""
     has_lost: bool = False
-    """Whether contributions are gone that nothing replaced: read all again."""
+    """Whether contributions were removed without replacement, so that listeners must
+    reload all.
+    """
     are_members_changed: bool = False
     """Whether there are other members, or other facts about who invited them."""
 

@@ -68,14 +68,14 @@ _AT_ONCE: Final = 500
 
 
 class ExcerptDraft(msgspec.Struct, frozen=True):
-    """What this person wants others to read behind one of their posts."""
+    """The excerpt, and optionally the whole note, for one of this person's posts."""
 
     post: Contribution
     text: str
     parent: Reference | None = None
     links: Sequence[Reference] = ()
     whole: str | None = None
-    """The whole note; None or an empty text takes a former one back."""
+    """The whole note; None or an empty text withdraws an earlier one."""
 
 
 class StoredTexts:
@@ -93,7 +93,7 @@ class StoredTexts:
         self._store = store
         self._notify = notify
         self._followed: tuple[frozenset[bytes], frozenset[bytes]] | None = None
-        """The members and the hidden ids with which the store agrees."""
+        """The members and hidden post ids for which the store was last updated."""
 
     async def excerpts(self, posts: Iterable[bytes]) -> dict[bytes, Excerpt]:
         """Return the excerpts of live, visible posts, by the id of the post."""
@@ -106,7 +106,7 @@ class StoredTexts:
         return {each.post: each.text for each in found}
 
     async def put(self, drafts: Iterable[ExcerptDraft], now_ms: int) -> None:
-        """Sign and store what differs from before; all posts must be own and stand."""
+        """Sign and store changed drafts. Their posts must be live and the user's."""
         by_slot = {each.post.reference: each for each in drafts}
         circle, author = self._identity.circle, self._identity.author_key
         named = {*by_slot}
@@ -147,7 +147,7 @@ class StoredTexts:
             self._announce([Item(kind, each.entry.name, each.content) for each in new])
 
     async def follow(self) -> None:
-        """Make sets and store agree with the present members and hidden posts."""
+        """Update the sets and stored texts for the current members and hidden posts."""
         now = self._sets.members, self._sets.moderation.hidden
         if now == self._followed:
             return

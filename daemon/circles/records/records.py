@@ -197,7 +197,7 @@ class CircleRecords:
         return next_sequence(held.largest_sequence(self.author))
 
     async def load(self, kind: ItemKind, identities: Sequence[bytes]) -> list[Item]:
-        """Return those of these items that still exist; statements in causal order."""
+        """Return the requested items that still exist; statements in causal order."""
         if kind is ItemKind.STATEMENT:
             return _statement_items(self.roster, frozenset(identities))
         found = (self.sets.maps[kind].find(identity) for identity in identities)
@@ -226,7 +226,7 @@ class CircleRecords:
     async def contributions_by_id(
         self, identities: Iterable[bytes]
     ) -> list[Contribution]:
-        """Return those of these contributions that have not been replaced."""
+        """Return the requested contributions that have not been replaced."""
         held = self.sets.maps[ItemKind.CONTRIBUTION]
         found = (held.find(identity) for identity in identities)
         return await self._contributions([each for each in found if each is not None])
@@ -345,7 +345,7 @@ class CircleRecords:
 
     @serial
     async def retract_all(self, references: Iterable[Reference]) -> list[Contribution]:
-        """Withdraw this person's live posts among these, all or none; return them."""
+        """Atomically withdraw and return the user's live posts among `references`."""
         published = await self._own_live(references)
         await self._retract(published)
         return published

@@ -13,20 +13,20 @@ class CircleStore(Protocol):
     """Reads and writes tables of circles. Both may raise a `StoreError`."""
 
     async def read(self, read: Callable[[Connection], Found]) -> Found:
-        """Return what `read` returns."""
+        """Run `read` on a database connection, and return its result."""
 
     async def write(self, write: Callable[[Connection], None]) -> None:
         """Run `write` in a transaction, and return when that is durable."""
 
 
 class OwnerStore:
-    """The store of a home that is served."""
+    """A `CircleStore` that uses the running daemon's owner thread."""
 
     def __init__(self, owner: Owner) -> None:
         self._owner = owner
 
     async def read(self, read: Callable[[Connection], Found]) -> Found:
-        """Return what `read` returns, in the owner's thread."""
+        """Run `read` in the owner thread, and return its result."""
         return await self._owner.run(lambda replica: replica.read_store(read))
 
     async def write(self, write: Callable[[Connection], None]) -> None:
