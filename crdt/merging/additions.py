@@ -48,7 +48,9 @@ def united(
     first: int = 0,
     is_new_note: bool = False,
 ) -> list[BlockPair]:
-    """Return the blocks of both. The side `first` leads where the order is free."""
+    """Merge the blocks that two sides added in one place. The side `first` leads where
+    the order is free.
+    """
     pairs = [*_aligned(one, two, first, in_template=False)]
     if not _are_interleaved(pairs) or (is_new_note and _begin_alike(pairs)):
         return pairs
@@ -56,14 +58,14 @@ def united(
 
 
 def _are_interleaved(pairs: Sequence[BlockPair]) -> bool:
-    """Whether both filled in the same form, so that their answers would be confused."""
+    """Whether both sides filled in one form, so a merge would mix their answers."""
     own = ([*run] for is_shared, run in groupby(pairs, all) if not is_shared)
     mixed = sum(all(map(any, zip(*run, strict=True))) for run in own)
     return mixed > 1 and sum(map(all, pairs)) < len(pairs) * _MOST
 
 
 def _begin_alike(pairs: Sequence[BlockPair]) -> bool:
-    """Whether the first block or the first heading is that of both."""
+    """Whether the two additions share their first block or their first heading."""
     headings = (e for e in pairs if next(filter(None, e)).kind is BlockKind.HEADING)
     return all(pairs[0]) or all(next(headings, pairs[0]))
 
@@ -89,7 +91,7 @@ def are_mostly_equal(one: Sequence[TextBlock], two: Sequence[TextBlock]) -> bool
 
 
 def filled_in(one: str, two: str) -> str | None:
-    """Return the line that has a tick or a value where the other one is still empty."""
+    """Return the filled-in line if the other one only lacks a tick or a value."""
     for line, empty in ((one, two.rstrip()), (two, one.rstrip())):
         is_answer = _LABEL.fullmatch(empty) and line.startswith(empty)
         if is_answer or unticked(line.rstrip()) == empty:
@@ -110,7 +112,7 @@ def _branches(blocks: Sequence[TextBlock], side: int) -> list[_Branch]:
 def _matches(
     ones: Sequence[_Branch], twos: Sequence[_Branch], *, in_template: bool
 ) -> list[tuple[int, int]]:
-    """Return the places of the branches that come from a common template."""
+    """Return the index pairs of the branches that come from a common template."""
     if not ones or not twos:
         return []
     heads = [each.head for each in ones], [each.head for each in twos]
@@ -165,7 +167,7 @@ def _is_settings(block: TextBlock) -> bool:
 
 
 def _is_retitled(ones: Sequence[_Branch], twos: Sequence[_Branch]) -> bool:
-    """Whether both are a whole note, and copies of one apart from their titles."""
+    """Whether both additions are copies of one whole note, but for their titles."""
     return all(
         len(side) == side[0].head.depth == 1
         and side[0].head.before is None
@@ -186,7 +188,7 @@ def _equal_places(*sides: Sequence[TextBlock]) -> list[tuple[int, int]]:
 
 
 def _unfilled(block: TextBlock, labels: set[str]) -> str:
-    """Return a block as its template may have had it."""
+    """Return a block's comparison key without filled-in values, as in its template."""
     first_line = block.key.partition("\n")[0]
     if block.kind is BlockKind.TABLE:
         return f"{row_key(first_line)}\n"
@@ -215,14 +217,16 @@ def _in_order(
 
 
 def _rank(block: TextBlock) -> tuple[bool, int]:
-    """A line that continues an item is first: below a child, it would continue that."""
+    """Return a sort key: lines that continue a list item first, then deeper blocks.
+    Below a child item, such a line would continue the child.
+    """
     in_item = block.parent is not None and block.parent.kind is BlockKind.ITEM
     continues = in_item and block.kind is BlockKind.TEXT and not block.before
     return not continues, -block.depth
 
 
 def _position(branches: Sequence[_Branch]) -> tuple[int, ...]:
-    """Order additions, so that each stays next to the paragraph that it continues."""
+    """Return a sort key that keeps an addition beside the paragraph it continues."""
     first, last = branches[0].head, branches[-1]
     is_open = first.before != "" and (last.head, *last.below)[-1].after == ""
     return -first.depth, -last.head.depth, bool(first.before), is_open

@@ -12,10 +12,10 @@ from crdt.merging.tables import row_key
 from crdt.yjs.text_difference import words_of
 
 _COMPARISONS: Final = 40_000
-"""After so many, a block is compared only with the next `_LOOKAHEAD` ones."""
+"""Past this many comparisons, each block tries only `_LOOKAHEAD` candidates."""
 _LOOKAHEAD: Final = 8
 _COMPARED: Final = 8192
-"""Of a block, so many characters tell what it was made of."""
+"""The number of characters of a block that are compared to find its origin."""
 _LIST_NUMBER: Final = re.compile(r"^\s*+\d++[.)]\s")
 _SIMILAR: Final = 0.4
 _CORRECTED: Final = 0.6
@@ -29,9 +29,9 @@ class Alignment:
     def __init__(self, base: Sequence[TextBlock], blocks: Sequence[TextBlock]) -> None:
         self.blocks = blocks
         self.origins: dict[TextBlock, TextBlock] = {}
-        """The block of the base that each one was made of. Others are new."""
+        """Maps each block of the side to its base block. Unmapped blocks are new."""
         self.moved: set[TextBlock] = set()
-        """The blocks of the base that have another place."""
+        """The base blocks that the side moved."""
         self._base = base
         self._words: dict[TextBlock, Counter[str]] = {}
         self._comparisons = _COMPARISONS
@@ -46,10 +46,10 @@ class Alignment:
             self._match_edited(hunk)
         self._match_moved_fences()
         self.versions = {old: new for new, old in self.origins.items()}
-        """What became of each block of the base. Others were removed."""
+        """Maps each base block to the side's version. Unmapped blocks were removed."""
 
     def changes(self) -> Iterator[Hunk]:
-        """Yield what lies between the blocks that kept their places."""
+        """Yield the hunks between the blocks that stayed in place."""
         start = new_start = 0
         places = [
             (old.index, new.index)
@@ -69,7 +69,7 @@ class Alignment:
             return 0
         shared = _overlap(self._words_in(old), self._words_in(new))
         if old.kind is BlockKind.HEADING and old.key == "#" * new.depth:
-            return _SIMILAR  # an empty heading has got its words
+            return _SIMILAR  # an empty heading was filled in
         if (
             (old.property_name or None) == new.property_name
             or (old.kind is BlockKind.FENCE and {old, new} <= self._data)
@@ -139,7 +139,7 @@ class Alignment:
         olds = [e for e in self._base[hunk.start : hunk.end] if e not in self.moved]
         added = self.blocks[hunk.new_start : hunk.new_end]
         news = [each for each in added if each not in self.origins]
-        # A heading or item that keeps its content is the same, whatever it says.
+        # A heading or item with unchanged children matches, whatever its own text.
         following = (
             *self._base[hunk.end : hunk.end + 1],
             *self.blocks[hunk.new_end : hunk.new_end + 1],
@@ -163,7 +163,9 @@ class Alignment:
             self._match_best(olds, news, parents)
 
     def _is_correction(self, old: TextBlock, new: TextBlock) -> bool:
-        """Whether they have one word in common, or the letters of their only one."""
+        """Whether `new` may correct `old`: both are headings, they share a word, or
+        `old` is a single word with similar letters.
+        """
         if self.similarity(old, new) or old.kind is new.kind is BlockKind.HEADING:
             return True
         is_one_word = self._words_in(old).total() == 1 and old.kind is new.kind
@@ -244,7 +246,7 @@ def _new_leaves(
 
 
 def _keys(*versions: Sequence[TextBlock]) -> dict[TextBlock, str]:
-    """Return what the blocks are compared by. Parents tell repeated lines apart."""
+    """Return each block's comparison key. Parents distinguish repeated lines."""
     repeated = {
         key
         for blocks in versions

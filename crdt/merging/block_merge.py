@@ -70,7 +70,7 @@ class _BlockMerge:
             at = group.end
         for old in self._base[at:]:
             yield from self._kept(old)
-        # Left are blocks that the sides moved below each other.
+        # The remaining blocks are those that the sides moved below each other.
         for old in [*self._moves.followers]:
             yield from self._followers(old)
 
@@ -104,7 +104,7 @@ class _BlockMerge:
         )
 
     def _kept(self, old: TextBlock) -> Iterator[MergedBlock]:
-        """Yield what becomes of a block that both sides still have."""
+        """Yield the merged form of a base block that both sides still have."""
         variants = self._variants[old]
         if any(len(each) > 1 for each in variants):
             yield from self._replaced(*variants)
@@ -132,7 +132,7 @@ class _BlockMerge:
             yield MergedBlock(merged, (one, two), old)
 
     def _changed(self, group: _Group) -> Iterator[MergedBlock]:
-        """Yield what stands in a part of the base that one side has not kept."""
+        """Yield the merged blocks for one group of overlapping changes."""
         written = [self._written(group, side) for side in (0, 1)]
         starts = [own[0].start if own else group.end for own in group.hunks]
         ends = [own[-1].end if own else group.end for own in group.hunks]
@@ -146,14 +146,14 @@ class _BlockMerge:
                 )
             return
         for side in (n for n in (0, 1) if not spans[n]):
-            # What it added must not get a contested heading or item above it.
+            # This side's additions must not end up below a contested heading or item.
             depth = min(written[1 - side][at].depth for at in spans[1 - side])
             depth = 0 if ends[side] == group.start else depth
             own = written[side]
             cut = next((at for at, e in enumerate(own) if e.depth <= depth), len(own))
             spans[side] = range(cut, cut)
         for side, span in enumerate(spans):
-            # Nor must its paragraphs get below what the other side added.
+            # Nor may its paragraphs end up below the other side's additions.
             added = written[1 - side][: spans[1 - side].start]
             replaced = self._base[group.start : group.end][:1]
             if not any(all(map(_is_prose, each)) for each in (added, replaced)):
@@ -169,7 +169,7 @@ class _BlockMerge:
     def _split_at_gap(
         self, group: _Group, written: list[list[TextBlock]]
     ) -> list[list[list[TextBlock]]]:
-        """Part what both added above an empty line of the base from what is below."""
+        """Split both sides' additions at an empty line of the base."""
         if not group.start == group.end < len(self._base) or not all(written):
             return [written]
         gaps = ([*(each.before for each in own), own[-1].after] for own in written)
@@ -183,7 +183,9 @@ class _BlockMerge:
         return [above, [own[at:] for own, (at,) in parts]]
 
     def _written(self, group: _Group, side: int) -> list[TextBlock]:
-        """Return what a side added or edited, with the removed blocks above it."""
+        """Return the blocks that a side added or edited, and their ancestors that the
+        other side removed.
+        """
         own, other = self._sides[side], self._sides[1 - side]
         added = {
             block
@@ -228,7 +230,7 @@ class _BlockMerge:
     def _contested(
         self, group: _Group, side: int, written: Sequence[TextBlock]
     ) -> range:
-        """Return which of the blocks stand for those of the base; others are added."""
+        """Return the range of `written` that replaces base blocks."""
         own = self._sides[side]
         rescued = {each for each in written if self._is_rescued(side, each)}
         found = rescued | {e for e in written if not rescued.isdisjoint(e.ancestors())}
@@ -248,7 +250,7 @@ class _BlockMerge:
         *,
         may_be_moved: bool = False,
     ) -> Iterator[MergedBlock]:
-        """Yield two replacements of the same blocks."""
+        """Yield the merge of both sides' replacements for the same base blocks."""
         differences = hunks([each.key for each in one], [each.key for each in two])
         if differences and not are_mostly_equal(one, two):
             first, last = differences[0], differences[-1]
@@ -314,7 +316,9 @@ def _all_unmerged(
 
 
 def _groups(sides: Sequence[Alignment]) -> list[_Group]:
-    """Return the changes in order. Those that only touch are mostly separate."""
+    """Group the overlapping changes of both sides, in order. Adjacent changes mostly
+    stay separate.
+    """
     groups: list[_Group] = []
     for hunk, side in sorted((e, n) for n in (0, 1) for e in sides[n].changes()):
         last = groups[-1] if groups else None
@@ -329,7 +333,9 @@ def _groups(sides: Sequence[Alignment]) -> list[_Group]:
 
 
 def _continues(group: _Group, hunk: Hunk, side: Alignment) -> bool:
-    """Whether a change touches a group, and one is an insertion or below the other."""
+    """Whether an adjacent hunk joins a group: either is a pure insertion, or the hunk
+    adds children to a block of the group.
+    """
     if hunk.start != group.end:
         return False
     added = side.blocks[hunk.new_start : hunk.new_end]
@@ -340,7 +346,7 @@ def _continues(group: _Group, hunk: Hunk, side: Alignment) -> bool:
 
 
 def _with_whole_paragraphs(blocks: Iterable[MergedBlock]) -> Iterator[MergedBlock]:
-    """Make one conflict of those in adjacent lines of a paragraph, or of code."""
+    """Combine the conflicts in adjacent lines of a paragraph or of code into one."""
     runs: list[list[MergedBlock]] = []
     for block in blocks:
         last = runs[-1][-1] if runs else None

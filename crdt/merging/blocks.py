@@ -37,7 +37,7 @@ _PROPERTY_DEPTH: Final = _TEXT_DEPTH + _MAX_INDENT + 2
 
 
 class BlockKind(Enum):
-    """What a block is."""
+    """The syntactic kind of a block."""
 
     TEXT = auto()
     HEADING = auto()
@@ -60,7 +60,7 @@ class TextBlock:
     kind: BlockKind
     index: int
     key: str
-    """Equal for blocks that say the same."""
+    """The comparison key, equal for blocks with the same content."""
     before: str | None = None
     """The empty lines before it; None at the start of the text."""
     after: str | None = None
@@ -72,7 +72,7 @@ class TextBlock:
     is_in_loose_list: bool = False
     """Whether an empty line parts it from an item before or after it."""
     property_name: str = ""
-    """Set for a property of which its owner can have only one value."""
+    """The name of the inline property in this line, if it allows only one value."""
 
     @property
     def has_words(self) -> bool:

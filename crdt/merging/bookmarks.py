@@ -15,7 +15,7 @@ from typing import Any, Final, TypeAlias, TypeGuard
 
 Bookmark: TypeAlias = dict[str, Any]
 FlatBookmarks: TypeAlias = dict[str, dict[str, Any]]
-"""By key, in the order of the file: the `fields`, and the key of the `group`."""
+"""By bookmark key, in file order: its `fields` and the key of its `group`."""
 _TOP: Final = ""
 _TARGET: Final = ("path", "subpath", "query", "url")
 
@@ -56,7 +56,7 @@ def merge_bookmarks(
         keys = members.get(group, set())
         known = [e for e in before if e in keys and before[e]["group"] == group]
         orders = [[e for e in side if e in keys] for side in (first, second)]
-        # A side that moved a bookmark into this group knows its place there.
+        # The side that moved a bookmark into this group determines its position.
         placed = [
             [e for e in order if side[e]["group"] == merged[e]["group"]]
             for order, side in zip(orders, (first, second), strict=True)
@@ -120,7 +120,9 @@ def _flat(items: list[Bookmark], ambiguous: Set[str]) -> FlatBookmarks:
 
 
 def _repeated_stamps(items: list[Bookmark]) -> set[str]:
-    """Return the stamps that several bookmarks have, as after "Bookmark all tabs"."""
+    """Return the stamps (type and creation time) that several bookmarks share, as after
+    "Bookmark all tabs".
+    """
     return {e for e, count in Counter(map(_stamp, _walk(items))).items() if count > 1}
 
 

@@ -29,7 +29,7 @@ class RearrangedTexts(NamedTuple):
     one: str
     two: str
     is_disputed: bool
-    """Whether a move of the second side has lost, or a removal."""
+    """Whether a move of the second side, or a removal, was overruled."""
 
 
 class _Version:
@@ -40,18 +40,20 @@ class _Version:
         self.nodes = {each.id: each for each in root.walk()}
 
     def parents(self) -> dict[int, int]:
-        """Return the parent of each topic, in the order of the text."""
+        """Return the parent id of each heading or item by its id, in text order."""
         return {e.id: e.parent.id for e in self.root.walk() if e.parent and e.is_topic}
 
     def is_writable(self) -> bool:
-        """Whether each node has a place, and none is too deep."""
+        """Whether each node is attached to the tree, and none is too deep."""
         depths = {self.root: 0}
         for node in self.root.walk():
             depths.update(dict.fromkeys(node.children, depths[node] + 1))
         return len(depths) == len(self.nodes) and max(depths.values()) <= 2 * MAX_DEPTH
 
     def place(self, model: OutlineNode) -> None:
-        """Put a topic where another version has it, with the parents that it needs."""
+        """Move a node to the position of `model`, its counterpart in another version.
+        Missing parents are created.
+        """
         if model.parent is None:
             return
         if not self._has_placed(model.parent):
@@ -78,7 +80,9 @@ class _Version:
         return node is not None and (node.parent is not None or node is self.root)
 
     def restore(self, model: OutlineNode, parent: OutlineNode | None = None) -> None:
-        """Copy what is missing of a branch. Its top has no place until it is moved."""
+        """Copy the missing nodes of the branch `model` from another version. Its root
+        stays detached until it is moved.
+        """
         if model.id not in self.nodes:
             node = replace(model, parent=parent, children=[], is_rearranged=True)
             self.nodes[model.id] = node
@@ -106,7 +110,9 @@ class _Version:
 
 
 def with_all_moves(*texts: str, removals_win: bool = False) -> RearrangedTexts | None:
-    """Return the base and both sides rearranged; None if no side has moved a topic."""
+    """Apply all moves of headings and items to the base and both sides. Return None if
+    there are no moves, too many, or the result cannot be written.
+    """
     roots = [*map(read_outline, texts)]
     match_outlines(*roots)
     base, one, two = map(_Version, roots)
@@ -134,13 +140,15 @@ def with_all_moves(*texts: str, removals_win: bool = False) -> RearrangedTexts |
 
 
 def nesting_of(text: str) -> Counter[tuple[str, str, str]]:
-    """Return what each block of a text says, with its parent and its indentation."""
+    """Count the (text, parent's text, indentation) of each block of a text."""
     nodes = read_outline(text).walk()
     return Counter((e.label, e.parent.label, e.form.indent) for e in nodes if e.parent)
 
 
 def _displaced(old: Sequence[int], new: Sequence[int]) -> set[int]:
-    """Return the fewest ids without which the common ones have the same order."""
+    """Return the fewest ids to remove so that both lists have their common ids in the
+    same order.
+    """
     common = {*old} & {*new}
     old, new = ([each for each in ids if each in common] for ids in (old, new))
     changed = hunks(old, new) if old != new else ()
@@ -148,7 +156,7 @@ def _displaced(old: Sequence[int], new: Sequence[int]) -> set[int]:
 
 
 def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> list[int]:
-    """Return the topics with another parent or place, in the order of the side."""
+    """Return the ids of the nodes that `side` moved, in its order."""
     old, new = base.parents(), side.parents()
     shifted = _displaced([*old], [*new]) if known is None else known
     # Without the title, the other headings often get a higher level.
@@ -175,7 +183,7 @@ def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> lis
 
 
 def _repeat(moved: list[int], side: _Version, base: _Version, other: _Version) -> None:
-    """Make the moves of a side in the other two versions, and its changes of form."""
+    """Apply the moves and line form changes of `side` to `base` and `other`."""
     for each in moved:
         model = side.nodes[each]
         # A parent that only the base got would look as if the other side removed it.

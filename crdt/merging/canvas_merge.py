@@ -34,7 +34,7 @@ class MergedCanvas(NamedTuple):
 
     content: bytes
     other: bytes | None
-    """The same with the second side of each conflict, if there is one."""
+    """The result with the second side of each conflict; None without conflicts."""
 
 
 class _Canvas(NamedTuple):
@@ -65,7 +65,7 @@ def merge_canvases(base: bytes, one: bytes, two: bytes) -> MergedCanvas | None:
 
 
 class _CanvasMerge:
-    """Merges parts, and remembers whether any had a conflict."""
+    """Merges the parts of a canvas, and records whether any had a conflict."""
 
     def __init__(self, side: int) -> None:
         """`side` wins the conflicts: 0 for the first one, 1 for the second."""
@@ -88,7 +88,7 @@ class _CanvasMerge:
                 merged[key] = self.fields(base.get(key, {}), one[key], two[key])
             elif fields != base.get(key) or key in needed:
                 merged[key] = fields
-        # The order says which card is in front. That of a side that changed it counts.
+        # The order determines which card is in front. A side that changed it wins.
         is_second = _is_reordered(base, two) and not _is_reordered(base, one)
         order = [*two, *one] if is_second else [*one, *two]
         return {key: merged[key] for key in order if key in merged}
@@ -113,7 +113,7 @@ class _CanvasMerge:
         return merged
 
     def _both(self, name: str, base: Any, one: Any, two: Any) -> Any:
-        """Return a value that both have changed, None if it cannot be merged."""
+        """Merge a field that both sides changed; return None on a conflict."""
         if isinstance(one, dict) and isinstance(two, dict):
             return self.fields(base if isinstance(base, dict) else {}, one, two)
         if name != "text" or not all(isinstance(e, str) for e in (base, one, two)):

@@ -34,7 +34,7 @@ class LineContent(NamedTuple):
     """The words, checkbox and key of a line."""
 
     words: tuple[str, ...]
-    """Sorted."""
+    """The line's words, sorted."""
     checkbox: str = ""
     key: str = ""
     """The name of an inline property, or the brace of a line of JSON."""
@@ -57,7 +57,7 @@ class CheckedCell(NamedTuple):
     """A cell of a table that is not empty."""
 
     number: int
-    """Of its line."""
+    """The line number of the cell's row."""
     header: tuple[str, ...]
     column: str
     entry: tuple[str, str]
@@ -78,7 +78,7 @@ def read_lines(text: str, read: Callable[[str], LineContent]) -> list[CheckedLin
     front = _FRONT_MATTER.match(text)
     skipped = front[0].count("\n") + 1 if front else 0
     lines, fence, quotes = list[CheckedLine](), "", 0
-    # The headings and items above a line, by their depth of quotes and their own one.
+    # The ancestors of the current line, each with its (quote depth, own depth).
     path: list[tuple[tuple[int, int], CheckedLine]] = []
     for number, each in enumerate(text.split("\n")[skipped:], skipped):
         marker = _MARKER.match(each)

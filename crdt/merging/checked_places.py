@@ -1,4 +1,4 @@
-"""Tells `merge_check` below which heading, item or label each line belongs."""
+"""Finds the heading, item or label above each line, for `merge_check`."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
@@ -85,7 +85,9 @@ class Regrouping:
         self._headings = {e.id: e.line for e in result if e.line.is_heading}
 
     def places(self, version: Sequence[LinePlace]) -> Iterator[tuple[int, LineContent]]:
-        """Yield the name of each line with the parent that it may get in this way."""
+        """Yield (parent id, content) for each line, with the parent that it may get
+        through added or removed headings.
+        """
         own = {each.id: each.line for each in version}
         children = defaultdict[int, list[LinePlace]](list)
         for place in version:
@@ -114,7 +116,7 @@ class Regrouping:
         """Yield a parent for each line below a heading that the result lacks."""
         neighbours = zip(siblings, *self._neighbours(siblings), strict=True)
         for place, above, below in neighbours:
-            if not heading.content.words:  # it was about nothing yet
+            if not heading.content.words:  # an empty heading has no subject
                 yield self._parents.get(place.name, place.parent)
             else:
                 yield next(e for e in (above, below, place.parent) if e is not None)

@@ -31,7 +31,7 @@ from crdt.yjs.text_difference import lines_of, words_of
 
 MAX_RECORDS: Final = 200
 MAX_RECORD_BYTES: Final = 48 * 1024
-"""Of all records of a node together."""
+"""The size limit for all conflict records of one node together."""
 _MAX_CANDIDATES: Final = 16
 _NAME: Final = re.compile(re.escape(CONFLICT) + "[0-9a-f]{12}")
 _PLACEHOLDER: Final = "|\0 conflict0000|\n"
@@ -48,12 +48,14 @@ class ConflictRecord(msgspec.Struct, frozen=True):
     kind: ConflictKind
     part: NotePart
     hash: str
-    """Of the passage."""
+    """The hash of the conflict's passage."""
     lines: _Count
     anchor: tuple[_Count, str]
     """The index and the hash of the line by which the passage is found."""
     sides: tuple[_Edits, _Edits]
-    """How to keep one side: from which line to which the passage gets which text."""
+    """For each side, the edits (start line, end line, text) that turn the passage into
+    that side.
+    """
     authors: tuple[SideAuthor, SideAuthor] = SideAuthor(), SideAuthor()
     late: _Count = 0
     """The first side's envelope that came without its base, see `late_versions`."""
@@ -111,7 +113,7 @@ class ConflictText:
         return len(self._places[_hash(self._lines[at])])
 
     def _unique_span(self, top: int, bottom: int) -> tuple[int, int]:
-        """Widen some lines until one of them has words and occurs only once."""
+        """Widen a range of lines until it includes a unique, non-blank line."""
         below, above = range(top, len(self._lines)), range(top - 1, -1, -1)
         nearest = (
             next(
@@ -157,7 +159,7 @@ def with_side(text: str, conflicts: Sequence[TextConflict], side: int) -> str:
 
 
 def as_stale(merged: MergedText, saved: str) -> MergedText:
-    """Return a merge in which all that differs from a stale save is a conflict."""
+    """Add a conflict wherever a merge differs from the text of a stale save."""
     if merged.other is not None:
         return merged
     found = [*differences(merged.text, saved)]
@@ -191,7 +193,9 @@ def base_for_choices(
 def _chosen_side(
     conflict: TextConflict, removed: Collection[str], added: Iterable[str]
 ) -> int | None:
-    """Return the side that some changes keep, perhaps edited, without the other."""
+    """Return the side of a conflict that an edit chose, judging by its removed and
+    added lines. Return None unless exactly one side remains, perhaps edited.
+    """
     one, two = ({e for e in lines_of(side) if e.strip()} for side in conflict.sides)
     own = one - two, two - one
     is_kept = [not all(line in removed for line in lines) for lines in own]
@@ -204,7 +208,7 @@ def _chosen_side(
 
 
 def _likeness(line: str, other: str) -> int:
-    """Return how many words two versions of one line share, 0 for other lines."""
+    """Count the words that two versions of a line share; 0 for unrelated lines."""
     shared = {*words_of(line)} & {*words_of(other)}
     return len(shared) if is_same_line(other, line) else 0
 

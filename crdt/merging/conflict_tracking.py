@@ -16,7 +16,7 @@ from crdt.merging.text_merge import merge_texts
 from crdt.yjs.text_difference import lines_of
 
 _TRACKED_SINGLY: Final = 16
-"""Each costs two merges, so more conflicts become a single one."""
+"""Tracking a conflict costs two merges, so more than this many are combined."""
 _TITLES: Final = "# ", "title:"
 _BLOCK_ID: Final = re.compile(r"(?<!\S)\^[\w-]++\s*+$")
 
@@ -37,9 +37,9 @@ def relocated(
 def rewritten(
     conflicts: Sequence[TextConflict], before: str, after: str
 ) -> Iterator[TextConflict]:
-    """Yield what becomes of conflicts whose passages `after` has changed.
+    """Yield updated conflicts for passages that changed between `before` and `after`.
 
-    A conflict ends if both of its sides now give that text.
+    A conflict is dropped if choosing either side would give `after`.
     """
     before, after = with_line_end(before), with_line_end(after)
     is_few = len(conflicts) <= _TRACKED_SINGLY
@@ -91,6 +91,8 @@ def _wordings(lines: Sequence[str]) -> list[str]:
 def _with_choice(
     conflicts: Sequence[TextConflict], side: int, before: str, after: str
 ) -> str:
-    """Return `after` as if one side had been kept before. The choice wins."""
+    """Return `after` as if `side` of the conflicts had been chosen in `before`. The
+    choice wins against contradicting edits.
+    """
     merged = merge_texts(before, with_side(before, conflicts, side), after)
     return with_side(merged.text, merged.conflicts, 0)

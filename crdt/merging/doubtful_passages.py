@@ -14,7 +14,7 @@ from crdt.yjs.text_difference import lines_of
 
 
 def disputed_lines(merged: MergedText) -> set[int]:
-    """Return the numbers of the lines that conflicts show, from 0."""
+    """Return the zero-based numbers of the lines inside conflicts."""
     starts = [*accumulate(map(len, lines_of(merged.text)), initial=0)][:-1]
     return {
         number
@@ -54,9 +54,9 @@ def with_doubts(
 
 
 def _fixed_places(lines: Sequence[str], side: Sequence[str]) -> dict[int, int]:
-    """Return where a side has the lines that no other line has moved past.
+    """Map indexes in `lines` to those in `side`, for unique lines that no move crossed.
 
-    The places before the first line and after the last one are included.
+    The positions before the first line and after the last are included.
     """
     counts = Counter(side)
     unique = {e: at for at, e in enumerate(side) if counts[e] == 1 and e.strip()}

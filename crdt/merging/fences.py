@@ -18,7 +18,7 @@ _decode_settings: Final = msgspec.json.Decoder(dict[str, msgspec.Raw]).decode
 
 
 class UnmergeableError(Exception):
-    """Both sides changed data of which a mixture could not be opened."""
+    """Both sides changed machine-readable data that merging would corrupt."""
 
 
 def is_packed(text: str) -> bool:
@@ -74,14 +74,16 @@ def _content(fence: str) -> str:
 
 
 def _settings(fence: str) -> dict[str, msgspec.Raw] | None:
-    """Return the members of an object that stands in one line."""
+    """Parse a fenced block that holds a one-line JSON object; None for any other."""
     line = _content(fence).strip()
     is_object = fence.count("\n") == 3 and line.startswith("{") and is_json(fence)
     return _decode_settings(line) if is_object else None
 
 
 def _merged_settings(*versions: dict[str, msgspec.Raw]) -> str:
-    """Return the changes of both sides. A value is not split: the first one wins."""
+    """Merge one-line JSON settings key by key. The first side wins a
+    conflicting value.
+    """
     base, one, two = versions
     merged = {
         name: (two if one.get(name) == base.get(name) else one).get(name)

@@ -28,7 +28,7 @@ class _Entry(NamedTuple):
     """The lines of one property."""
 
     bare: str
-    """Without comments."""
+    """The property's lines without comments."""
     value: Any
     comments: dict[str, str]
     """The whole line of each comment."""
@@ -68,7 +68,8 @@ def merge_fronts(base: str, one: str, two: str) -> MergedText:
 
 
 def has_merged_values(merged: str, *versions: str) -> bool:
-    """Whether a merge by lines gave each property that both changed its right value.
+    """Whether a line-based merge gave the right value to each property that both sides
+    changed.
 
     All are front matters with their fences; `versions` are the base and the two sides.
     """
@@ -164,7 +165,7 @@ def _merged_lines(name: str, entries: Sequence[_Entry]) -> str | None:
     value, has_conflict = merge_values(name, *values)
     if has_conflict:
         return None
-    # A spelling of the authors is better than ours.
+    # Prefer the authors' formatting to a generated one.
     for text in (clean, *texts[1:], items):
         if text is not None and is_equal(_value(text), value):
             return text

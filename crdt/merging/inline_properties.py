@@ -10,11 +10,11 @@ from crdt.merging.results import MergedText, TextConflict, first_of
 
 _LISTS: Final = "tags", "alias"
 _DATES: Final = "SCHEDULED", "DEADLINE"
-"""A person wrote these, and must see both in the note."""
+"""Dates that a person wrote; on a conflict, both values stay in the note."""
 
 
 def merged_property(name: str, base: str, one: str, two: str) -> MergedText:
-    """Return what a property is that both sides set."""
+    """Merge two lines that set the same inline property."""
     before, first, second = (e.partition("::")[2].strip() for e in (base, one, two))
     if one.strip() == two.strip() or (first and not second):
         return MergedText(one)
@@ -33,7 +33,7 @@ def merged_property(name: str, base: str, one: str, two: str) -> MergedText:
 
 
 def with_single_properties(blocks: Iterable[MergedBlock]) -> list[MergedBlock]:
-    """Return the blocks, with one line for a property that each side added."""
+    """Merge the two lines of any inline property that both sides added."""
     merged: list[MergedBlock] = []
     places: dict[str, int] = {}
     for block in blocks:

@@ -67,7 +67,8 @@ def own_version(history: TextHistory, text: str, me: int) -> str | None:
 
     It is kept as a conflict copy if nothing better can be computed.
     """
-    graph = VersionGraph(history.graph.versions)  # the other may have no room left
+    # The other graph may have used up its budget.
+    graph = VersionGraph(history.graph.versions)
     heads = graph.heads(graph.everything)
     with suppress(GapError, PeerError):
         own = (graph.text(at) for at in heads if graph.versions[at].device == me)

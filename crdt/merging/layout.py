@@ -21,11 +21,11 @@ class MergedBlock(NamedTuple):
     sources: BlockPair
     base: TextBlock | None = None
     conflict: TextBlock | None = None
-    """The same for all blocks of one conflict. Each of them has only one source."""
+    """Identifies the block's conflict. Such a block comes from one side only."""
 
     @property
     def source(self) -> TextBlock:
-        """The block of the first side that has it."""
+        """The original block, from the first side that has it."""
         return next(filter(None, self.sources))
 
 
@@ -53,7 +53,9 @@ def laid_out(blocks: Sequence[MergedBlock], empty_line: str) -> MergedText:
 
 
 def with_first_numbers(blocks: Sequence[MergedBlock]) -> Iterator[MergedBlock]:
-    """Give a 1 to each item that begins a list only now: else it would be text."""
+    """Renumber to 1 each item that the merge put first in a list; Markdown would
+    otherwise read it as text.
+    """
     yield from blocks[:1]
     for above, block in pairwise(blocks):
         upper, lower = above.source, block.source
@@ -79,7 +81,7 @@ def with_first_numbers(blocks: Sequence[MergedBlock]) -> Iterator[MergedBlock]:
 
 
 def _conflict_spans(blocks: Sequence[MergedBlock]) -> Iterator[tuple[int, int]]:
-    """Yield the first and last block of each conflict; those that overlap are one."""
+    """Yield the first and last block index of each conflict, joining overlaps."""
     places = defaultdict[TextBlock | None, list[int]](list)
     for at, block in enumerate(blocks):
         places[block.conflict].append(at)
@@ -117,7 +119,7 @@ def _gap(above: MergedBlock, below: MergedBlock, empty_line: str) -> str:
     pairs = product(filter(None, above.sources), filter(None, below.sources))
     if upper.kind in _ALWAYS_TIGHT or all(starmap(_continues_paragraph, pairs)):
         return min(known, key=len, default="")
-    # At the end of its text, a paragraph shows only by its other gap that it is one.
+    # At the end of a text, only the gap on its other side marks a block as a paragraph.
     outer = (upper.after, upper.before), (lower.before, lower.after)
     known += (other or "" for inner, other in outer if inner is None)
     gap = max(known, key=len)
@@ -137,7 +139,9 @@ def _list_gap(upper: TextBlock, lower: TextBlock) -> str:
 
 
 def _continues_paragraph(upper: TextBlock, lower: TextBlock) -> bool:
-    """Whether both sides wrote these lines directly below, or above, another one."""
+    """Whether two blocks extend one paragraph: both lack an empty line above, or both
+    below.
+    """
     if upper.kind is not lower.kind or _would_join(upper, lower):
         return False
     return upper.before == lower.before == "" or upper.after == lower.after == ""

@@ -13,7 +13,9 @@ from typing import Final, NamedTuple
 from crdt.yjs.text_difference import different
 
 _STEPS: Final = 400_000
-"""After so many, about 0.2 s, a faster algorithm takes over. It may differ."""
+"""After this many search steps, about 0.2 s, a faster algorithm takes over. Its result
+may differ from git's.
+"""
 _COMMON: Final = 1024
 _WINDOW: Final = 100
 
@@ -32,7 +34,7 @@ class _TooLongError(Exception):
 
 
 def hunks(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Hunk]:
-    """Return what differs, in order. Two hunks have an equal line between them."""
+    """Return the diff in order. Hunks are separated by at least one equal line."""
     numbers: dict[Hashable, int] = {}
     one, two = (
         [numbers.setdefault(e, len(numbers)) for e in side] for side in (old, new)
@@ -81,7 +83,7 @@ def _candidates(lines: list[int], counts: Counter[int], span: range) -> Iterator
     common = min(1 << (len(lines).bit_length() + 1) // 2, _COMMON)
 
     def run(places: range) -> tuple[int, int]:
-        """Count the new and the common lines up to the next other one."""
+        """Count the new and the very common lines, until a line is neither."""
         new = many = 0
         for at in places[:_WINDOW]:
             if 0 < counts[lines[at]] < common:
@@ -108,7 +110,7 @@ class _Search:
         self._steps = _STEPS
 
     def equal(self) -> Iterator[tuple[int, int]]:
-        """Yield the places of equal lines, in any order."""
+        """Yield the index pairs of equal lines, in any order."""
         one, two = self._one, self._two
         boxes = [(0, len(one), 0, len(two))]
         while boxes:
@@ -189,7 +191,7 @@ class _Group:
         """How many equal lines are before it."""
 
     def next(self) -> bool:
-        """Become the next group; return whether there is one."""
+        """Advance to the next group; return whether there is one."""
         self.start = self.end
         while self.start < len(self._lines) and not self._changed[self.start]:
             self.start, self.number = self.start + 1, self.number + 1
@@ -200,7 +202,7 @@ class _Group:
         return True
 
     def up(self) -> bool:
-        """Slide up by a line, if that means the same."""
+        """Slide up one line if the diff stays equivalent; return whether it moved."""
         if not self.start or self._lines[self.start - 1] != self._lines[self.end - 1]:
             return False
         self.start, self.end, self.number = (
@@ -213,7 +215,7 @@ class _Group:
         return True
 
     def down(self) -> bool:
-        """Slide down by a line, if that means the same."""
+        """Slide down one line if the diff stays equivalent; return whether it moved."""
         lines = self._lines
         if self.end == len(lines) or lines[self.start] != lines[self.end]:
             return False

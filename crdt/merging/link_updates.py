@@ -38,7 +38,9 @@ def paired_lines(
 
 
 def _between(changed: Sequence[Hunk], part: Hunk) -> Iterator[tuple[int, int]]:
-    """Yield both indexes of the equal lines of a part; `changed` is relative to it."""
+    """Yield (old, new) indexes of the unchanged lines in `part`; `changed` is relative
+    to `part`.
+    """
     at = there = 0
     for hunk in (*changed, Hunk(part.end - part.start, 0, 0, 0)):
         for step in range(hunk.start - at):

@@ -1,4 +1,4 @@
-"""Finds which item of a property's list is an edit of which former one."""
+"""Matches the items of an edited list property with their former versions."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -17,14 +17,14 @@ def item_text(item: Any) -> str:
 
 
 def first_field(item: Any) -> str:
-    """Return the field that names a mapping, as JSON; nothing for other items."""
+    """Return a mapping's identifying first field as JSON; empty for other items."""
     return next(iter(_parts(item)), "") if isinstance(item, dict) else ""
 
 
 def item_versions(base: Sequence[Any], side: Sequence[Any]) -> dict[int, int]:
-    """Return the index in a side of each item of the base that it kept or edited.
+    """Map the base index of each kept or edited item to its index in `side`.
 
-    Items are matched if they are equal, else by what they share, else by their place.
+    Items are matched by equality, else by shared fields or words, else by position.
     """
     old, new = ([*map(item_text, each)] for each in (base, side))
     changed = hunks(old, new)

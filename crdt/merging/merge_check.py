@@ -42,7 +42,8 @@ def is_same_line(old: str, new: str) -> bool:
 def doubtful_lines(
     base: str, one: str, two: str, merged: str, disputed: Collection[int] = ()
 ) -> list[list[int]]:
-    """Return the numbers of the doubtful lines from 0, grouped by what they say.
+    """Return the zero-based numbers of the doubtful lines in `merged`, grouped by
+    content.
 
     `disputed` are the numbers of lines that a conflict already shows.
     """
@@ -95,7 +96,9 @@ def _shared_words(one: LineContent, two: LineContent) -> int:
 
 
 def _is_same(old: LineContent, new: LineContent) -> bool:
-    """Words may be added or removed freely, but only few may be replaced."""
+    """Whether `new` is an edit of `old`: words may be added or removed freely, but only
+    few replaced.
+    """
     shared, fewer = _shared_words(old, new), min(len(old.words), len(new.words))
     least = min(fewer * _SAME_SHARE, max(fewer / 2, _LONG_LINE_WORDS))
     return shared >= least or old.key == new.key != ""
@@ -104,7 +107,9 @@ def _is_same(old: LineContent, new: LineContent) -> bool:
 def _nearest(
     wanted: Iterable[LineContent], among: Iterable[LineContent]
 ) -> dict[LineContent, LineContent]:
-    """Return the most similar line for each one, among those with its rarest words."""
+    """Map each wanted line to the most similar line of `among` that shares its rarest
+    words.
+    """
     index = defaultdict[str, list[LineContent]](list)
     for content in among:
         for word in dict.fromkeys(content.words):
@@ -133,7 +138,7 @@ def _edits(
 def _closest(
     edits: Mapping[LineContent, LineContent],
 ) -> dict[LineContent, LineContent]:
-    """Leave one edit of each line, the most similar one. The others are additions."""
+    """Keep only the most similar edit of each base line; others are additions."""
     ranked = sorted(edits.items(), key=lambda each: _shared_words(*each))
     return {new: old for old, new in {old: new for new, old in ranked}.items()}
 
@@ -141,7 +146,7 @@ def _closest(
 def _without(
     edits: Mapping[LineContent, LineContent], repeated: Collection[LineContent]
 ) -> dict[LineContent, LineContent]:
-    """Leave out the edits of and to repeated lines: nothing says which one is meant."""
+    """Drop the edits from and to repeated lines, which are ambiguous."""
     return {
         new: old
         for new, old in edits.items()
@@ -154,7 +159,8 @@ def _renamed_parents(
     side: Sequence[CheckedLine],
     repeated: Collection[LineContent],
 ) -> dict[LineContent, LineContent]:
-    """Return the former text of each heading or item that only its content identifies.
+    """Map reworded headings and items to their base text, matching them by their
+    children.
 
     Repeated lines identify nothing: every copy of a template has them.
     """
@@ -173,7 +179,9 @@ def _joins(
     counts: Sequence[Counter[LineContent]],
     edits: Sequence[Mapping[LineContent, LineContent]],
 ) -> dict[LineContent, LineContent]:
-    """Return the first side's line for each line that rightly joins two others."""
+    """Map each result line that validly combines a line of each side to the first
+    side's line.
+    """
     unwritten = [e.content for e in result if not any(e.content in c for c in counts)]
     ones, twos = (_nearest(unwritten, side - counts[0]) for side in counts[1:])
     found = {}
@@ -244,7 +252,9 @@ def _renamed_columns(
 def _too_often(
     found: Iterable[Hashable], *written: Iterable[Hashable]
 ) -> set[Hashable]:
-    """Return what a result has more often than the base and the changes allow."""
+    """Return the values that occur in `found` more often than the base and both sides'
+    changes allow.
+    """
     base, one, two = map(Counter, written)
     most = base + (one - base) + (two - base) - ((base - one) | (base - two))
     return {*(Counter(found) - most)}

@@ -1,4 +1,4 @@
-"""Decides where moved blocks stand, and what the other side added below them."""
+"""Positions moved blocks, and the blocks that the other side added below them."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -13,12 +13,13 @@ class BlockMoves:
 
     def __init__(self, base: Sequence[TextBlock], sides: Sequence[Alignment]) -> None:
         self.skipped: set[TextBlock] = set()
-        """Blocks that do not stand where their side has them."""
+        """Blocks that the result omits at the position where their side has them."""
         self.twice: dict[TextBlock, TextBlock] = {}
-        """Blocks of the base that got two different parents, and so stand in both
-        places. Each has the top block of its conflict."""
+        """Base blocks that got two different parents and so appear twice, each mapped
+        to the top block of its conflict.
+        """
         self.followers = defaultdict[TextBlock, list[BlockPair]](list)
-        """By a moved block of the base, what the other side wrote after it."""
+        """Maps a moved base block to the blocks that the other side added after it."""
         self._sides = sides
         for old in base:
             if all(old in each.moved for each in sides):
@@ -28,7 +29,7 @@ class BlockMoves:
             self._follow(side)
 
     def _choose_place(self, old: TextBlock) -> None:
-        """Take the place of the side that gave a block another parent."""
+        """Choose a moved block's position: the side that reparented it wins."""
         one, two = (each.versions[old] for each in self._sides)
         is_moved_out = self._has_new_parent(0, one), self._has_new_parent(1, two)
         parents = {each.parent and each.parent.key for each in (one, two)}
@@ -47,7 +48,9 @@ class BlockMoves:
         return parent is not origins[block].parent
 
     def _drop_removed(self, side: int) -> None:
-        """Skip what the other side removed, if it was only reordered or moved along."""
+        """Skip blocks that the other side removed, if `side` only reordered them or
+        moved their parent.
+        """
         own, other = self._sides[side], self._sides[1 - side]
         needed: set[TextBlock | None] = set()
         for block in reversed(own.blocks):
@@ -64,7 +67,7 @@ class BlockMoves:
                 needed.update(block.ancestors())
 
     def _follow(self, side: int) -> None:
-        """Let what a side wrote follow its parent, if the other side moved that."""
+        """Move a side's new blocks with their parent, if the other side moved it."""
         own, other = self._sides[side], self._sides[1 - side]
         last: dict[TextBlock, TextBlock] = {}  # by moved block, the last one below it
         changed = {

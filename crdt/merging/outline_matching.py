@@ -1,4 +1,4 @@
-"""Gives the same id to what is the same topic in the versions of an outline."""
+"""Assigns equal ids to matching headings and items across an outline's versions."""
 
 import re
 from collections import Counter, defaultdict, deque
@@ -34,7 +34,7 @@ def _number(root: OutlineNode, ids: dict[Hashable, int], origin: str) -> None:
 
 
 class _Matching:
-    """Matches the topics of one side, by the surest signs first."""
+    """Matches a side's headings and items with the base, strongest evidence first."""
 
     def __init__(self, base: OutlineNode, side: OutlineNode) -> None:
         self._side = side
@@ -59,7 +59,7 @@ class _Matching:
         del self._old[old], self._new[new]
 
     def _unique(self, sign: Callable[[OutlineNode], object]) -> None:
-        """Match the topics that alone have a sign."""
+        """Match the nodes whose `sign` value occurs exactly once in each version."""
         old, new = _grouped(self._old, sign), _grouped(self._new, sign)
         for each, found in new.items():
             if len(found) == len(old[each]) == 1:
@@ -75,7 +75,7 @@ class _Matching:
                 self._match(found.popleft(), new)
 
     def _similar(self, least: float, *, among_siblings: bool = False) -> None:
-        """Match labels that share enough words with each other alone."""
+        """Match unambiguous node pairs whose share of common words exceeds `least`."""
         if len(self._old) * len(self._new) > _MAX_COMPARISONS:
             return
         words = {each: _words(each) for each in (*self._old, *self._new)}
@@ -117,7 +117,7 @@ def _content(node: OutlineNode) -> object:
 
 
 def _place_finder(*trees: Iterable[OutlineNode]) -> Callable[[OutlineNode], object]:
-    """Return what tells the parent and the siblings on both sides of a topic."""
+    """Return a function from a node to the ids of its parent and adjacent siblings."""
     places = {}
     for parent in (each for nodes in trees for each in nodes):
         ids = [None, *(each.id for each in parent.subtopics), None]

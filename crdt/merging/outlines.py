@@ -23,7 +23,7 @@ class LineForm(NamedTuple):
     """How a heading or an item is written, relative to its parent."""
 
     levels: int = 0
-    """How much deeper a heading is; 0 for an item."""
+    """The number of levels by which a heading is below its parent; 0 for an item."""
     indent: str = ""
     bullet: str = "- "
 
@@ -42,18 +42,18 @@ class _Prefix(NamedTuple):
 
     @property
     def inner(self) -> str:
-        """The margin of its paragraphs."""
+        """The indentation of the paragraphs below this heading or item."""
         return self.margin + " " * len(self.marker) if self.is_item else ""
 
 
 @dataclass(slots=True, eq=False)
 class OutlineNode:
-    """A heading or an item, which are topics, or another block."""
+    """A node of an outline: a topic (heading or list item) or any other block."""
 
     text: str = ""
-    """Without the prefix."""
+    """The text without indentation, bullet or heading marker."""
     prefix: _Prefix = field(default_factory=_Prefix)
-    """As it was read."""
+    """The indentation and marker in the original text."""
     form: LineForm = field(default_factory=LineForm)
     gap: str = ""
     """The empty lines before it."""
@@ -62,7 +62,7 @@ class OutlineNode:
     id: int = 0
     """The same in all versions of a text; 0 until it is matched."""
     is_rearranged: bool = False
-    """Whether its children may need other forms."""
+    """Whether its children changed, and so may need new indentation or markers."""
 
     @property
     def is_topic(self) -> bool:
@@ -71,16 +71,16 @@ class OutlineNode:
 
     @property
     def label(self) -> str:
-        """What it says, without spacing and escapes."""
+        """The text without spacing and escapes."""
         return " ".join(self.text.replace("\\", "").split())
 
     @property
     def subtopics(self) -> "list[OutlineNode]":
-        """Those children that are topics."""
+        """The children that are headings or list items."""
         return [each for each in self.children if each.is_topic]
 
     def walk(self) -> Iterator["OutlineNode"]:
-        """Yield it and all below it, in the order of the text."""
+        """Yield this node and its descendants, in text order."""
         waiting = [self]
         while waiting:
             yield (node := waiting.pop())
@@ -94,7 +94,7 @@ class OutlineNode:
 
 
 def read_outline(text: str) -> OutlineNode:
-    """Return the root of a text whose last line is terminated."""
+    """Parse a newline-terminated text into an outline; return its root."""
     path = [OutlineNode()]
     for block in markdown_blocks(text):
         prefix = _prefix_of(block)
@@ -152,12 +152,12 @@ def _form(prefix: _Prefix, above: _Prefix) -> LineForm:
 def _written(
     node: OutlineNode, prefix: _Prefix, indent: str, line_end: str
 ) -> Iterator[str]:
-    """Yield the gap and the text of each node below one that is written so."""
+    """Yield the gap and text of each descendant of a node with a new `prefix`."""
     is_changed = node.is_rearranged or prefix != node.prefix
     previous = None
     for child in sorted(node.children, key=lambda each: each.form.levels > 0):
         if not child.is_topic:
-            # Directly below an item, it would continue that.
+            # Without a gap, the block would continue the item above.
             yield child.gap or line_end * bool(is_changed and previous)
             yield _reindented(child.text, node.prefix, prefix)
             previous = None
@@ -179,7 +179,7 @@ def _written(
 def _fitted(
     form: LineForm, above: _Prefix, previous: _Prefix | None, indent: str
 ) -> _Prefix:
-    """Return the prefix that makes a line a child of one, and the next of another."""
+    """Return the prefix for a child of `above` that follows the sibling `previous`."""
     if form.levels and not above.is_item and above.level < _MAX_LEVEL:
         deepest = (previous and previous.level) or _MAX_LEVEL
         return _Prefix("", "#" * min(above.level + form.levels, deepest) + " ")
@@ -191,7 +191,7 @@ def _fitted(
 
 
 def _reindented(text: str, old: _Prefix, new: _Prefix) -> str:
-    """Return the lines of a topic for its new prefix."""
+    """Reindent a heading or item whose prefix changes from `old` to `new`."""
     if old.inner == new.inner:
         return text
 

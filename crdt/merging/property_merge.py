@@ -38,7 +38,7 @@ class MergedValue(NamedTuple):
 
     value: Any
     has_conflict: bool = False
-    """Whether something of the second value is not in it."""
+    """Whether part of the second side's value was left out."""
 
 
 def merge_values(name: str, base: Any, one: Any, two: Any) -> MergedValue:
@@ -57,7 +57,7 @@ def merge_values(name: str, base: Any, one: Any, two: Any) -> MergedValue:
 
 
 def winning_time(name: str, one: Any, two: Any) -> Any | None:
-    """Return which of two timestamps of a plugin counts, None if they are none."""
+    """Return the winner of two plugin timestamps; None for other values."""
     if not _CHANGED.search(name) and not _CREATED.search(name):
         return None
     if max(len(str(one)), len(str(two))) > _LONGEST_TIME:
@@ -77,7 +77,7 @@ def _exact_time(text: str) -> tuple[int, ...]:
 
 
 def _rough_time(text: str) -> tuple[int, ...]:
-    """Order times in other spellings and languages. It is right within one month."""
+    """Return a sort key for a time in any format, reliable only within one month."""
     year, clock = _YEAR.search(text), _CLOCK.search(text)
     if year is None or clock is None:
         return ()
@@ -119,7 +119,7 @@ def _merged_mapping(*versions: Mapping[str, Any]) -> MergedValue:
 
 
 def _merged_list(name: str, *versions: list[Any]) -> MergedValue:
-    """Return the items of both, with the edits of both; an equal addition is one."""
+    """Merge two lists item by item. An item that both sides added appears once."""
     base, one, two = versions
     lists = [[*map(item_text, each)] for each in versions]
     ones, twos = item_versions(base, one), item_versions(base, two)
@@ -140,7 +140,7 @@ def _is_name(item: Any) -> bool:
 
 
 def _merged_item(name: str, base: Any, one: Any, two: Any) -> MergedValue:
-    """Return an item with both edits. A mapping with a new first field is another."""
+    """Merge two edits of a list item. Mappings conflict if first fields differ."""
     are_edited = len({*map(item_text, (base, one, two))}) == 3
     if are_edited and first_field(one) != first_field(two):
         return MergedValue(one, has_conflict=True)

@@ -9,16 +9,16 @@ from crdt.yjs.text_difference import lines_of
 
 
 class Region(NamedTuple):
-    """A part of the base, and what became of it on both sides."""
+    """A range of the base, and the corresponding ranges of both sides."""
 
     base: range
     sides: tuple[range, range]
     hunks: tuple[Sequence[Hunk], Sequence[Hunk]]
-    """What each side changed in it."""
+    """Each side's changes within the region."""
 
 
 def regions(base: Sequence[str], sides: Sequence[Sequence[str]]) -> Iterator[Region]:
-    """Yield the regions in order. Changes of the two sides that touch are in one."""
+    """Yield the regions in order. Adjacent changes of the two sides share a region."""
     changes = sorted(
         (hunk, side) for side, lines in enumerate(sides) for hunk in hunks(base, lines)
     )
@@ -45,7 +45,7 @@ def regions(base: Sequence[str], sides: Sequence[Sequence[str]]) -> Iterator[Reg
 
 
 def settled(region: Region, sides: Sequence[Sequence[str]]) -> Sequence[str] | None:
-    """Return what a region is after the merge, None if the two sides conflict."""
+    """Return the merged lines of a region, None if the two sides conflict."""
     one, two = (
         lines[span.start : span.stop]
         for lines, span in zip(sides, region.sides, strict=True)
@@ -56,7 +56,7 @@ def settled(region: Region, sides: Sequence[Sequence[str]]) -> Sequence[str] | N
 
 
 def merged_cleanly(base: str, one: str, two: str) -> str | None:
-    """Return what `git merge-file` makes of three texts, None if it has a conflict."""
+    """Merge three texts as `git merge-file` does; return None on a conflict."""
     sides = lines_of(one), lines_of(two)
     merged: list[str] = []
     for region in regions(lines_of(base), sides):
@@ -68,7 +68,7 @@ def merged_cleanly(base: str, one: str, two: str) -> str | None:
 
 
 def merged_items(base: Sequence[str], *sides: Sequence[str]) -> list[str]:
-    """Return a list with what either side added, and without what either removed."""
+    """Return `base` with the additions and removals of both sides."""
     before, one, two = map(Counter, (base, *sides))
     left = before + ((one - before) | (two - before))
     left -= (before - one) | (before - two)

@@ -8,7 +8,7 @@ from crdt.yjs.text_difference import lines_of
 
 
 class SideAuthor(NamedTuple):
-    """Who wrote one side of a conflict, and when."""
+    """The author and time of one side of a conflict."""
 
     device: str = ""
     """Its id as `format_id` writes it; empty if unknown."""
@@ -23,7 +23,7 @@ class TextConflict(NamedTuple):
     """The offset of the passage, in characters."""
     passage: str
     sides: tuple[str, str]
-    """What stands in place of the passage if only one side is kept."""
+    """For each side, the text that replaces the passage if that side is chosen."""
     authors: tuple[SideAuthor, SideAuthor] = SideAuthor(), SideAuthor()
 
     @property
@@ -76,7 +76,7 @@ def with_authors(merged: MergedText, one: SideAuthor, two: SideAuthor) -> Merged
 
 
 def first_of(one: str, two: str) -> MergedText:
-    """Return a conflict in a place that has room for only one value."""
+    """Return `one` as the merged text, with a conflict that offers `two` instead."""
     return MergedText(one, conflicts=(TextConflict(0, one, (one, two)),))
 
 

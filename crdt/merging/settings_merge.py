@@ -51,11 +51,11 @@ class MergedSettings(NamedTuple):
 
     content: bytes
     other: bytes | None = None
-    """The same with the second side of each conflict, if there is one."""
+    """The result with the second side of each conflict; None without conflicts."""
     disputed: tuple[_Path, ...] = ()
-    """The keys in which the two differ."""
+    """The paths of the conflicting keys."""
     is_undo: bool = False
-    """Whether a stale save is the first side, and what it replaced the second."""
+    """Whether the first side is a stale save, and the second the replaced version."""
 
 
 def is_valid_json(content: bytes) -> bool:
@@ -113,10 +113,11 @@ def keep_first_settings(one: bytes, two: bytes) -> MergedSettings | None:
 
 
 def stale_base(saved: bytes, present: bytes, earlier: Sequence[bytes]) -> bytes | None:
-    """Return the earlier version from which a save was made, if it takes anything back.
+    """Return the earlier version on which a save is based, if the save reverts any
+    value.
 
-    `present` is what it replaces, and `earlier` begins with the oldest version. A
-    program does not say what it had loaded, so the most similar version counts.
+    `present` is the version that it replaces; `earlier` is ordered oldest first. The
+    version that the program had loaded is unknown, so the most similar one is assumed.
     """
     found = ((each, _read(each)) for each in (*earlier, present))
     versions = {each: values for each, values in found if values is not None}
@@ -156,7 +157,7 @@ def _merge(base: Any, one: Any, two: Any, path: _Path = ()) -> Any:
 
 
 def _result(kept: Any, other: Any, *sides: bytes) -> MergedSettings:
-    """Return both results; one that equals a side has the bytes of that."""
+    """Encode both merge results, reusing the bytes of an equal side."""
     known = {_text(_parse(each)): each for each in reversed(sides)}
     content, second = (known.get(_text(e)) or _encode(e) for e in (kept, other))
     disputed = _differences(kept, other)
@@ -225,7 +226,7 @@ def _is_view_state(path: _Path, text: str) -> bool:
 
 
 def _is_stamp(path: _Path, text: str) -> bool:
-    """Whether a value, as JSON, is a time or count that a plugin notes as it runs."""
+    """Whether a JSON value is a timestamp or counter that a plugin maintains."""
     is_time = bool(_TIME.fullmatch(text))
     if not path or not (is_time or text.isdigit()):
         return False

@@ -1,4 +1,4 @@
-"""Finds the front matter of a stored note, and gives a note another one.
+"""Reads and replaces the front matter of a stored note.
 
 Valid front matter is stored as metadata, with its lines in the origin. Any other stays
 at the start of the text. A merge must treat both as the same thing.
@@ -32,7 +32,9 @@ def front_in(text: str) -> str:
 
 
 def with_front(node: Node, front: str) -> tuple[Metadata, str]:
-    """Return the metadata of a note with this front matter, and how its text begins."""
+    """Return a note's metadata after setting its front matter, and the prefix for its
+    text: front matter that is invalid stays in the text.
+    """
     origin, former = origin_of(node), fields_of(front_of(node))
     rest = {name: each for name, each in node.metadata.items() if name not in former}
     try:

@@ -17,7 +17,7 @@ def cells_of(row: str) -> list[str]:
 
 
 def row_key(row: str) -> str:
-    """Return what is equal for rows that say the same."""
+    """Return a comparison key that is equal for rows with the same cells."""
     return "|".join(cells_of(row))
 
 
@@ -34,7 +34,7 @@ def merged_row(base: str, one: str, two: str) -> str | None:
 
 
 def template_of(one: Sequence[str], two: Sequence[str]) -> list[str]:
-    """Return the table in which both sides have only filled in empty cells."""
+    """Infer the base of two tables in which both sides only filled in empty cells."""
     others = {tuple(cells[:1]): cells for cells in map(cells_of, two[2:])}
     rows = [*one[:2]]
     for line in one[2:]:
@@ -48,7 +48,8 @@ def template_of(one: Sequence[str], two: Sequence[str]) -> list[str]:
 
 
 def with_same_columns(*tables: Sequence[str]) -> list[Sequence[str]] | None:
-    """Return the lines of the base and both sides, with the columns that one has added.
+    """Return the table lines of the base and both sides, all with the columns that one
+    side added.
 
     Returns None if a column was removed, or if both changed the columns.
     """
@@ -81,7 +82,7 @@ def with_same_columns(*tables: Sequence[str]) -> list[Sequence[str]] | None:
 
 
 def _row(cells: Sequence[str], model: str) -> str:
-    """Return a row with the indentation and the line end of another one."""
+    """Format cells as a row, with the indentation and line ending of `model`."""
     prefix = model.removesuffix(_PREFIX.sub("", model, count=1))
     line_end = model.removeprefix(model.rstrip("\r\n"))
     return f"{prefix}| {' | '.join(cells)} |{line_end}"

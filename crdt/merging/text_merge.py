@@ -60,7 +60,7 @@ from crdt.yjs.text_difference import lines_of
 
 
 def merge_texts(base: str, one: str, two: str) -> MergedText:
-    """Return `base` with the changes of both. In one place, `one` is first."""
+    """Merge two edits of `base`. Where both add text, that of `one` comes first."""
     if len({base, one, two}) == 3:
         base, one, two = with_renamed_links(base, one, two)
     if len({base, one, two}) < 3:
@@ -91,7 +91,7 @@ def _candidates(*texts: str) -> Iterator[MergedText]:
 
 
 def _with_moves(*texts: str) -> MergedText | None:
-    """Merge versions that have the moves of both sides; None if that is not needed."""
+    """Merge after applying both sides' moves to all versions; None if unneeded."""
     line_end = "\r\n" if all("\r\n" in each for each in texts[1:]) else "\n"
     whole = [with_line_end(each, line_end) for each in texts]
     fronts, (base, one, two) = zip(*map(split_front, whole), strict=True)
@@ -113,7 +113,7 @@ def _with_moves(*texts: str) -> MergedText | None:
 
 
 def _with_choice(merged: MergedText, other: str) -> MergedText:
-    """Return a merge with one more conflict, whose second side is another text."""
+    """Add a conflict to a merge that offers the text `other` as its second side."""
     lines, others = lines_of(merged.text), lines_of(other)
     if not (changed := hunks(lines, others)):
         return merged
@@ -145,9 +145,9 @@ def _by_parts(base: str, one: str, two: str) -> MergedText:
 
 
 def without_repeats(merged: str, one: str, two: str) -> str:
-    """Return a merged text in which each line is once that both texts have once.
+    """Remove from `merged` the duplicates of lines that occur once in each side.
 
-    An edit can reach both texts by ways of its own, and stand in other places there.
+    One edit can reach both sides by separate routes, and end up in different positions.
     """
     counts = [
         Counter(each.key for each in markdown_blocks(with_line_end(text)))
@@ -169,7 +169,7 @@ def _changed(base: str, one: str, two: str) -> str:
 
 
 def _well_formed_merge(base: str, one: str, two: str) -> str | None:
-    """Return the merge of git, None if it has a conflict or a new defect."""
+    """Return git's merge, None if it conflicts or breaks the text's structure."""
     clean = merged_cleanly(base, one, two)
     if clean is None:
         return None
@@ -181,7 +181,9 @@ def _well_formed_merge(base: str, one: str, two: str) -> str | None:
 
 
 def _checked_merge(base: str, one: str, two: str) -> str | None:
-    """Return the same, but None also if a line is doubtful."""
+    """Return git's merge result, None if it conflicts, breaks the text's structure or
+    fails `merge_check`.
+    """
     clean = _well_formed_merge(base, one, two)
     return None if clean is None or doubtful_lines(base, one, two, clean) else clean
 

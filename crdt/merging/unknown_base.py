@@ -13,7 +13,7 @@ from crdt.yjs.text_difference import lines_of
 
 
 def both_versions(one: str, two: str) -> MergedText:
-    """Return the common lines once, and each other passage of both as a conflict."""
+    """Combine two texts: common lines appear once, differences become conflicts."""
     lines, others = (lines_of(with_line_end(each)) for each in (one, two))
     common = "".join(filter({*others}.__contains__, lines))
     if merge_texts(common, one, two).other is not None:  # data, such as a drawing

@@ -1,6 +1,6 @@
-"""The versions of one text as a graph: which one knew which, and the text of each.
+"""The causal graph of the versions of one text, with the text of each.
 
-A set of versions is a number with a bit for each.
+A set of versions is a bit mask.
 """
 
 from bisect import bisect_right
@@ -17,40 +17,40 @@ from crdt.yjs.versions import Version, VersionKind
 
 _READER: Final = 1
 _ROOM: Final = 64 * 1024 * 1024
-"""So many bytes of updates may be put together for one result."""
+"""The budget, in bytes of updates, for rebuilding versions during one merge."""
 
 
 class GapError(Exception):
-    """A version cannot be rebuilt, or not in time."""
+    """A version's text cannot be rebuilt, or rebuilding it would cost too much."""
 
 
 class VersionGraph:
-    """The versions of one text. Each comes after those that it knew."""
+    """The versions of one text, in causal order."""
 
     def __init__(self, versions: Sequence[Version]) -> None:
         self.versions = versions
         self.pasts = _pasts(versions)
         self.everything = (1 << len(versions)) - 1
         self.written = self.everything & ~self.of_kind(VersionKind.MERGE)
-        """The versions that somebody wrote."""
+        """The bit mask of all versions but merges."""
         self.late = self.of_kind(VersionKind.LATE)
         self._texts: dict[int, str] = {}
         self._room = _ROOM
 
     def of_kind(self, kind: VersionKind) -> int:
-        """Return the set of the versions of one kind."""
+        """Return the bit mask of the versions of one kind."""
         return sum(1 << at for at, e in enumerate(self.versions) if e.kind is kind)
 
     def with_past(self, at: int) -> int:
-        """Return a version together with those that its author knew."""
+        """Return the bit mask of a version and its ancestors."""
         return self.pasts[at] | 1 << at
 
     def heads(self, versions: int) -> list[int]:
-        """Return the written versions on which no other one of these builds."""
+        """Return the non-merge versions in a bit mask that no other builds on."""
         return self.last(members(versions & self.written))
 
     def last(self, newest_first: Iterator[int]) -> list[int]:
-        """Return those of some versions that none of the others knew."""
+        """Return the given versions that are not ancestors of another given one."""
         found, known = [], 0
         for at in newest_first:
             if not known >> at & 1:
@@ -59,12 +59,12 @@ class VersionGraph:
         return found
 
     def merges(self, versions: int) -> Iterator[int]:
-        """Yield the merges among some versions, the newest first."""
+        """Yield the indexes of the merges in a bit mask, newest first."""
         others = members(versions & ~self.written)
         return (at for at in others if self.versions[at].kind is VersionKind.MERGE)
 
     def text(self, at: int) -> str:
-        """Return the text that the author of a version had with it."""
+        """Return the full text of a version, as its author saw it."""
         if at not in self._texts:
             document = self.document(self.with_past(at))
             own, clocks = parse(self.versions[at].update, BODY), document.clocks()
@@ -74,7 +74,7 @@ class VersionGraph:
         return self._texts[at]
 
     def document(self, versions: int) -> BodyDocument:
-        """Return some versions as Yjs merges them."""
+        """Return a Yjs document with the updates of the versions in a bit mask."""
         updates = [self.versions[at].update for at in sorted(members(versions))]
         self._room -= sum(map(len, updates)) + 100 * len(updates)
         if self._room < 0:
@@ -83,7 +83,7 @@ class VersionGraph:
 
 
 def members(versions: int) -> Iterator[int]:
-    """Yield the places of a set's versions, the newest first."""
+    """Yield the indexes of the versions in a bit mask, newest first."""
     while versions:
         at = versions.bit_length() - 1
         versions ^= 1 << at
@@ -91,14 +91,14 @@ def members(versions: int) -> Iterator[int]:
 
 
 def _pasts(versions: Sequence[Version]) -> list[int]:
-    """Return for each version the set of those that its author knew.
+    """Return the bit mask of each version's ancestors.
 
-    Who knew a version knew its past, also where `knew` does not say so: no envelope
-    names a device that was split.
+    Ancestry is transitive even where `knew` omits a version: no envelope names a device
+    that was split.
     """
     sequences = defaultdict[int, list[int]](lambda: [0])
     through = defaultdict[int, list[int]](lambda: [0])
-    """By device, its versions up to each of these sequences, with their pasts."""
+    """For each device, cumulative bit masks of its versions and their ancestors."""
     pasts, updates = list[int](), list[ParsedUpdate]()
     authors: dict[int, int] = {}
     """By derived client id, the first version that has it."""

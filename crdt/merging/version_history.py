@@ -1,4 +1,4 @@
-"""Finds what a text should be when versions of it meet that were written apart.
+"""Computes the merged text of concurrent versions.
 
 Yjs merges letters, and knows nothing of lines. So each device keeps the recent updates
 of a text, with what their authors knew. They form a history as in git, and from it
@@ -32,22 +32,24 @@ from crdt.yjs.versions import Version, VersionKind
 
 _DEEPEST: Final = 24
 _MOST_OUTDATED: Final = 32
-"""With more merges by older rules, rule 2 applies to them: corrections must end."""
+"""Beyond this many merges by older rules, the smallest text wins among them too, so
+that corrections end.
+"""
 _COMPARED: Final = 12
-"""So many last versions of a side are searched for a text or a line."""
+"""The number of a side's latest versions that are searched for a text or a line."""
 AuthorOf: TypeAlias = Callable[[Version], SideAuthor]
 
 
 class Meeting(msgspec.Struct, frozen=True):
-    """What a text should be."""
+    """The outcome of merging the concurrent versions of a text."""
 
     merged: MergedText
     rivals: Sequence[bytes] = ()
     """The updates of merges on which no new version builds."""
     is_correction: bool = False
-    """Whether it must replace what another device has made of the same versions."""
+    """Whether the result must replace another device's merge of the same versions."""
     base_size: int = 0
-    """With conflicts: how many characters were ever written before the sides parted."""
+    """With conflicts, the characters ever written before the sides diverged."""
 
 
 class TextHistory:
@@ -76,7 +78,7 @@ class TextHistory:
                 self.graph.written &= ~(self._is_seam(at) << at)
 
     def outcome(self) -> Meeting:
-        """Return the text of all versions together."""
+        """Return the merge of all versions."""
         graph = self.graph
         everything = common = graph.everything
         heads = graph.heads(everything)
@@ -94,7 +96,7 @@ class TextHistory:
         return Meeting(merged, rivals, is_correction, sum(clocks.values()))
 
     def together(self, versions: int, depth: int = 0) -> MergedText:
-        """Return the text of some versions together."""
+        """Return the merge of the versions in a bit mask."""
         if versions not in self._merged:
             if depth > _DEEPEST:
                 raise GapError
@@ -107,7 +109,9 @@ class TextHistory:
     def tracked(
         self, records: Sequence[ConflictRecord], text: str
     ) -> list[tuple[ConflictRecord, TextConflict]]:
-        """Return the conflicts of the merged text for records that it would close."""
+        """Relocate in the merged `text` the recorded conflicts that the merge would
+        otherwise close.
+        """
         merged, found = ConflictText(text), []
         closed = [each for each in records if merged.find(each) is None]
         for at in self._recent(self.graph.everything, 2 * _COMPARED):
@@ -123,7 +127,7 @@ class TextHistory:
         return found
 
     def _outdated(self, merges: Sequence[int]) -> list[int]:
-        """Return those of some merges that are to be replaced by a newer result."""
+        """Return the merges that followed older rules and must be replaced."""
         found = [*filter(self._is_outdated, self.graph.merges(self.graph.everything))]
         return [at for at in found if at in merges and len(found) <= _MOST_OUTDATED]
 
@@ -131,7 +135,9 @@ class TextHistory:
         return is_outdated_merge(self.graph.versions[merge].update)
 
     def _is_seam(self, at: int) -> bool:
-        """Whether a version only puts apart what its author has merged by letters."""
+        """Whether a version only separates text that Yjs had merged by characters on
+        its device.
+        """
         past = self.graph.pasts[at]
         return (
             len(self.graph.heads(past)) > 1
@@ -139,7 +145,9 @@ class TextHistory:
         )
 
     def _whole_merges(self, versions: int) -> list[int]:
-        """Return the merges among some versions that knew all the written ones."""
+        """Return the merges in a bit mask that descend from all its
+        non-merge versions.
+        """
         graph = self.graph
         written = versions & graph.written
         return [at for at in graph.merges(versions) if not written & ~graph.pasts[at]]
@@ -171,7 +179,7 @@ class TextHistory:
         return merged
 
     def _head(self, at: int, versions: int) -> tuple[MergedText, int]:
-        """Return the text of a head, and the versions that it has.
+        """Return the text of a head, and the bit mask of the versions that it includes.
 
         If its author typed on in a text that was merged by letters, while another
         device merged the same versions by lines, it gets that correction.
@@ -210,7 +218,9 @@ class TextHistory:
     def _in_order_of_yjs(
         self, new: MergedText, sides: Sequence[str], known: int, others: int, depth: int
     ) -> MergedText:
-        """If Yjs only chose the other order, take that: no cursor has to jump."""
+        """Prefer Yjs's own result to `new` if only the order of the sides differs, so
+        that no cursor jumps.
+        """
         by_letters = self.graph.document(known | others).text()
         if new.conflicts or new.other is not None or new.text == by_letters:
             return new
@@ -218,7 +228,7 @@ class TextHistory:
         return swapped if swapped == MergedText(by_letters) else new
 
     def _base(self, versions: int, depth: int) -> str:
-        """Return the text that a device had with these versions."""
+        """Return the merge base: the text of a device that had exactly `versions`."""
         graph = self.graph
         heads, written = graph.heads(versions), versions & graph.written
         is_late = any(graph.late >> at & 1 for at in heads)
@@ -232,11 +242,13 @@ class TextHistory:
         return any(self._typed >> at & 1 for at in places)
 
     def _recent(self, versions: int, count: int = _COMPARED) -> list[int]:
-        """Return the last of some versions whose texts are known, the newest first."""
+        """Return up to `count` of `versions` with known texts, newest first."""
         return [*islice(members(versions & ~self.graph.late), count)]
 
     def _shared_text(self, one: int, two: int) -> str | None:
-        """Return the last text that both sides had, as another program synced it."""
+        """Return the latest text that occurs in both sides' histories, as when another
+        program synced the file.
+        """
         sides = [self._recent(each & self.graph.written) for each in (one, two)]
         if all(map(self._has_typed, sides)):
             return None  # they only began with the same keys
@@ -248,14 +260,16 @@ class TextHistory:
         return min(shared, key=lambda e: (ages[0][e] + ages[1][e], e), default=None)
 
     def _with_authors(self, conflict: TextConflict, own: Sequence[int]) -> TextConflict:
-        """Name the authors; `own` are the versions that only one side has."""
+        """Add the authors to a conflict; `own` has each side's exclusive versions as a
+        bit mask.
+        """
         one, two = ({*each.splitlines()} - {""} for each in conflict.sides)
         first = self._author(own[0], one - two, two - one)
         second = self._author(own[1], two - one, one - two)
         return conflict._replace(authors=(first, second))
 
     def _author(self, versions: int, lines: set[str], others: set[str]) -> SideAuthor:
-        """Return who first had some lines without others, among some versions."""
+        """Return the author of the first version with `lines` but not `others`."""
         graph = self.graph
         candidates = self._recent(versions & graph.written)
         if len({graph.versions[at].device for at in candidates}) > 1:

@@ -26,11 +26,11 @@ _NUMERAL: Final = re.compile(
     re.IGNORECASE,
 )
 _REACH: Final = 12
-"""A value extends at most so many words, signs and spaces beyond a number."""
+"""The most tokens (words, signs, spaces) by which a value extends beyond its number."""
 
 
 class _Edit(NamedTuple):
-    """The words from `start` to `end` of the base become others."""
+    """A replacement of the base's words from `start` to `end`."""
 
     start: int
     end: int
@@ -89,7 +89,7 @@ def _is_word(word: str) -> bool:
 
 
 def _edits(base: Sequence[str], side: Sequence[str]) -> list[_Edit]:
-    """Return the changes of one side. A space between two does not make them two."""
+    """Return the edits of one side, joining those that only a space separates."""
     found = hunks(base, side)[::-1]
     edits: list[_Edit] = []
     while found:
@@ -108,7 +108,7 @@ def _share_a_value(base: Sequence[str], *sides: set[_Edit]) -> bool:
 
 
 def _touched(base: Sequence[str], edit: _Edit) -> Iterable[int]:
-    """Return where an edit replaces words, or extends a number."""
+    """Return the indexes of the words an edit replaces, or of a number it extends."""
     if edit.start < edit.end or not any(map(_is_number, edit.words[:2])):
         return range(edit.start, edit.end)
     near = range(max(edit.start - 2, 0), min(edit.start + 2, len(base)))
@@ -121,7 +121,7 @@ def _is_number(word: str) -> bool:
 
 
 def _values(words: Sequence[str]) -> Iterator[range]:
-    """Yield where numbers stand, with the words that belong to them."""
+    """Yield the index range of each number with its related words, such as a unit."""
     value = range(0)
     for at, word in enumerate(words):
         if _is_number(word) and not _is_list_number(words, at):
@@ -141,7 +141,7 @@ def _is_list_number(words: Sequence[str], at: int) -> bool:
 
 
 def _value_end(words: Sequence[str], number: int, step: int) -> int:
-    """Return the last place in one direction that belongs to a number.
+    """Return the index of the last token in direction `step` that belongs to a number.
 
     That is the next word, not counting short ones (`de`) and names (`Main`).
     """
@@ -162,11 +162,11 @@ def _value_end(words: Sequence[str], number: int, step: int) -> int:
 
 
 def _joined(base: Sequence[str], one: _Edit, two: _Edit) -> _Edit | None:
-    """Return two edits that touch as one, None if they conflict."""
+    """Combine two adjacent edits into one; None if they conflict."""
     if one[:2] == two[:2]:
         shorter, longer = sorted((one.words, two.words), key=len)
         if shorter and longer[: len(shorter)] == shorter:
-            return one._replace(words=longer)  # the same, and then one went on
+            return one._replace(words=longer)  # one edit extends the other
         is_free = one.start == one.end and _are_independent(base, one, two)
     else:
         # Without spaces, as in Chinese, two characters may be one word.
@@ -178,7 +178,9 @@ def _joined(base: Sequence[str], one: _Edit, two: _Edit) -> _Edit | None:
 
 
 def _are_independent(base: Sequence[str], *insertions: _Edit) -> bool:
-    """Whether what both inserted in one place are sentences, or tags."""
+    """Whether both sides' insertions at one position are sentences or tags, so that
+    both can stay.
+    """
     at = insertions[0].start
     one, two = ("".join(each.words).strip() for each in insertions)
     if any(all(e.startswith("#") for e in each.split()) for each in (one, two)):
