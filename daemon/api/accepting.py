@@ -20,7 +20,7 @@ from fractality_client import platform
 MAX_UNPROVED: Final = 256
 PROVE_SECONDS: Final = 10.0
 _RESERVED_PART: Final = 4
-"""One of so many descriptors is in reserve."""
+"""1 / this of the file descriptors is reserved."""
 _RETRY_SECONDS: Final = 0.1
 
 
@@ -61,7 +61,7 @@ class Acceptor:
             )
 
     def stop(self) -> None:
-        """Leave new connections to whoever listens at the same socket after this.
+        """Stop accepting, and leave new connections to the socket's next listener.
 
         To cancel `run` instead could lose a connection that was just accepted: its
         client would wait for ever.
@@ -123,9 +123,9 @@ class Acceptor:
         return moved
 
     def _begin_second_half(self, transport: asyncio.BaseTransport) -> None:
-        """Begin the second half of the time of a connection.
+        """Start the timer for the second half of a connection's time to authenticate.
 
-        If the event loop has just stalled, it reads now what came meanwhile.
+        With two timers, a stalled event loop can read pending data before the timeout.
         """
         self._unproved[transport] = asyncio.get_running_loop().call_later(
             self._prove_seconds / 2, self._close, transport

@@ -52,10 +52,10 @@ async def list_attention(call: ScopedCall) -> web.Response:
 
 
 async def attention_documents(call: ScopedCall) -> list[AttentionDocument]:
-    """Return the list as the caller may see it."""
+    """Return the items that need attention, limited to those the caller may see."""
     service, holder = call.service, call.holder
     own = service.space if service.is_shared else None
-    if not isinstance(service, Service):  # a program learns no names
+    if not isinstance(service, Service):  # a program must not see names
         found = [*sync_attention(service)]
         if own is not None:
             person = service.coordinator.person
@@ -69,7 +69,7 @@ async def attention_documents(call: ScopedCall) -> list[AttentionDocument]:
 async def owner_attention(
     service: Service, phone: Phone | None = None
 ) -> list[AttentionDocument]:
-    """Return the whole list, or the part for the spaces that a phone may use."""
+    """Return all items that need attention, or only those of a phone's spaces."""
     own = service.space if service.is_shared else None
     coordinator, documents = service.coordinator, list[AttentionDocument]()
     if not await coordinator.wait_settled(_SETTLE_SECONDS):
@@ -98,11 +98,12 @@ async def _of_shared(
     found = await coordinator.attention(space, served)
     if served is not None:
         try:
-            # The coordinator knows the better advice for a folder of a vault.
+            # For a folder in a vault, the coordinator's entry has the better advice.
             asked = {(e.kind, e.subject) for e in found if e.level == "question"}
             own = await _of_open(served)
             found += (each for each in own if (each.kind, each.subject) not in asked)
-        except (StoreError, RuntimeError):  # it closes, and its threads take no work
+        # The space is closing, so its threads refuse work.
+        except (StoreError, RuntimeError):
             found.append(Attention("waiting", "space", "", _BUSY))
     elif held is not None and held.is_settled.is_set():
         fix = Message("attention.closed.fix", "For a fix: fractality doctor")

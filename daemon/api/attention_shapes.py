@@ -27,7 +27,9 @@ class AttentionDocument(WithMessages, frozen=True):
 def attention_document(
     found: Attention, space: str | None = None, name: str | None = None
 ) -> AttentionDocument:
-    """Return an entry of the personal space, or of a shared one."""
+    """Return the API form of an item that needs attention; `space` and `name` are None
+    for the personal space.
+    """
     document = AttentionDocument(space, name, *msgspec.structs.astuple(found))
     if found.fix is not None:  # afterwards, so that `messages` has its code
         msgspec.structs.force_setattr(document, "fix", with_space(found.fix, space))

@@ -25,7 +25,7 @@ _MOST_CONFLICTS: Final = 100
 
 
 def sync_attention(service: ScopedService) -> Iterator[Attention]:
-    """Yield what keeps changes from arriving. This reads only memory."""
+    """Yield the problems that block sync. This reads only memory."""
     if service.devices.is_paused:
         yield Attention("problem", "space", "", *explain(SyncPaused(is_here=True)))
     elif not service.mesh.view.this_device.is_removed:
@@ -40,7 +40,9 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
 
 
 async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
-    """Yield the erasures, the lost folders of programs, and the faults of backups."""
+    """Yield attention items for erasures, programs' lost folders, and
+    failed backups.
+    """
     for program in service.access.programs.all():
         for notice in await lost_folders(service, program):
             yield notice
@@ -88,7 +90,7 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
 
 
 async def conflict_attention(service: ScopedService) -> list[Attention]:
-    """Return the first notes with conflicts."""
+    """Return a notice for each note with conflicts, up to `_MOST_CONFLICTS`."""
     found = await service.read(lambda reader: reader.conflicts(limit=_MOST_CONFLICTS))
     names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in found}
     cause = Message("attention.conflict", "edits conflict; both versions were kept")
@@ -115,7 +117,7 @@ def _devices(service: ScopedService) -> Iterator[Attention]:
 def _shared_folders(service: ScopedService) -> Iterator[Attention]:
     for each in service.peering.folders.reports():
         if each.cause == ABSENT and service.devices.state() == "synced":
-            # A stick is unplugged most of the time, and no device waits for it.
+            # A USB stick is unplugged most of the time, and no device waits for it.
             yield Attention("notice", "shared_folder", each.path, ABSENT, each.fix)
         elif each.cause or not each.is_complete:
             cause = each.cause or _SYNCING

@@ -21,7 +21,9 @@ _KEPT_IN_304: Final = (hdrs.ETAG, hdrs.CACHE_CONTROL)
 
 
 class BodyNotWantedError(Exception):
-    """Ends the handler of a streamed response, and carries the response without it."""
+    """Aborts a streaming handler whose body is not needed; carries the response to
+    send.
+    """
 
     def __init__(self, response: web.StreamResponse) -> None:
         super().__init__()
@@ -57,7 +59,7 @@ def only_creates(request: web.Request) -> bool:
 
 
 def check_write(request: web.Request, evaluated: Collection[str]) -> None:
-    """Refuse a write with a condition that is not in the headers `evaluated`."""
+    """Refuse a write with a conditional header that is not listed in `evaluated`."""
     wanted = listed_tags(request, hdrs.IF_MATCH)
     unwanted = listed_tags(request, hdrs.IF_NONE_MATCH)
     # These methods need something that exists, so `*` holds whenever they succeed.

@@ -28,10 +28,10 @@ async def check_access(
     *,
     takes_ticket: bool,
 ) -> tuple[Holder | None, SharedSpace[Service] | None]:
-    """Return who asks, and the shared space that they name.
+    """Authenticate a request; return the token's holder and the named shared space.
 
-    They are None for the home's own token, and for the personal space. Raises
-    `ProblemError`. A space that is not theirs is answered as an unknown one.
+    The holder is None for the home's token, and the space None for the personal one.
+    Raises `ProblemError`; a forbidden space is reported as unknown.
     """
     named, space = await _named_space(request, home)
     access = home.access

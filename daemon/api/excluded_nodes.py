@@ -8,7 +8,9 @@ from daemon.notes.moving.excluded_files import excluded_keys, has_filters, vault
 
 
 async def excluded_nodes(service: ScopedService) -> set[NodeKey]:
-    """Return the nodes that rank last. In a shared folder, its vault decides, too."""
+    """Return the nodes of excluded files, which rank last. In a shared folder, the
+    enclosing vault's exclusions apply, too.
+    """
     own, personal = service.settings_view, (service.personal or service).settings_view
     if not has_filters(own) and not has_filters(personal):
         return set()
@@ -27,7 +29,9 @@ async def excluded_nodes(service: ScopedService) -> set[NodeKey]:
 
 
 async def ranking_groups(service: ScopedService) -> list[list[ChosenNodes]]:
-    """Return a scope of the ordinary nodes, then one of any excluded files."""
+    """Return the search filters in ranking order: ordinary nodes, then any excluded
+    files.
+    """
     keys = await excluded_nodes(service)
     if not keys:
         return [[]]

@@ -1,4 +1,4 @@
-"""Routes of attachments: their bytes, by their hash, and those of a thought."""
+"""Routes for attachments: their content by hash, and the attachments of a note."""
 
 import os
 import re
@@ -128,7 +128,7 @@ async def list_files(call: Call, query: FilesQuery) -> web.Response:
 
 
 def _document(service: Service, file: FileHash) -> FileDocument | None:
-    """Return a file, None if the node that described it is just gone."""
+    """Return the API form of an attachment; None if its node was just deleted."""
     described = service.files.references.described(file)
     nodes = service.files.references.nodes(file)
     if described is None or not nodes:
@@ -168,7 +168,9 @@ async def put_file(call: ScopedCall) -> web.Response:
 
 
 async def _add(call: ScopedCall) -> WantedFile:
-    """Store the file in a request; refuse it at once if it announces too much."""
+    """Store the request's body as a file; refuse at once if its declared size is too
+    large.
+    """
     call.service.owner.check_writable()
     if (call.request.content_length or 0) > MAX_FILE_BYTES:
         raise InvalidError(
@@ -266,9 +268,11 @@ async def post_attached(call: ScopedCall, query: AttachQuery) -> web.Response:
 
 
 def key_of_file(call: ScopedCall, name: str, file: FileHash) -> str:
-    """Return the key for a file: the same if a person attaches it again so named."""
+    """Return the node key for an attachment. The same content and name give the same
+    key, except for programs, which get a random one.
+    """
     key = new_key(name, file[:END_BYTES])
-    if not isinstance(call.holder, Program):  # it may not see each node
+    if not isinstance(call.holder, Program):  # a program may not see every node
         try:
             node = call.service.reader.node(key)
         except NotFoundError:
@@ -281,7 +285,7 @@ def key_of_file(call: ScopedCall, name: str, file: FileHash) -> str:
 
 
 def _attached(node: Node) -> shapes.AttachedFile | None:
-    """Return a file by its node, None if the node describes none."""
+    """Return the attachment that a node describes, or None."""
     file = described_file(node)
     if file is None:
         return None
@@ -323,7 +327,7 @@ async def get_file(call: ScopedCall) -> web.StreamResponse:
         )
     response.content_length = end - start
     parts = files.read(wanted, start, end)
-    # Before the head is sent, an error can still be answered.
+    # Read before sending the headers, so that an error can still become the response.
     part = await anext(parts, b"")
     await begin_stream(call.request, response)
     while part:

@@ -40,7 +40,7 @@ from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
 
 _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
-"""The fields of these routes, by the names that errors have for them."""
+"""Maps the field names in errors to the field names of these routes."""
 
 
 class SetupDocument(WithMessages, frozen=True):
@@ -89,7 +89,9 @@ class DeviceContent(Confidential, Request, frozen=True, kw_only=True):
     """Locks the store. It is asked for at each start."""
 
     def wishes(self) -> DeviceWishes:
-        """Return the wishes alone; raises `InvalidError` for a name that is none."""
+        """Return the options for the new device; raises `InvalidError` for a
+        bad name.
+        """
         if self.name is not None:
             check_name(self.name, "name")
         return DeviceWishes(self.name, self.key_source, self.passphrase)
@@ -259,7 +261,9 @@ def _first_run(call: Call) -> FirstRun:
 
 @contextmanager
 def _words_explained() -> Iterator[None]:
-    """Name the field to which an error of the words or of the backup belongs."""
+    """Attribute errors about the recovery phrase or the backup to their
+    request field.
+    """
     try:
         yield
     except InvalidError as error:

@@ -124,7 +124,6 @@ class DirectoryQuery(shapes.Request, frozen=True):
 
 
 def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderDocument:
-    """Return a folder as a document."""
     return NotesFolderDocument(
         path=report.path,
         source=report.source,
@@ -147,7 +146,10 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
 
 
 async def _placed(service: Service, path: str) -> NotesFolderReport | None:
-    """Return a folder that the daemon adds by itself, once: in 0.6.0 a person did."""
+    """Return the shared notes folder at `path` if the daemon added it automatically.
+
+    Each is returned only once, so that adding it by hand, as in 0.6.0, still succeeds.
+    """
     await service.coordinator.wait_settled(_PLACING_SECONDS)
     real = path if "\0" in path else await asyncio.to_thread(os.path.realpath, path)
     person, folders = service.coordinator.person, service.notes_folders
@@ -158,7 +160,7 @@ async def _placed(service: Service, path: str) -> NotesFolderReport | None:
         and each.source not in local.paths
         for each in person.folders
         for vault in person.personal.notes_folders.reports()
-    ):  # personal files may be on their way out
+    ):  # personal files may still be moving out of the folder
         await wait_while(lambda: real not in folders.paths, _PLACING_SECONDS)
     async with service.coordinator.changing():
         for each in folders.reports():

@@ -21,7 +21,7 @@ _REFERENCE: Final = "#/components/schemas/{name}"
 _SPACE: Final = {
     "space": {"anyOf": [{"type": "string"}, {"type": "null"}], "default": None}
 }
-"""Every route takes it."""
+"""The query parameter `space`, which every route accepts."""
 _PATH_NAME: Final = re.compile(r"([^/]*)/\{(\w+)\}")
 _STRING: Final = {"type": "string"}
 _FIRST_TAG: Final = "default"
@@ -100,7 +100,7 @@ def _components(kinds: Sequence[Any]) -> dict[str, Any]:
 
 
 def _open_maps(schema: dict[str, Any]) -> None:
-    """Say that an object without listed fields takes any: generators assume none."""
+    """Mark object schemas without listed fields as open: generators assume closed."""
     if schema.get("type") == "object" and "properties" not in schema:
         schema.setdefault("additionalProperties", True)
     for inner in (

@@ -79,7 +79,7 @@ PATH_PARAMETERS: Final = {
     "space_id": "The id of a shared space.",
     "name": "The name of one of the {collection}.",
 }
-"""By name, or by the segment before it and the name."""
+"""Descriptions by parameter name, or by the preceding path segment and the name."""
 OTHER_PATH_PARAMETER: Final = "The id of one of the {collection}."
 QUERY_PARAMETERS: Final = {
     "space": "The id of a shared space. Without it, the personal space is meant.",
@@ -103,7 +103,7 @@ QUERY_PARAMETERS: Final = {
     "threshold": "The lowest resonance to return, from 0 to 1.",
     "dry_run": "Only report what would happen.",
 }
-"""For parameters without a docstring. Still others get that of their struct."""
+"""Descriptions of parameters without a docstring; unlisted ones get their struct's."""
 
 TAGS: Final = {
     "notes": (
@@ -130,5 +130,5 @@ TAGS: Final = {
     "circles": ("Circles, their posts and their consensus.", "circles"),
     "daemon": ("Status, events and setup.", ""),
 }
-"""Each with its description, and the modules or packages of its routes."""
+"""The OpenAPI tags, each with its description and the modules of its routes."""
 OTHER_TAG: Final = "daemon"

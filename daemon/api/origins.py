@@ -24,7 +24,7 @@ from fractality_client.messages import Message
 _OPEN_PATHS: Final = frozenset(
     {"/healthz", "/v1/token-requests", "/v1/token-requests/redeem"}
 )
-"""What every origin may use without a token."""
+"""The paths that every origin may use without a token."""
 _TOKEN_CHECK: Final = "/v1/access"  # noqa: S105  # a path
 """Every origin may read its 401, so that an app can tell that it was revoked."""
 _ORIGIN: Final = re.compile(
@@ -70,15 +70,15 @@ def other_origin(request: web.Request, public_url: str | None) -> str | None:
 
 
 def check_origin(request: web.Request, public_url: str | None) -> None:
-    """Refuse what another origin may not do, whatever token it has.
+    """Refuse cross-origin requests that are forbidden regardless of their token.
 
     The web app's files are public. Serving them lets it explain a wrong proxy.
     """
     origin, path = other_origin(request, public_url), request.path
     is_api = path.startswith("/v1")
     if origin is None:
-        # Browsers send it for images and links, too, which have no Origin. Links from
-        # elsewhere may lead to the page itself: that is not below /v1.
+        # Browsers send Sec-Fetch-Site for images and links, too, which have no Origin.
+        # Links from elsewhere may lead to the web app itself, which is not below /v1.
         if is_api and _site(request) in _OTHER_SITES:
             raise _foreign()
     elif path != "/" and not path.startswith("/files/"):
@@ -96,7 +96,9 @@ def check_origin(request: web.Request, public_url: str | None) -> None:
 def check_sender(
     request: web.Request, public_url: str | None, holder: Holder | None
 ) -> None:
-    """Refuse a token, or a request that needs none, from where it does not work."""
+    """Refuse a request from an origin that its token, or lack of one, does
+    not allow.
+    """
     origin = other_origin(request, public_url)
     if not isinstance(holder, Program):
         is_own = origin is None and not _is_extension_read(request)
@@ -122,12 +124,12 @@ def is_open(request: web.Request) -> bool:
 
 
 def is_preflight(request: web.Request) -> bool:
-    """Whether a browser asks if it may send a request."""
     return request.method == hdrs.METH_OPTIONS and hdrs.ORIGIN in request.headers
 
 
 def answer_preflight(request: web.Request, service: Service) -> web.Response:
-    """Allow the request, if its origin has a token or can need none.
+    """Answer a CORS preflight: allow it if its origin has a token or the path needs
+    none.
 
     The web app sends one too, to test a proxy. Raises `ProblemError`, and
     `HTTPNotFound` for an unknown path.
@@ -179,12 +181,16 @@ def _site(request: web.Request) -> str:
 
 
 def _is_extension_read(request: web.Request) -> bool:
-    """Whether it is a `fetch` by no page. An address that is typed is `navigate`."""
+    """Whether a request is a browser extension's `fetch`: it comes from no page, and is
+    not a navigation to a typed address.
+    """
     return _site(request) == "none" and request.headers.get("Sec-Fetch-Mode") == "cors"
 
 
 def _refusal(origin: str | None, public_url: str | None) -> ProblemError:
-    """Return why an origin is refused. Without HTTPS, only its name shows a proxy."""
+    """Return the error for a refused origin; a specific one if it is the proxy's host
+    name over plain HTTP.
+    """
     if origin and public_url and origin.startswith("http://"):
         name = host_name(origin)
         if name == host_name(public_url) and name not in LOOPBACK_NAMES:

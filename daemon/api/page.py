@@ -43,7 +43,7 @@ _HEADERS: Final = {
     "Cross-Origin-Resource-Policy": "same-origin",
 }
 _SANDBOX_POLICY: Final = "sandbox allow-scripts; frame-ancestors 'self'"
-"""For the frame that draws diagrams. Its own `<meta>` forbids it all requests."""
+"""The CSP of the frame that draws diagrams. Its own `<meta>` forbids all requests."""
 _CHECK_FIRST: Final = "no-cache"
 _KEEP: Final = "public, max-age=31536000, immutable"
 _TYPES: Final = {
@@ -69,7 +69,7 @@ _NOTICE: Final = """<!doctype html>
 
 
 def missing_page(site: Path = SITE) -> str | None:
-    """Return why there is no page and what to do, None if there is one."""
+    """Return why the web app's files are missing and what to do; None if they exist."""
     if (site / "index.html").is_file():
         return None
     from daemon.core.installation import install_command

@@ -170,7 +170,11 @@ async def _find(call: Call, text: str) -> tuple[Path, _Place | None]:
 
 
 def _locate(path: Path, folders: Sequence[_Place]) -> tuple[Path, _Place | None]:
-    """Follow links only up to a notes folder: one inside it is what is asked about."""
+    """Return a path, and its position in the innermost notes folder that contains it.
+
+    Symlinks inside a notes folder are not followed: the request is about the link
+    itself.
+    """
     if ".." in path.parts:
         path = Path(os.path.realpath(path.parent), path.name)
         path = Path(os.path.normpath(path))
@@ -198,7 +202,9 @@ def _spelt_as_root(path: Path, roots: Sequence[Path]) -> Path:
 async def _of_marked(
     call: Call, place: _Place, marked: str
 ) -> tuple[str, str | None] | None:
-    """Return what the list says of the nearest folder around a path, up to `marked`."""
+    """Return the cause and fix of the attention item for the nearest folder that
+    contains `place`, at or below the folder `marked`.
+    """
     path = Path(place.folder.path, place.inner)
     entries = [
         each

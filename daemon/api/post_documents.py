@@ -83,7 +83,7 @@ def _document(
 
 
 def match_document(circle: Circle, match: "NoteMatch") -> PostMatch:
-    """Return a match without its note."""
+    """Return the API form of a matching post, without the note that it matches."""
     return PostMatch(post_document(circle, match.post), round(match.score, 4))
 
 

@@ -118,7 +118,8 @@ def problem_of(error: Exception) -> Problem:
         case StoreError():
             return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case RefusedError():
-            # It says itself what was wrong with the request or the file.
+            # The error's own message explains what was wrong with the request or the
+            # file.
             return problem(HTTPStatus.UNPROCESSABLE_ENTITY, message_of(error))
         case _:
             detail = Message(

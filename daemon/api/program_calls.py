@@ -29,12 +29,11 @@ async def serve_program(
     *,
     is_endless: bool,
 ) -> web.StreamResponse:
-    """Answer a request of a program, and note it.
+    """Run a program's request within its scope, and record it in the activity log.
 
-    `needed` is the right that the route asks for; without one it is for no program.
-    `answer` gets the service as the program sees it, and a set for the keys of nodes
-    that the answer shows. If the answer is endless, the request is noted before it.
-    Raises `NotGrantedError`.
+    `needed` is the right that the route requires; None refuses all programs. `answer`
+    gets the scoped service, and a set to collect the keys of the nodes in the response.
+    An endless response is logged before it starts. Raises `NotGrantedError`.
     """
     keys = {request.match_info["key"]} if "key" in request.match_info else set[str]()
     resource = request.match_info.route.resource
@@ -111,5 +110,6 @@ async def seen_by(service: Service, program: Program) -> AsyncIterator[ScopedSer
     try:
         yield seen
     finally:
-        # In the same thread, after what a cancelled request still reads there.
+        # Close it in its own thread, after any read that a cancelled request left
+        # running.
         threads.submit(reader.__exit__)

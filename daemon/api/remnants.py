@@ -37,7 +37,7 @@ class Remnant(WithMessages, frozen=True):
 
 
 async def remnants(service: Service) -> list[Remnant]:
-    """Return what remains of the erasures that this device has scrubbed."""
+    """Return the places that may still hold content that this device has scrubbed."""
     erased = await service.owner.run(lambda replica: replica.read_store(read_erased))
     if erased is None:
         return []
@@ -58,7 +58,9 @@ async def remnants(service: Service) -> list[Remnant]:
 
 
 async def moved_copies(service: Service, keys: Container[str]) -> list[Remnant]:
-    """Return the spaces that got some nodes; ask before these are erased."""
+    """Return the spaces to which the nodes `keys` were moved. Call it
+    before erasing.
+    """
     moved = await service.owner.run(lambda replica: replica.read_store(moved_nodes))
     spaces = {moved_to(each) or "" for each in moved if each.key in keys}
     names = sorted(map(service.coordinator.person.space_name, spaces))
@@ -66,7 +68,9 @@ async def moved_copies(service: Service, keys: Container[str]) -> list[Remnant]:
 
 
 async def trash_notice(service: Service) -> list[str]:
-    """Return the notice for a trash that has begun to empty itself."""
+    """Return the upgrade notice that the trash now empties itself, for the first 30
+    days.
+    """
     start_ms = await service.read(lambda reader: reader.trash_start_ms())
     if not start_ms or not start_ms <= service.wall_ms() < start_ms + TRASH_MS:
         return []

@@ -1,6 +1,6 @@
 """All routes of the API. Each is declared at its handler, in one of these modules.
 
-Without a device, most of them only say so.
+Until the home has a device, most routes only return an error that says so.
 """
 
 from http import HTTPStatus
@@ -123,7 +123,7 @@ _NEEDING_PHRASE: Final = {
     "GET /v1/backup",
     "PUT /v1/backup/schedule",
 }
-"""These put data where only the recovery phrase brings it back from."""
+"""The routes that store data which only the recovery phrase can restore."""
 
 
 def _gated(route: Route) -> Route:
@@ -160,7 +160,7 @@ def _without_device(route: Route) -> Route:
 
 
 ROUTES_WITHOUT_DEVICE: Final = tuple(map(_without_device, _DECLARED))
-"""What is served until the home has its device."""
+"""The routes served until the home has a device."""
 
 
 async def refuse_while_locked(_: Call) -> NoReturn:

@@ -186,7 +186,6 @@ def route(
 
 
 def json_response(document: Any, status: int = HTTPStatus.OK) -> web.Response:
-    """Return a response with a struct as JSON."""
     return web.Response(
         body=msgspec.json.encode(document, enc_hook=_message_text),
         status=status,

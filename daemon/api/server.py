@@ -48,7 +48,7 @@ class ApiServer(RunningPart):
 
         About `prove_seconds`, see `Acceptor`.
         """
-        # Only routes are served that need no more than this service has.
+        # The cast is safe: `routes` use only the parts that this service has.
         served = cast("Service", service)
         middlewares = [self._follow, guard(served)]
         application = web.Application(middlewares=middlewares, client_max_size=0)
@@ -76,7 +76,9 @@ class ApiServer(RunningPart):
         )
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Answer; at the end accept no more requests, and wait for the open ones."""
+        """Start serving; when `parts` closes, stop accepting and wait for open
+        requests.
+        """
         await self._runner.setup()
         parts.push_async_callback(self._end_requests)
         parts.push_async_callback(self._runner.cleanup)
@@ -102,14 +104,16 @@ class ApiServer(RunningPart):
             self._requests.discard(task)
 
     async def _end_requests(self) -> None:
-        """End those whose clients have left: aiohttp lets them outlive the server."""
+        """Cancel requests whose clients have left: aiohttp lets them outlive the
+        server.
+        """
         for task in self._requests:
             task.cancel()
         if self._requests:
             await asyncio.wait(self._requests, timeout=_GRACE_SECONDS)
 
     def stop_accepting(self) -> None:
-        """Leave new connections to whoever listens at the same socket after this."""
+        """Stop accepting, and leave new connections to the socket's next listener."""
         self._acceptor.stop()
 
     async def _add_headers(

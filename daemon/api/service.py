@@ -65,11 +65,11 @@ if TYPE_CHECKING:
 
 Result = TypeVar("Result")
 _BAD_CODES: Final = 10
-"""How many bad codes in a minute are answered as usual."""
+"""The number of wrong sign-in codes per minute before rate limiting begins."""
 
 
 class ServedHome(msgspec.Struct, kw_only=True, eq=False):
-    """What every request needs, also while the home has no device yet."""
+    """The state that every request needs, even before the home has a device."""
 
     home: Path
     is_home_token: Callable[[str], bool]
@@ -85,16 +85,16 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     bad_codes: TokenBucket = msgspec.field(
         default_factory=lambda: TokenBucket(_BAD_CODES, _BAD_CODES / 60, 0)
     )
-    """Has tokens as long as bad codes from browsers are rare."""
+    """The rate limiter for wrong sign-in codes from browsers."""
     first_run: FirstRun | None = None
-    """There as long as the home has no device."""
+    """Set only while the home has no device."""
     unlocking: Unlocking | None = None
-    """There as long as the home waits for its passphrase."""
+    """Set only while the home waits for its passphrase."""
     quit_requested: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
 
     @property
     def has_open_store(self) -> bool:
-        """Whether the welcome and unlock screens are over."""
+        """Whether the home has a device and is unlocked."""
         return self.first_run is None and self.unlocking is None
 
     def end_streams(self) -> None:
@@ -102,7 +102,7 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
 
 
 class Peering(msgspec.Struct, frozen=True):
-    """The parts for the person's other devices."""
+    """The components for syncing with the person's other devices."""
 
     mesh: Mesh
     overview: Overview
@@ -113,9 +113,9 @@ class Peering(msgspec.Struct, frozen=True):
 
 
 class ScopedService(ServedHome, kw_only=True):
-    """The parts of a running daemon for one space, as any caller may get them.
+    """The daemon's components for one space, as any caller may use them.
 
-    For a program, five of them are stand-ins that keep to its scope.
+    For a program, five of them are wrappers that enforce its scope.
     """
 
     is_shared: bool
@@ -127,7 +127,7 @@ class ScopedService(ServedHome, kw_only=True):
     space_joiner: SpaceJoiner["Service"]
     coordinator: SpaceCoordinator
     token_requests: TokenRequests
-    """The same for all spaces."""
+    """Apps' requests for a token; all spaces share this object."""
     identity: Identity
     key_source: KeySource
     owner: Owner | ProgramWriter
@@ -137,7 +137,9 @@ class ScopedService(ServedHome, kw_only=True):
     use_present_model: Callable[[], Awaitable[str | None]]
     """Lets search use the model that the settings name now; returns that name."""
     wanted_model: Callable[[], str | None]
-    """Returns that name without using it; None if embeddings are off."""
+    """Returns the configured model's name without loading it; None if embeddings are
+    off.
+    """
     downloads: ModelDownloads
     land: Land
     thoughts: Thoughts
@@ -146,7 +148,7 @@ class ScopedService(ServedHome, kw_only=True):
     note_posting: NotePosting
     bridge: Bridge
     matching: Callable[[], "Matching"]
-    """Returns what compares notes with circles; the first call starts it."""
+    """Returns the component that matches notes with posts; the first call starts it."""
     checks: Callable[[CircleId], CheckStatus]
     """Returns how many contributions of a circle are checked."""
     events: EventLog | ProgramEvents
@@ -160,7 +162,9 @@ class ScopedService(ServedHome, kw_only=True):
     started_ms: int
     snapshot: Callable[[], GraphSnapshot]
     exports: Turns = msgspec.field(default_factory=lambda: Turns(3))
-    """Few at a time: SQLite keeps the descriptor of each closed snapshot for reuse."""
+    """Limits concurrent exports: SQLite keeps each closed snapshot's descriptor for
+    reuse.
+    """
     numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
     backups: BackupSchedule
     backup_writer: BackupWriter
@@ -168,13 +172,17 @@ class ScopedService(ServedHome, kw_only=True):
     reader: GraphReader
     """For reads by key on the event loop; they take microseconds."""
     settings_view: GraphView
-    """For the settings of vaults, on the event loop. No program's scope has them."""
+    """An unscoped view for reading vault settings on the event loop; no program's scope
+    includes them.
+    """
     slow_reader: GraphReader
-    """For all other reads, in `threads`."""
+    """The reader for everything but lookups by key; it runs in `threads`."""
     threads: ThreadPoolExecutor
     """Has one thread, because only one thread at a time can use a reader."""
     file_copies: Callable[[Node], tuple[int, bool] | None]
-    """Returns the same for the file of a node, None if it has none."""
+    """Returns the number of devices with a node's attachment, and whether one still
+    lacks it; None if the node has no attachment.
+    """
 
     async def read(self, question: Callable[[GraphReader], Result]) -> Result:
         """Run a read that would block the event loop in the reader's thread."""
@@ -182,7 +190,9 @@ class ScopedService(ServedHome, kw_only=True):
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
 
     async def search(self, question: Callable[[GraphReader], Result]) -> Result:
-        """Do the same once the full-text index has the last edits."""
+        """Run a query in the reader's thread, once the full-text index has the last
+        edits.
+        """
         if self.reader.has_queued_bodies():
             with suppress(StoreError):  # on a full disk, search what is indexed
                 await self.owner.index_queued()
@@ -204,7 +214,9 @@ class ScopedService(ServedHome, kw_only=True):
 
     @property
     def placement(self) -> Placement:
-        """The consensus nodes of each node."""
+        """The index from the person's nodes to the circle topics that they
+        belong to.
+        """
         return self.bridge.placement
 
     def store_bytes(self) -> int:

@@ -427,7 +427,6 @@ def source_of(node: NodeRecord) -> NodeSource | msgspec.UnsetType:
 
 
 def edge_document(edge: Edge) -> EdgeDocument:
-    """Return an edge as a document."""
     return EdgeDocument(
         edge.id,
         edge.source,

@@ -331,7 +331,8 @@ async def get_events(call: ScopedCall) -> web.StreamResponse:
     try:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(_keep_alive(response))
-            if isinstance(call.holder, Program):  # it has a reader of its own open
+            # A program's stream holds a database reader open.
+            if isinstance(call.holder, Program):
                 tasks.create_task(watch_connection(request))
             async for numbered in log.follow(after):
                 for each in await _with_stored_events(call, numbered):
@@ -344,7 +345,9 @@ async def get_events(call: ScopedCall) -> web.StreamResponse:
 async def _with_stored_events(
     call: ScopedCall, numbered: Numbered
 ) -> Sequence[Numbered]:
-    """Return an event, or what the store has of those that a restart has dropped."""
+    """Return the event itself or, if it reports events lost in a restart, the node
+    events that the store can replay.
+    """
     lost, last = numbered.event, numbered.number
     if numbered.gap is None or not isinstance(lost, EventsLost):
         return (numbered,)

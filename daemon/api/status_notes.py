@@ -23,12 +23,14 @@ _LOOK_SECONDS: Final = 3.0
 _MOST_CONFLICTS: Final = 100
 _WAITING_MS: Final = 60_000
 _OFFLINE_MS: Final = 24 * 3600 * 1000
-"""Devices are off most of the time, and the note would never go."""
+"""The delay before an offline peer is listed. Devices are off most of the time, so
+without it the status note would never disappear.
+"""
 _PEERS: Final = frozenset({"device", "relay", "shared_folder"})
 
 
 class LastingEntries:
-    """Leaves out entries that usually pass by themselves, until they have lasted."""
+    """Filters out usually transient attention items until they have persisted."""
 
     def __init__(self) -> None:
         self._since: dict[tuple[object, ...], int] = {}
@@ -36,7 +38,9 @@ class LastingEntries:
     def of(
         self, entries: Sequence[AttentionDocument], now_ms: int
     ) -> list[AttentionDocument]:
-        """Return those of the present entries that the note shows."""
+        """Return the attention items that have persisted long enough for the status
+        note.
+        """
         keys = [(e.space, e.level, e.kind, e.subject) for e in entries]
         self._since = {key: self._since.get(key, now_ms) for key in keys}
         return [
@@ -48,12 +52,14 @@ class LastingEntries:
 
 def _delay_ms(entry: AttentionDocument) -> int:
     if entry.level != "waiting":
-        return 0  # from the second look on: a renamed folder is missing for a moment
+        return 0  # from the second poll on: a renamed folder is briefly missing
     return _OFFLINE_MS if entry.kind in _PEERS else _WAITING_MS
 
 
 async def keep_status_notes(service: Service, url: str) -> None:
-    """Work until this is cancelled. `url` is that of the web app."""
+    """Update the vaults' status notes until cancelled. `url` is the web
+    app's address.
+    """
     lasting, loop = LastingEntries(), asyncio.get_running_loop()
     is_failing = False
     while True:
@@ -85,7 +91,7 @@ async def _write(
             has_conflicts = any(map(_is_conflict, entries))
             conflicts = await _conflicts(service, root) if has_conflicts else []
             text = status_note.status_text(conflicts, problems, url)
-            with suppress(FractalityError):  # the vault reports its disk
+            with suppress(FractalityError):  # the vault itself reports disk errors
                 await asyncio.to_thread(status_note.write_status, root, text)
 
 

@@ -20,15 +20,14 @@ logger = logging.getLogger(__name__)
 
 _PART_BYTES: Final = 64 * 1024
 _STALL_SECONDS: Final = 15.0
-"""A client that reads nothing for this time is disconnected if it is in the way."""
+"""A client that reads nothing for this time is disconnected if it blocks other work."""
 _LOOK_SECONDS: Final = 1.0
 
 
 class Turns:
-    """Limits how many answers of one kind are made at a time."""
+    """Limits the number of concurrent responses of one kind."""
 
     def __init__(self, count: int) -> None:
-        """Allow `count` at a time."""
         self._free = asyncio.Semaphore(count)
         self._waiting = 0
 
@@ -60,7 +59,7 @@ def check_connected(request: web.Request) -> None:
 
 
 async def watch_connection(request: web.Request) -> NoReturn:
-    """Raise `ConnectionError` soon after the client of a silent answer has gone."""
+    """Raise `ConnectionError` soon after the client of an idle stream disconnects."""
     while True:
         check_connected(request)
         await asyncio.sleep(_LOOK_SECONDS)
@@ -72,10 +71,11 @@ async def send_chunks(
     chunks: Iterator[bytes],
     is_in_the_way: Callable[[], bool],
 ) -> None:
-    """Send chunks, which are made in a thread, and close their generator.
+    """Stream chunks, which are produced in a thread, and close their generator.
 
-    The headers follow the first chunk, so that an error until then can be answered.
-    Raises `ConnectionError` if the client goes, or stops reading and is in the way.
+    The headers wait for the first chunk, so that an early error can become the
+    response. Raises `ConnectionError` if the client disconnects, or stalls while
+    `is_in_the_way()`.
     """
     try:
         chunk = await _next(chunks)

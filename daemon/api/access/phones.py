@@ -38,7 +38,7 @@ from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
 _MOST_ADDRESSES: Final = 4
-"""In a QR code; with more it would be hard to scan."""
+"""The maximum number of addresses in a QR code; more would make it hard to scan."""
 _NO_HOST: Final = Message(
     "phone.no_app_address",
     "A phone installs the app from an HTTPS address, and none is set. A relay of your"
@@ -262,7 +262,9 @@ async def get_erasure_tag(call: Call) -> web.Response:
 
 
 async def _file(call: Call, entry: OutboxEntry, file: bytes) -> AddNode:
-    """Store the file of an entry; return what adds its node."""
+    """Store the file of a phone's outbox entry; return the command that adds
+    its node.
+    """
 
     async def whole() -> AsyncIterator[bytes]:
         yield file

@@ -200,7 +200,9 @@ async def post_program(call: Call, body: ProgramContent) -> web.Response:
 
 
 async def granted_folders(call: Call, paths: Sequence[str]) -> tuple[str, ...]:
-    """Return folders as the tree names them; see `ProgramContent.folders`."""
+    """Resolve the folders to grant a program to paths that begin with their source.
+    Raises `InvalidError` for one outside the notes folders or in a shared space.
+    """
     service = call.service
     named = [tree_path(service, each) for each in paths]
 

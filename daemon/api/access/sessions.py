@@ -108,8 +108,8 @@ async def redeem_session(call: Call, body: CodeContent) -> web.Response:
     # On a full disk the session is good until the daemon stops.
     await access.store_if_possible()
     if signed_in is None:
-        # Good codes need no token of the limit. Otherwise other users of this machine
-        # could keep the person out by bad ones.
+        # Only wrong codes are rate limited. Otherwise other users of this machine could
+        # lock the person out by sending wrong codes.
         is_rare = service.bad_codes.take(now_ms)
         raise ProblemError(
             HTTPStatus.FORBIDDEN if is_rare else HTTPStatus.TOO_MANY_REQUESTS,

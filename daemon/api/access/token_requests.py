@@ -200,7 +200,7 @@ async def approve_token_request(call: Call, body: TokenApproval) -> web.Response
         replace=wanted.can_replace,
         matches=wanted.sees_matches,
     )
-    # Before the first wait, so that a second answer finds no request.
+    # Set before the first await, so that a concurrent answer finds no open request.
     request.state, request.expires_ms = "approved", service.wall_ms() + REQUEST_MS
     try:
         added = await add_program(call, content, request.origin)
@@ -230,7 +230,7 @@ async def decline_token_request(call: Call) -> web.Response:
 async def _document(call: Call, request: TokenRequest) -> TokenRequestDocument:
     wanted = request.wanted
     folders = tuple(wanted.scope.folders)
-    with suppress(RefusedError):  # the approval says why, and can name other folders
+    with suppress(RefusedError):  # approval reports it, and can grant other folders
         folders = await granted_folders(call, folders)
     return TokenRequestDocument(
         request.code,
@@ -257,7 +257,9 @@ def _free_name(service: Service, wanted: str) -> str:
 
 
 async def _announce(service: Service, request: TokenRequest) -> None:
-    """Tell open web apps. Each follows the events of one space."""
+    """Emit `token_request.changed` in every space, because each open web app subscribes
+    to only one.
+    """
     events = [Event("token_request.changed", request.code)]
     for space in (service, *service.other_spaces()):
         with suppress(StoreError):  # on a full disk, it is still listed

@@ -182,7 +182,6 @@ async def circle_documents(call: Call) -> list[shapes.CircleDocument]:
 
 
 async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
-    """Return a circle as a document."""
     view = circle.overview()
     me = view.member(view.author)
     live = await circle.records.live_counts()

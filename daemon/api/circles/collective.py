@@ -1,4 +1,4 @@
-"""Routes that ask a collective map what it holds near a thought, and keep a result."""
+"""Routes that search a collective map for topics similar to a note, and save one."""
 
 import secrets
 from contextlib import suppress
@@ -31,7 +31,7 @@ from transport.relay.sharing_messages import MAX_HOLDERS, NodeOnMap
 MapModel: TypeAlias = Literal["english", "multilingual"]
 _ONE: Final = 10_000
 _OF_A_TEXT: Final = 500
-"""So many characters of a text count for the meaning of its thought."""
+"""The number of characters of a note's text that go into the query's embedding."""
 
 
 class MapChoice(Request, frozen=True):
@@ -162,7 +162,7 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
         "as_of": format_time(now_ms)
     }
     key, _ = asking_map.keeping(thought, body.id, label, figures)
-    with suppress(NotFoundError):  # a node that is kept already keeps its label
+    with suppress(NotFoundError):  # an already saved node keeps its label
         label = service.reader.node(key).label
     figures |= _votes_to_keep(body, label)
     _, commands = asking_map.keeping(thought, body.id, label, figures)
@@ -179,7 +179,10 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
 
 
 def found_on_map(relay: MapRelay, node: NodeOnMap, near: int) -> FoundOnMap:
-    """Return a result; a relay that sends no holders has added up different texts."""
+    """Return the API form of a collective node; `near` is in basis points.
+
+    Votes are 0 if the relay sends no holders, as it has then summed different texts.
+    """
     return FoundOnMap(
         id=node.id.hex(),
         relay=str(relay.address),
@@ -202,7 +205,7 @@ def _votes_to_keep(found: FoundOnMap, label: str) -> dict[str, object]:
         msgspec.structs.replace(n, name=kept_label(n.name), label=kept_label(n.label))
         for n in found.holders
     ]
-    label = without_commands(label)  # 0.8.0 kept it as it was
+    label = without_commands(label)  # 0.8.0 stored the label unchanged
     on_label: list[FoundOnMap | HolderOfNode] = (
         [found]
         if label == kept_label(found.label)
@@ -216,7 +219,7 @@ def _votes_to_keep(found: FoundOnMap, label: str) -> dict[str, object]:
 
 
 def _chosen(call: Call, choice: MapChoice) -> tuple[MapRelay, bytes]:
-    """Return the relay that is meant, and the tag of the model."""
+    """Return the relay and the model tag of the chosen collective map."""
     wanted = (
         None
         if choice.relay is None

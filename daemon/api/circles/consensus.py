@@ -212,7 +212,6 @@ def _document(
     node: ConsensusNode,
     details: Mapping[bytes, Detail],
 ) -> shapes.ConsensusDocument:
-    """Return a consensus node as a document."""
     shown, detail = look.summaries[node.key], details[node.key]
     own = look.votes.get(node.key, {}).get(circle.records.author)
     return shapes.ConsensusDocument(

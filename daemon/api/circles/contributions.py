@@ -168,7 +168,9 @@ async def list_contributions(
 
 
 def _accepted_texts(circle: Circle, now_ms: int) -> list[_GuestText]:
-    """Return guests' texts. The sequence of a record is its founder's time."""
+    """Return the accepted guest texts, dated by their moderation record's sequence,
+    which is the founder's clock time.
+    """
     since = {
         record.decision.text: min(record.sequence, now_ms)
         for record in circle.records.sets.moderation_records

@@ -194,7 +194,7 @@ def _excerpt_consent(circle: Circle, *, has_whole: bool) -> str:
 
 
 def _check_notes(reader: GraphReader, keys: Sequence[str]) -> None:
-    """Raise `NotFoundError` unless all exist."""
+    """Raise `NotFoundError` unless each key names a node."""
     for key in dict.fromkeys(keys):
         reader.node(key)
 

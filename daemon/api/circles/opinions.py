@@ -190,7 +190,9 @@ async def records_document(circle: Circle) -> RecordsDocument:
 async def named_text(
     call: Call, circle: Circle, ids: Collection[bytes], digits: str
 ) -> bytes:
-    """Return the one of `ids` that begins so, or whose node's key does."""
+    """Return the post id in `ids` with the hex prefix `digits`, or else the label id of
+    the topic whose key has it. Raises `NotFoundError`, or `InvalidError` if ambiguous.
+    """
     text = digits.lower()
     found = [id_ for id_ in ids if id_.hex().startswith(text)]
     if not found:

@@ -69,7 +69,7 @@ async def post_posts(call: Call, body: PostsContent) -> web.Response:
 
 
 def _new_texts(texts: Sequence[str], posted: Iterable[str]) -> dict[int, str]:
-    """Return the texts to publish by their numbers, or raise `InvalidError`."""
+    """Return the texts not posted yet, by position from 1, or raise `InvalidError`."""
     known = {*map(_compared, posted)}
     new = {}
     for number, text in enumerate(texts, start=1):
@@ -89,7 +89,7 @@ def _new_texts(texts: Sequence[str], posted: Iterable[str]) -> dict[int, str]:
 
 
 def _compared(text: str) -> str:
-    """Return a form that is the same for a post and for its line in an export."""
+    """Normalise a text, so that a post equals its line in an export."""
     return " ".join(shown_text(normalized("NFC", text)).split())
 
 

@@ -42,7 +42,7 @@ class SavedPart(msgspec.Struct, frozen=True):
     depth: int = 0
     linked: Sequence[str] = ()
     whole_notes: Mapping[bytes, str] = {}
-    """By the ids of the posts. They replace the excerpts."""
+    """The texts of whole notes by post id; they replace the excerpts."""
 
 
 def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
@@ -73,9 +73,9 @@ def create(
     ending: bytes,
     request: LinkRequest,
 ) -> tuple[NodeKey, int]:
-    """Add the note of a post, a topic or the map; count its posts.
+    """Save a post, a topic or the map as a new note; return its key and post count.
 
-    Its name has that of the circle, so that it takes no links from the person's notes.
+    Its name includes the circle's, so that it captures no links in the person's notes.
     """
     replica = request.linker.replica
     label = "Mind map" if kind == "map" else parts[0].label
@@ -101,7 +101,7 @@ def create(
 def update(
     circle: Circle, parts: Sequence[SavedPart], key: NodeKey, request: LinkRequest
 ) -> tuple[NodeKey, int]:
-    """Add the later posts to a saved note, and count them."""
+    """Add newer posts to a saved note; return its key and the number added."""
     node = request.names.node(key)
     former = body_text(request.linker.replica, key)
     topics = [_saved_topic(circle, each, request, scope_of(node)) for each in parts]

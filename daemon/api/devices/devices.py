@@ -184,7 +184,6 @@ class SyncAnswer(msgspec.Struct, frozen=True):
 
 
 def device_document(report: DeviceReport) -> DeviceDocument:
-    """Return a device as a document."""
     return DeviceDocument(
         id=format_id(report.device),
         name=report.name,

@@ -44,7 +44,6 @@ class FolderPlace(shapes.Request, frozen=True):
 
 
 def folder_document(report: FolderReport) -> FolderDocument:
-    """Return a folder as a document."""
     return FolderDocument(
         path=report.path,
         complete=report.is_complete,

@@ -36,7 +36,7 @@ class OuterPatch(Request, frozen=True):
 
 
 def outer_document(outer: OuterAddress) -> OuterDocument:
-    """Return wish and state as a document."""
+    """Return the API form of the outer address's settings and current state."""
     wish, state = outer.wish, outer.state
     return OuterDocument(
         outer_address=wish.outer_address,

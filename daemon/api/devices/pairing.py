@@ -119,7 +119,9 @@ async def post_pairing(call: Call) -> web.Response:
 
 
 async def open_invitation(service: Service, offer: MemberOffer | None = None) -> Opened:
-    """Invite a device of the person, or with `offer` one of a member."""
+    """Open a pairing invitation for the person's own device or, with `offer`, for a
+    member's.
+    """
     svg = await asyncio.to_thread(_load_svg)
     opened = await service.peering.pairing.open(offer)
     outer = service.mesh.outer.state.address

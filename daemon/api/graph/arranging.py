@@ -1,6 +1,6 @@
-"""Routes that arrange notes in folders, and say where new ones go.
+"""Routes that arrange notes in folders, and set where new ones go.
 
-What reads notes is slow to load, so each handler loads it.
+The note parsers are slow to import, so each handler imports them on use.
 """
 
 import asyncio
@@ -174,7 +174,9 @@ async def move_files(call: ScopedCall, body: MoveContent) -> MoveDocument:
 
 
 def _canvas_files(files: Attachments | GrantedFiles) -> AttachmentsInThreads:
-    """Canvases outside a program's scope follow its move too, as notes there do."""
+    """Return unscoped access to attachments, so that a program's move also updates
+    canvases outside its scope, as it does notes.
+    """
     return AttachmentsInThreads(
         files.unscoped if isinstance(files, GrantedFiles) else files
     )

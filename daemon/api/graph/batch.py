@@ -38,7 +38,7 @@ _EARLY_BYTES: Final = 64 * 1024
 """Most bytes that are sent while the request is still coming in. With more, a client
 that reads only at the end would cause a deadlock."""
 REQUEST_BYTES: Final = 16
-"""Names a request whose changes are undone together."""
+"""The size of a request id, which groups the changes that are undone together."""
 _PAUSE_SECONDS: Final = 0.1
 _BLOCK_BYTES: Final = 64 * 1024
 _FASTEST: Final = 1
@@ -85,7 +85,7 @@ class Answer:
             await self._response.prepare(self._request)
 
     async def add(self, lines: bytes) -> None:
-        """Add whole lines."""
+        """Append complete NDJSON lines to the response."""
         if self._response.prepared:
             self._early_room -= len(lines)
             if self._early_room >= 0:
@@ -97,7 +97,7 @@ class Answer:
             self._waiting.clear()
 
     async def end(self, done: Done) -> web.StreamResponse:
-        """Send the held lines, then the last one."""
+        """Send the buffered lines, then `done` as the last line."""
         if not (self._response.prepared or self._blocks):
             body = bytes(self._waiting) + encode_line(done)
             return web.Response(body=body, headers={"Content-Type": NDJSON})

@@ -90,7 +90,9 @@ async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
 async def _split_off(
     call: ScopedCall, key: str, text: str, former: str
 ) -> "NoteText | None":
-    """Return the parts of a new body, if its front matter is to become properties."""
+    """Split a new body into front matter and text; return None unless the front matter
+    is to become the node's properties.
+    """
     from daemon.formats.markdown.notes import text_of  # these are slow to load
     from daemon.notes.moving.given_texts import takes_front
 

@@ -151,7 +151,7 @@ async def post_choice_for_all(call: Call, body: ConflictChoice) -> web.Response:
 def _settle(
     replica: Replica, key: str, choice: ConflictChoice, now_ms: int
 ) -> list[OpenConflict]:
-    """Settle what is listed for a node, and return it. Raises a `RefusedError`."""
+    """Resolve all conflicts of a node, and return them. Raises a `RefusedError`."""
     found = replica.read_store(lambda store: [*read_conflicts(store, key, ("", ""))])
     # Records come first: a copy may replace their text, or go to the trash with them.
     commands = [
@@ -169,7 +169,9 @@ def _settle(
 
 
 def _author(author: SideAuthor, view: SpaceView) -> ConflictAuthor:
-    """Name an author. Another device has written its record, so it may be invalid."""
+    """Return the API form of a conflict side's author. Another device wrote the record,
+    so invalid fields become None.
+    """
     time = format_time(author.time_ms) if 0 < author.time_ms < _YEAR_10000_MS else None
     known = view.member(view.identity.device) if author.device == THIS_DEVICE else None
     with suppress(InvalidError):

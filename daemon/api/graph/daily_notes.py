@@ -281,7 +281,7 @@ async def post_front_matter(call: Call, body: InsertedText) -> web.Response:
 
 
 def _time(call: ScopedCall, where: Whereabouts, day: date | None = None) -> datetime:
-    """Return the person's present time, on another day if one is given."""
+    """Return the person's current local time, moved to `day` if that is given."""
     offset = where.utc_offset
     zone = None if offset is None else timezone(timedelta(minutes=offset))
     now = datetime.fromtimestamp(call.service.wall_ms() / 1000, UTC).astimezone(zone)
@@ -293,7 +293,7 @@ def _languages(where: Whereabouts) -> list[str]:
 
 
 def _template_text(replica: Replica, node: Node) -> str:
-    """Return a template as its file has it; one without a file, without its label."""
+    """Return a template's file text; if it has no file, its text without the label."""
     from daemon.notes.folders.graph.shown_notes import file_text  # slow to load
 
     if (text := file_text(replica, node)) is not None:

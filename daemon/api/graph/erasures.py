@@ -180,7 +180,9 @@ def _set_aside(erased: Iterable[str], now_ms: int, replica: Replica) -> None:
 
 
 async def _settle_notes(service: Service) -> None:
-    """Wait until files and graph agree, or the store would keep a copy of a file."""
+    """Wait until notes folders are in sync; otherwise the store would keep a copy of an
+    erased file.
+    """
     service.notes_folders.scan()
     await service.notes_folders.scanned(_SETTLE_MS, _SILENT_MS)
 

@@ -392,7 +392,9 @@ def _change(entry: HistoryEntry, view: SpaceView) -> ChangeDocument:
 
 
 def _change_in(call: ScopedCall) -> int:
-    """Return the change that a path names; one that cannot be is just absent."""
+    """Return the change id in the URL path; -1, which matches nothing, if it is
+    invalid.
+    """
     number = _number(call.path["change"])
     return -1 if number is None else number
 

@@ -1,4 +1,4 @@
-"""Routes of the land: where thoughts stand, their names, and what is near a text."""
+"""Routes of the graph view: node positions, region names, and nodes near a text."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -31,7 +31,7 @@ _EDGE_TYPES: Final = 200
 _DIGITS: Final = 4
 _MOST_MISSING: Final = 300
 _NEAR_SECONDS: Final = 1.5
-"""The longest wait for the model. It includes a start, as words cannot stand in."""
+"""The longest wait for the model, including its start: there is no keyword fallback."""
 
 
 @route(
@@ -44,7 +44,8 @@ async def get_land(call: Call) -> web.Response:
     """Return the place and the light of each node as binary columns."""
     land = call.service.land
     land.look()
-    if land.tag in listed_tags(call.request, hdrs.IF_NONE_MATCH):  # saves the picture
+    # Avoids encoding the layout.
+    if land.tag in listed_tags(call.request, hdrs.IF_NONE_MATCH):
         return web.Response(
             status=HTTPStatus.NOT_MODIFIED, headers=etag_header(land.tag)
         )
@@ -81,7 +82,7 @@ async def get_land_names(call: Call) -> web.Response:
     land.look()
     regions = await _regions(call)
     placed = await land.count_ways()
-    types = list(land.types)  # only now it has those of the newest nodes
+    types = list(land.types)  # only now does it include the newest nodes' types
     edge_types = call.service.reader.edge_types(_EDGE_TYPES)
     return json_response(
         shapes.LandNames(regions, None, types, edge_types, *placed, is_outgrown)
@@ -213,7 +214,9 @@ async def post_near(call: Call, body: shapes.NearContent) -> web.Response:
 async def _own(
     call: Call, question: EmbeddedQuestion, limit: int
 ) -> list[shapes.OwnNear]:
-    """Return the person's thoughts that are close to the text, the closest first."""
+    """Return the person's notes that are closest in meaning to the query,
+    best first.
+    """
     found = await call.service.meaning.nearest(question, limit)
     near: dict[str, float] = {
         node.key: resonance for node, resonance in found if resonance >= question.least
@@ -225,7 +228,7 @@ async def _own(
 async def _others(
     call: Call, content: shapes.NearContent, name: str
 ) -> list[shapes.OtherNear]:
-    """Return the texts of others in the circle that are close to the text."""
+    """Return other members' posts in the circle `name` that are similar to the text."""
     circle = call.service.circles.circle(name)
     embedding = await call.service.publishing.embed(
         circle.preset, content.text, _NEAR_SECONDS

@@ -1,4 +1,6 @@
-"""The bodies and answers for the land: places, regions, and thoughts in view."""
+"""Request and response types of the graph view: positions, regions and
+visible nodes.
+"""
 
 from typing import Annotated, Literal
 

@@ -1,6 +1,6 @@
-"""Routes for the links in texts: what one means, who has them, and their new names.
+"""Routes for links in texts: resolution, completion, backlinks and renaming.
 
-What reads notes is slow to load, so each handler loads it.
+The note parsers are slow to import, so each handler imports them on use.
 """
 
 from collections.abc import Iterator, Sequence
@@ -37,7 +37,9 @@ if TYPE_CHECKING:
     from daemon.notes.links.names import GraphNames
 
 _MAX_PASSED_OVER: Final = 500
-"""So many excluded files may have more energy than the nodes that are suggested."""
+"""The most extra candidates read for link suggestions, to make up for
+excluded files.
+"""
 
 
 class MeantQuery(shapes.Request, frozen=True):

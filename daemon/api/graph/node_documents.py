@@ -49,7 +49,9 @@ def documents(call: ScopedCall, nodes: Sequence[Node]) -> list[shapes.NodeDocume
 def _replication(
     node: tuple[int, bool], relays: int, file: tuple[int, bool] | None
 ) -> shapes.Replication:
-    """Return how many devices have a node; an attachment needs its file, too."""
+    """Return a node's replication status; an attachment counts only where its file is,
+    too. `node` and `file` are (number of copies, whether any is pending).
+    """
     count, is_pending = node
     if file is not None:
         count, is_pending = min(count, file[0]), is_pending or file[1]

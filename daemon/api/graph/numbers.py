@@ -48,7 +48,8 @@ class NumberedKey(msgspec.Struct, frozen=True):
 async def put_numbers(call: Call, body: ShownList) -> web.Response:
     """Number the nodes of a list; it replaces the former one of the terminal."""
     call.service.numbers.show(body.terminal, body.keys)
-    for each in call.service.other_spaces():  # else a number would name a node there
+    # Or an old number would still name a node there.
+    for each in call.service.other_spaces():
         each.numbers.show(body.terminal, ())
     return web.Response(status=HTTPStatus.NO_CONTENT)
 

@@ -21,7 +21,9 @@ from fractality_client.messages import Message
 GZIP: Final = "application/gzip"
 ZIP: Final = "application/zip"
 _MAX_ZIP_BYTES: Final = 256 * 1024 * 1024
-"""It is held in memory: its table is at its end, and a disk would keep it in clear."""
+"""A ZIP file is buffered in memory: its index is at its end, and a temporary file would
+be unencrypted.
+"""
 _CHUNK_BYTES: Final = 256 * 1024
 _TOO_LARGE: Final = Message(
     "import.zip_too_large",

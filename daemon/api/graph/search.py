@@ -40,21 +40,23 @@ from fractality_client.messages import Message, join_messages
 HYBRID_SECONDS: Final = 0.3
 """Time that a hybrid search waits for the model by default; then it uses the words."""
 VECTOR_SECONDS: Final = 60.0
-"""The same for a search by meaning alone, which has nothing to fall back on."""
+"""The default wait for the model in a search by meaning alone, which has
+no fallback.
+"""
 _WINDOW_MS: Final = {"h": 3_600_000, "d": 86_400_000}
 _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
 _GROUP_PLACES: Final = 100_000_000
-"""A cursor counts the places of excluded files from here."""
+"""The cursor offset at which the hits among excluded files begin."""
 _Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
-"""Some hits, and whether more follow."""
+"""A page of hits, and whether more follow."""
 _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""
 _LEAST_RELATED: Final = 0.2
 _LEAST_MATCHING: Final = 0.5
 """The default thresholds for related nodes, and for the posts of a circle."""
 _SPARE_RELATED: Final = 20
-"""So many more related nodes are read, to take the places of templates."""
+"""The number of extra related nodes read, to make up for templates, which rank last."""
 _WEAK_MATCH: Final = 0.5
 """With a smaller share of the words, a hit by meaning shows its passage instead."""
 
@@ -96,7 +98,7 @@ async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
     items: list[shapes.SearchHit] = []
     following = None
     for at, ranked in [*enumerate(await ranking_groups(call.service))][group:]:
-        # One more tells whether there are more.
+        # One extra hit shows whether another page follows.
         page = range(skip, skip + query.limit - len(items) + 1)
         hits, has_more = await find(scopes=[*scopes, *ranked], page=page)
         items += (replace(each, score=LEAST_SCORE) for each in hits) if at else hits
@@ -284,7 +286,9 @@ async def _parsed(call: ScopedCall, query: shapes.SearchQuery) -> ParsedQuery:
 
 
 def _cut_short(scopes: Sequence[NodeScope], *, by_meaning: bool) -> str | None:
-    """Return a remark if the operators were not applied to all nodes that count."""
+    """Return a warning if the search operators were not checked against
+    all candidates.
+    """
     if all(
         each.is_complete if by_meaning else each.is_complete_by_words
         for each in scopes
@@ -378,7 +382,9 @@ async def _ranked(
     scopes: Sequence[NodeScope],
     page: range,
 ) -> _Page:
-    """Return the ranking by words and, with a question, by meaning."""
+    """Return a page of hits, ranked by words and, given an embedded query,
+    by meaning.
+    """
     nearest: list[SimilarNode] = []
     least = 0.0
     if question is not None:
@@ -452,7 +458,9 @@ async def _resonances(
     similar: Sequence[SimilarNode],
     keys: Sequence[str],
 ) -> dict[str, float]:
-    """Return the resonance of each node, also of those found only by words."""
+    """Return each node's similarity to the query, also for nodes found only
+    by words.
+    """
     near: dict[str, float] = {each.node.key: each.resonance for each in similar}
     others = [key for key in keys if key not in near]
     if others:

@@ -106,7 +106,7 @@ class _Map(msgspec.Struct, frozen=True):
     """A note, then its topics."""
     edges: Sequence[PutEdge]
     copies: Sequence[tuple[NodeKey, _Note]]
-    """Their conflict copies, each with the key of its original."""
+    """The conflict copies of the notes, each with the key of its original."""
 
     @property
     def with_copies(self) -> list[_Note]:
@@ -159,7 +159,9 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
 def _source_beside(
     vault: "VaultLinks", file: "PartFile", target: Service
 ) -> str | None:
-    """Return the notes folder that a space has in the vault of a file."""
+    """Return the source name of `target`'s notes folder in the same vault as `file`, if
+    it has one.
+    """
     parts = (each for each in vault.parts if each.vault == file.part.vault)
     return next((each.source for each in parts if each.space == target.space), None)
 
@@ -235,7 +237,9 @@ def _without_paths(note: _Note) -> str:
 
 
 async def _copied(node: Node, source: Service, target: Service) -> Node:
-    """Return a node as it crosses; the file that it describes is stored there."""
+    """Return the copy of a node for the target space, and store its
+    attachment there.
+    """
     metadata = shown_metadata(node.metadata)
     described = described_file(node)
     if described is not None:
@@ -256,12 +260,12 @@ async def _copied(node: Node, source: Service, target: Service) -> Node:
             raise ConflictError(message)
         # Without the hashes of its earlier versions.
         metadata[FILE_FIELD] = file_metadata(wanted, described.type)[FILE_FIELD]
-    key = _new_key(node) if _tells_more(node) else node.key
+    key = _new_key(node) if _key_reveals_more(node) else node.key
     return msgspec.structs.replace(node, key=key, metadata=metadata)
 
 
-def _tells_more(node: Node) -> bool:
-    """Whether the key of a node tells its path, or words of a former label."""
+def _key_reveals_more(node: Node) -> bool:
+    """Whether a node's key reveals its path, or words of a previous label."""
     if origin_of(node):
         return True
     words = set(re.findall(r"[^\W_]+", node.label.lower()))
@@ -306,19 +310,20 @@ def _write(
     name = _file_name(first)
     path = NewNotePlace(replica, None).for_file(name, source) if name else None
     if name and path is None:
-        # Links mean a note without a file by its key, which also names its later file.
+        # Links resolve to a note without a file by its key, which also names its later
+        # file.
         with suppress(InvalidError):
             named = check_key(name[: -len(_SUFFIX)])
             copy = msgspec.structs.replace(copies[first.key], key=named)
             copies = {**copies, first.key: copy}
     commands: list[Executable] = []
     keys, taken = dict[str, NodeKey](), set[NodeKey]()
-    # Without their origins, imported ones are topics only by their type.
+    # Without their origins, imported nodes are recognised as topics only by their type.
     topics = {each.node.key for each in original.notes[1:]}
     originals = {copy.node.key: key for key, copy in original.copies}
     for former, node in copies.items():
         new_key = partial(_new_key, node)
-        if former in originals:  # only its key says whose copy it is
+        if former in originals:  # only a copy's key identifies its original
             new_key = partial(_copy_key, keys[originals[former]])
         key = new_key() if former in originals else node.key
         while key in taken or any_node(replica, key) is not None:

@@ -120,7 +120,7 @@ def _add_placed(
     create: Callable[..., None],
     request: "LinkRequest",
 ) -> None:
-    """Add a thought and give it its path, before a notes folder gives it another."""
+    """Add a note and set its path, before a notes folder assigns it another."""
     from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load
 
     replica = request.linker.replica

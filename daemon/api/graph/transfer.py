@@ -99,7 +99,7 @@ def _load_format(name: str) -> "Format":
 
 
 async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
-    """Return what reads the file of a request."""
+    """Return the parser for the format of the file being imported."""
     await asyncio.to_thread(_load_format, "markdown")
     from daemon.formats.code_pages import checked
     from daemon.formats.foreign.whole_file import ReadOptions
@@ -142,7 +142,7 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
         await report.answer.start()
         report.applied = reading.items
         return await report.finished(reading)
-    if is_read := reading is not None and _is_read(call, query):
+    if is_read := reading is not None and _is_parsed_by_client(call, query):
         await service.owner.run(reading.check_new)
     chunks = await _chunks(call, query, report)
     await report.answer.start()
@@ -172,7 +172,7 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
 
 
 async def _missing_content(files: Attachments, hashes: Collection[str]) -> list[str]:
-    """Return a remark if no device is known to have some files of an import."""
+    """Return a warning if no known device has the content of an imported attachment."""
     described = []
     for each in hashes:
         with suppress(NotFoundError):  # a node of this type need not have a file
@@ -194,9 +194,8 @@ async def _missing_content(files: Attachments, hashes: Collection[str]) -> list[
 def _plain_steps(
     call: Call, file_format: "FormatReader", keep: KeepFile
 ) -> tuple[Callable[[Iterable[bytes]], Iterator[ImportStep]], set[str]]:
-    """Return what imports a file that is to be no source; call this in a thread.
-
-    The set gets the hashes of its attachments.
+    """Return the step generator for a one-off import, which registers no source, and a
+    set that collects its attachments' hashes. Call this in a thread.
     """
     from daemon.notes.imports.plain_import import PlainImport
 
@@ -224,8 +223,8 @@ async def _chunks(
     return call.request.content.iter_any()
 
 
-def _is_read(call: Call, query: ImportQuery) -> bool:
-    """Whether the client has read the notes itself, see docs/reference/formats.md."""
+def _is_parsed_by_client(call: Call, query: ImportQuery) -> bool:
+    """Whether the client sends notes already parsed; see docs/reference/formats.md."""
     return query.format == "markdown" and call.request.content_type == NDJSON
 
 
@@ -238,7 +237,7 @@ def _steps_of_lines(
 
 
 class _Report(msgspec.Struct):
-    """Tells the client what becomes of an import."""
+    """Streams the progress and the result of an import to the client."""
 
     answer: Answer
     applied: int = 0
@@ -249,7 +248,7 @@ class _Report(msgspec.Struct):
     """Why files of a ZIP file cannot be read, by their paths."""
 
     async def add(self, progress: ImportProgress) -> None:
-        """Answer the lines for one step."""
+        """Send the response lines for one step of the import."""
         self.applied += progress.applied
         self.changed += progress.changed
         self.failed += len(progress.refusals)
@@ -263,14 +262,14 @@ class _Report(msgspec.Struct):
         await self.answer.add(encode_line(line))
 
     async def broken_off(self, error: FractalityError) -> web.StreamResponse:
-        """End the answer after a fault in the file."""
+        """End the response after an error in the imported file."""
         await self.answer.add(encode_line(ItemProblem("the rest", problem_of(error))))
         return await self.answer.end(
             Done(done=False, applied=self.applied, failed=self.failed + 1)
         )
 
     async def finished(self, reading: "SourceReading | None") -> web.StreamResponse:
-        """End the answer when all was read."""
+        """End the response after the whole input was imported."""
         if reading is not None and reading.other_table:
             name = reading.other_table
             self.remarks.append(
@@ -307,7 +306,9 @@ class _Report(msgspec.Struct):
 
 
 def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
-    """Return the reading of a source, None if the file is to be no source."""
+    """Return the importer for the query's source; None for a one-off import without
+    one.
+    """
     if not query.file and not query.source:
         return None
     # It is slow to import, as the formats are.

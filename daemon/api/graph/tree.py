@@ -1,4 +1,4 @@
-"""Routes by which a person finds their way: trees of notes, and pins."""
+"""Routes for navigation: trees of notes, and pins."""
 
 from collections.abc import Sequence
 from http import HTTPStatus
@@ -94,15 +94,17 @@ async def put_pin(call: Call) -> web.Response:
     if hashed not in pinned:
         change = encode_pin(hashed, call.service.wall_ms())
         if len(pinned) >= MAX_PINS:
-            change |= _room(call, pinned)
+            change |= _free_pin_slot(call, pinned)
         await call.service.owner.write(
             PutUnlisted(key=SHARED_STATE_KEY, metadata=change)
         )
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-def _room(call: Call, pinned: Sequence[int]) -> Metadata:
-    """Return what removes the pin of a deleted node, or raise `ConflictError`."""
+def _free_pin_slot(call: Call, pinned: Sequence[int]) -> Metadata:
+    """Return the metadata change that unpins a deleted node, to free a slot. Raises
+    `ConflictError` if no pinned node is deleted.
+    """
     for hashed in pinned:
         if not call.service.reader.numbered((), (), [hashed]):
             return encode_pin(hashed, None)

@@ -1,7 +1,7 @@
-"""Says which spaces of a vault a caller sees, and keeps the links between them.
+"""Finds the spaces of a vault that a caller sees, and maintains links between them.
 
-Rule: a program sees only its own space, and a phone only those that it was given.
-What reads notes is slow to load, so it is loaded only if a vault has a shared folder.
+Rule: a program sees only its own space, and a phone only the spaces granted to it. The
+note parsers are slow to import, so they load only if a vault has a shared folder.
 """
 
 from collections.abc import Awaitable, Callable
@@ -70,7 +70,9 @@ def shared_parts(call: ScopedCall) -> list[VaultPart]:
 
 
 def vault_links(call: ScopedCall) -> "VaultLinks | None":
-    """Return the vaults with shared folders of which the space of a call is a part."""
+    """Return a link resolver across spaces for the vaults of the request's space; None
+    if none of them has a shared folder.
+    """
     shared, personal = shared_parts(call), call.service.personal or call.service
     vaults = {
         each.vault
@@ -88,7 +90,7 @@ def vault_links(call: ScopedCall) -> "VaultLinks | None":
 
 
 async def foreign_files(call: ScopedCall) -> "list[ForeignFile]":
-    """Return the shared files with which a personal move or rename must reckon.
+    """Return the files in shared folders that can affect links in a personal move.
 
     A shared space gets none: its links must keep their meaning for all members.
     """
@@ -122,7 +124,9 @@ async def keeping_links(
 async def update_personal_links(
     call: ScopedCall, vault: "VaultLinks", moves: "list[MovedFile]"
 ) -> int:
-    """Let personal links follow some files; return in how many nodes."""
+    """Rewrite personal notes' links to moved files; return the number of
+    changed nodes.
+    """
     from daemon.notes.link_tracking.vault_moves import follow_moves
 
     personal = call.service.personal or call.service
