@@ -1,4 +1,4 @@
-"""Asks the person.
+"""Interactive prompts.
 
 Rule: only what is typed after a question has appeared can answer it. So what was typed
 before, while a command was busy, is thrown away.
@@ -26,7 +26,7 @@ def confirm(question: str, *, err: bool = True) -> bool:
 
 
 def choose(question: str, letters: Collection[str]) -> str | None:
-    """Ask for one of some letters; return None for an empty line or the input's end."""
+    """Prompt for one of `letters`; return None for an empty line or end of input."""
     _drop_typed()
     while True:
         click.echo(f"{question}: ", nl=False, err=True)
@@ -38,7 +38,9 @@ def choose(question: str, letters: Collection[str]) -> str | None:
 def with_source(
     send: Callable[[str | None], Result], source: str | None, *, may_ask: bool
 ) -> Result:
-    """Send a folder or file. If its source is not clear, ask, and send it again."""
+    """Call `send(source)`; if the daemon finds the source ambiguous, prompt
+    and retry.
+    """
     try:
         return send(source)
     except ProblemError as error:
@@ -61,7 +63,6 @@ def with_source(
 
 
 def ask_present_passphrase() -> str:
-    """Ask for the passphrase that a home has."""
     _drop_typed()
     answer: str = click.prompt("Current passphrase", hide_input=True, err=True)
     return answer
@@ -92,6 +93,6 @@ def read_words(what: str = "your recovery phrase") -> str:
 
 
 def _drop_typed() -> None:
-    """Throw away what waits on a terminal; a pipe or a file keeps its answers."""
+    """Discard typed-ahead terminal input; input from a pipe or a file is kept."""
     if sys.stdin.isatty():
         platform.drop_typed()

@@ -17,7 +17,7 @@ _COLOURS: Final = {"question": "red", "problem": "red", "waiting": "yellow"}
 
 
 def fetch_attention(client: Client) -> list[Document] | None:
-    """Return the list; None if an older daemon is running."""
+    """Return the items that need attention; None if an older daemon is running."""
     try:
         return items(client.get("/v1/attention"))
     except ProblemError as error:
@@ -27,12 +27,12 @@ def fetch_attention(client: Client) -> list[Document] | None:
 
 
 def stops_sync(entry: Document) -> bool:
-    """Whether an entry makes a check fail."""
+    """Whether an attention item is serious enough to make a check fail."""
     return entry["level"] in ("question", "problem")
 
 
 def attention_title(entry: Document) -> str:
-    """Return what an entry is about."""
+    """Return the heading that names an attention item's subject."""
     space = f"space {entry['space_name']}" if entry["space"] else ""
     kind = entry["kind"].replace("_", " ")
     subject = "" if kind == "space" else f"{kind} {entry['subject']}".strip()
@@ -40,7 +40,7 @@ def attention_title(entry: Document) -> str:
 
 
 def print_attention(entries: Sequence[Document] | None) -> None:
-    """Print the list, or that it is empty."""
+    """Print the items that need attention, or a line saying that there are none."""
     if entries is not None:
         heading = "Needs attention" if entries else "Nothing needs attention."
         click.secho(f"\n{heading}", bold=True)
@@ -48,7 +48,7 @@ def print_attention(entries: Sequence[Document] | None) -> None:
 
 
 def print_entries(entries: Sequence[Document]) -> None:
-    """Print some entries; a fix that several share comes once."""
+    """Print attention items; a fix that several share is printed once."""
     for fix, group in groupby(entries, key=lambda each: each["fix"]):
         for each in group:
             level = click.style(
@@ -62,7 +62,9 @@ def print_entries(entries: Sequence[Document]) -> None:
 
 
 def print_of_other_spaces(session: Session, kind: str) -> None:
-    """Print the entries of one kind that a command for the personal space omits."""
+    """Print the shared spaces' attention items of one kind, which a command for the
+    personal space would omit.
+    """
     if session.space is None and session.has_shared_spaces():
         found = fetch_attention(session.client()) or []
         if entries := [e for e in found if e["space"] and e["kind"] == kind]:

@@ -58,7 +58,7 @@ def markdown_of(name: str, report: Document, *, has_guests: bool = False) -> str
 
 
 def votes_in_words(votes: Document) -> str:
-    """Return a count of votes."""
+    """Format a tally of votes as a phrase."""
     if not any(votes.values()):
         return "no votes yet"
     return (
@@ -152,7 +152,9 @@ def short_votes(votes: Document) -> str:
 
 
 def _counts(text: Document) -> dict[str, Document]:
-    """Return the votes on a text by whom they count."""
+    """Return a text's vote tallies by heading: members, guests and each
+    opinion group.
+    """
     found = {"Members": text["members"], "Guests": text["guests"]}
     found |= {f"Group {_NAMES[at]}": each for at, each in enumerate(text["groups"])}
     return {who: votes for who, votes in found.items() if votes is not None}

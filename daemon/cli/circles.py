@@ -111,7 +111,6 @@ class Duration(click.ParamType[int]):
     def convert(
         self, value: Any, param: click.Parameter | None, ctx: click.Context | None
     ) -> int:
-        """Return the seconds."""
         if isinstance(value, int):
             return value
         parsed = _DURATION.fullmatch(value)
@@ -126,7 +125,7 @@ def paragraph(text: str) -> str:
 
 
 def print_question(circle: Document, *, err: bool = False) -> None:
-    """Print what a circle asks, if anything. A daemon of 0.5.0 does not tell."""
+    """Print a circle's question, if it has one. A daemon of 0.5.0 sends none."""
     question, description = circle.get("question"), circle.get("description")
     if question:
         click.secho(paragraph(question), bold=True, err=err)

@@ -18,7 +18,7 @@ embedded_option = click.option(
 
 
 def print_paths(heading: str, paths: Sequence[str]) -> None:
-    """Print all of some paths, if there are any. They are not part of the answer."""
+    """Print a heading and the paths, if there are any, on stderr."""
     if paths:
         click.echo(heading, err=True)
         click.echo("\n".join(f"  {safe_line(each)}" for each in paths), err=True)
@@ -27,7 +27,9 @@ def print_paths(heading: str, paths: Sequence[str]) -> None:
 def review_crossing(
     plan: Document, *, with_embedded: bool | None, may_ask: bool
 ) -> bool:
-    """Print a dry run; return whether the embedded attachments are included."""
+    """Print the plan of a move to a shared space; return whether to include embedded
+    attachments.
+    """
     count = many(len(plan["files"]), "file")
     print_paths(f"All members can read {count}:", plan["files"])
     print_paths(

@@ -35,17 +35,14 @@ class PlainScreen:
         self._view: TownView | None = None
 
     def begin_part(self, title: str) -> None:
-        """See `DemoScreen`."""
         self.close()
         elapsed = time.monotonic() - self._started
         click.echo(f"\n[{elapsed:3.0f} s] {title}")
 
     def add_line(self, text: str) -> None:
-        """See `DemoScreen`."""
         click.echo(f"  {safe_line(text)}")
 
     def show(self, view: TownView) -> None:
-        """See `DemoScreen`."""
         self._view = view
 
     def close(self) -> None:
@@ -72,17 +69,14 @@ class LiveScreen:
         self._view = TownView(())
 
     def begin_part(self, title: str) -> None:
-        """See `DemoScreen`."""
         self._title = title
         self._draw()
 
     def add_line(self, text: str) -> None:
-        """See `DemoScreen`."""
         self._lines.append(safe_line(text))
         self._draw()
 
     def show(self, view: TownView) -> None:
-        """See `DemoScreen`."""
         self._view = view
         self._draw()
 

@@ -38,7 +38,7 @@ def _not_json(constant: str) -> NoReturn:
 
 def as_text(node: Document, body: str) -> str:
     """Return a node as a text to edit."""
-    fields = [(_LABEL, node["label"]), *_shown(node["metadata"]).items()]
+    fields = [(_LABEL, node["label"]), *_editable_metadata(node["metadata"]).items()]
     lines = [f"{name}: {_written(value)}" for name, value in fields]
     return "\n".join([*lines, _END, body])
 
@@ -60,7 +60,7 @@ def changes(node: Document, text: str) -> tuple[Document, str]:
             raise click.UsageError(message)
         fields[name.strip()] = json_or_text(value.strip())
     label = fields.pop(_LABEL, node["label"])
-    before = _shown(node["metadata"])
+    before = _editable_metadata(node["metadata"])
     metadata = {name: None for name in before if name not in fields}
     metadata |= {
         name: value
@@ -113,8 +113,8 @@ def _read(file: Path) -> str:
     )  # as Notepad may write
 
 
-def _shown(metadata: Document) -> Document:
-    """Return the metadata with names that fit a line; others stay as they are."""
+def _editable_metadata(metadata: Document) -> Document:
+    """Return the metadata whose names can be edited as `name: value` lines."""
     return {
         name: value
         for name, value in metadata.items()

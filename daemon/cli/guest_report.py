@@ -19,7 +19,7 @@ OPEN_LINK: Final = "An open link cannot stop one person from voting many times."
 
 
 def guest_markdown_of(report: Document) -> str:
-    """Return the report."""
+    """Return the report of members' and guests' votes as Markdown."""
     return "\n".join(_lines(report)) + "\n"
 
 

@@ -1,4 +1,4 @@
-"""Says what became of an import, from the lines that the daemon answers."""
+"""Summarises an import from the lines of the daemon's response."""
 
 from collections import defaultdict
 from typing import Final
@@ -25,7 +25,9 @@ _EFFECTS: Final = {
         "Missing from the source, will be kept because you edited them",
     ),
 }
-"""What happened, and the headings of what would happen."""
+"""For each effect on an item: its words in the summary, and its heading in a
+dry run.
+"""
 
 
 class ImportReport(msgspec.Struct):
@@ -39,14 +41,14 @@ class ImportReport(msgspec.Struct):
     effects: dict[str, list[str]] = msgspec.field(
         default_factory=lambda: defaultdict(list)
     )
-    """The names of notes and other items by what became of them."""
+    """The names of notes and other items, by the import's effect on them."""
     remarks: list[str] = []
     is_complete: bool = False
     """Whether the whole input was read."""
     is_told: bool = False
     """Whether the last line of the answer came: it is known why the import ended."""
     last: Document = {}
-    """The last line."""
+    """The last line of the daemon's response."""
 
     def add_line(self, line: Document) -> None:
         """Update the result from one line of the answer."""
@@ -68,7 +70,9 @@ class ImportReport(msgspec.Struct):
 
     @property
     def question(self) -> str | None:
-        """What the person must answer, as most of a folder or file is gone."""
+        """The warning to confirm if most of the source's items are missing,
+        else None.
+        """
         vanished = self.last.get("vanished")
         if vanished is None:
             return None

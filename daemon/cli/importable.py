@@ -1,4 +1,4 @@
-"""Tells what a file or folder to import is, by its name, and reads it as a stream."""
+"""Detects the format of a file or folder to import by its name, and streams it."""
 
 import contextlib
 import zipfile
@@ -48,18 +48,20 @@ _HELP: Final = (
 
 
 class Importable(msgspec.Struct):
-    """A file or folder, as it is sent."""
+    """A file or folder, opened for upload to the daemon."""
 
     file_format: str
     chunks: Iterator[bytes]
     total_bytes: int | None
     """None if it is not known before the end."""
     notes: Notes | None = None
-    """What was found in a folder, as far as it was read."""
+    """The files found so far, if a folder is imported."""
 
 
 def open_importable(path: Path, encoding: str = "") -> Importable:
-    """Return what `path` holds, or raise a usage error if its name tells no format."""
+    """Open a file or folder to import; raise a usage error if its name shows
+    no format.
+    """
     suffix = path.suffix.lower()
     if path.is_dir():
         return _of_notes(find_notes(path))
@@ -100,6 +102,5 @@ class _SingleNote(Notes):
 
     @contextlib.contextmanager
     def open(self, file: Path) -> Iterator[OpenedFile]:
-        """Open the file."""
         with Notes(self.folder.parent).open(Path(self.folder.name)) as opened:
             yield opened

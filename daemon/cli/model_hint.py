@@ -10,7 +10,9 @@ from daemon.cli.text import safe_line
 
 
 def hint_at_model(session: Session) -> None:
-    """Name the model if the settings have another one, and the daemon runs."""
+    """Suggest the model for the notes' language, if the daemon runs with
+    another one.
+    """
     with suppress(FractalityError):
         for model in items(session.client().get("/v1/models")):
             if model.get("is_suggested"):

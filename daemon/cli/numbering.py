@@ -17,7 +17,7 @@ _POSSIBLE: Final = frozenset(map(str, range(1, MAX_NUMBERED + 1)))
 
 
 def number_nodes(client: Client, nodes: Iterable[Document]) -> list[str]:
-    """Return the numbers of nodes, which are printed in this order.
+    """Register the order of a printed list with the daemon; return each node's number.
 
     Nodes beyond the first 300 have none: an empty text.
     """

@@ -1,4 +1,4 @@
-"""Numbers as arguments, by names that a refusal can use.
+"""Numeric argument types with readable names for error messages.
 
 By itself, click says that something is "not a valid float range".
 """

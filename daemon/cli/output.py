@@ -24,7 +24,7 @@ _COMMAND: Final = re.compile(
     r"(?<!there: )(?<!other device, run: )\bfractality (?=[a-z]|--space )"
     r"(?![^']*' on (?:that|the other) device)"
 )
-"""A command to run here. Another device has another home."""
+"""Matches suggested commands for this device, not those for another device's home."""
 
 
 def to_json(document: Any) -> str:
@@ -57,7 +57,7 @@ def hint(text: str) -> None:
 
 
 def pasteable(text: str) -> str:
-    """Return `text` with commands that name the home and space, if this command did."""
+    """Add this run's --home and --space options to the commands suggested in `text`."""
     context = click.get_current_context(silent=True)
     session = None if context is None else context.find_root().obj
     if isinstance(session, Session):

@@ -20,12 +20,12 @@ def pages_of(client: Client, path: str, query: Mapping[str, Any]) -> Iterator[Do
 
 
 def whole_list(client: Client, path: str, query: Mapping[str, Any]) -> Document:
-    """Return all pages as one."""
+    """Fetch all pages of a list, and return them as one page."""
     pages = [*pages_of(client, path, query)]
     return pages[-1] | {"items": [each for page in pages for each in items(page)]}
 
 
 def hint_at_limit(answer: Document, limit: int) -> None:
-    """Say so if a list ends at the option --limit."""
+    """Print a hint if --limit truncated a list."""
     if len(items(answer)) >= limit:
         hint(f"These are the first {limit:,}. There may be more: raise --limit.")

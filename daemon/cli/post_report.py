@@ -33,7 +33,7 @@ def print_posts(
 
 
 def embedded(ask: Callable[[], Document]) -> Document:
-    """Return an answer about matches once no text waits for the model."""
+    """Repeat the request `ask` until no text awaits embedding; return its response."""
     answer, is_told = ask(), False
     while answer.get("pending") and not answer.get("cause"):
         time.sleep(_POLL_SECONDS)

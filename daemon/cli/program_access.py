@@ -35,6 +35,8 @@ def access_cells(program: Document) -> tuple[str, ...]:
 
 
 def folder_names(given: Iterable[str]) -> list[str]:
-    """Make those absolute that exist on disk; the others are names in the tree."""
+    """Make the folders that exist on disk absolute; the others are paths in
+    the tree.
+    """
     # `Path.absolute` would keep "..", and `Path.is_dir` raises for a long name.
     return [os.path.abspath(each) if os.path.isdir(each) else each for each in given]

@@ -22,10 +22,10 @@ class _NoBar:
     """Shows nothing, because no terminal is there."""
 
     def add_bytes(self, count: int) -> None:
-        """See `ProgressBar`."""
+        """Do nothing."""
 
     def set_items(self, items: int) -> None:
-        """See `ProgressBar`."""
+        """Do nothing."""
 
 
 class _RichBar:
@@ -38,11 +38,9 @@ class _RichBar:
         self._describe = describe
 
     def add_bytes(self, count: int) -> None:
-        """See `ProgressBar`."""
         self._advance(count)
 
     def set_items(self, items: int) -> None:
-        """See `ProgressBar`."""
         self._describe(many(items, "item"))
 
 

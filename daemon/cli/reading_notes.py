@@ -1,4 +1,4 @@
-"""Reads the notes of a folder beside the daemon, which writes them meanwhile.
+"""Parses a folder's notes in the command's process, while the daemon stores them.
 
 That takes half of the time on a machine with two cores. Only the first import does it:
 later the daemon knows which notes it need not read.
@@ -43,10 +43,10 @@ def is_plain_vault(notes: Notes) -> bool:
 def read_notes(
     notes: Notes, client: Client, count: Callable[[int], None]
 ) -> Iterator[bytes]:
-    """Yield what is in a folder, as lines for the daemon.
+    """Yield a folder's parsed notes as NDJSON lines for the daemon.
 
-    Pictures and other files are stored there at once. `count` is told of the bytes that
-    were read. The last line has the digest of all files.
+    Attachments are uploaded at once. `count` is called with the numbers of bytes read.
+    The last line has the digest of all files.
     """
     digest, known = FilesDigest(), KnownNotes()
     files = _files(notes, count, digest)
@@ -73,7 +73,8 @@ def _files(
                     parts = digest.add(file, _parts(opened.stream))
                     yield StreamedFile(path, opened.size, parts, changed_ms)
                     continue
-                # For more, Python would take that much memory each time.
+                # Python allocates the full requested size, so ask for little more than
+                # the file has.
                 content = opened.stream.read(min(opened.size + _PART_BYTES, limit) + 1)
         except OSError as error:
             yield RecordFailure(path, error.strerror or "it is unreadable")

@@ -11,7 +11,7 @@ _ROUTE: Final = "/v1/recovery-phrase"
 
 
 def remind_of_phrase(session: Session) -> None:
-    """Warn if the person could not open what was just put elsewhere."""
+    """Warn if the recovery phrase is unconfirmed, since recovery needs it."""
     if _is_unconfirmed(session):
         hint(
             "You have not written down your recovery phrase. Without it, you cannot"
@@ -21,7 +21,7 @@ def remind_of_phrase(session: Session) -> None:
 
 
 def unconfirmed_words(session: Session) -> str:
-    """Return the phrase. The daemon refuses once it is confirmed."""
+    """Return the recovery phrase. The daemon refuses once it is confirmed."""
     return " ".join(session.client().call("POST", f"{_ROUTE}/show")["words"])
 
 

@@ -109,7 +109,9 @@ SECTIONS: Final = {
         "manual": "manual.manual",
     },
 }
-"""Purposes, the commands of each, and where these are below `daemon.cli.commands`."""
+"""The sections of the help, each with its commands and their locations below
+`daemon.cli.commands`.
+"""
 _PLACES: Final = {
     name: place for commands in SECTIONS.values() for name, place in commands.items()
 }
@@ -136,7 +138,7 @@ _SYNONYMS: Final = {
     "share": "space share",
 }
 ALL_COMMANDS: Final = "fractality.all_commands"
-"""In the `meta` of click: whether the help lists them."""
+"""The key in click's `meta` for whether the help lists all commands."""
 _MANUAL: Final = (
     "'fractality COMMAND --help' has details. 'fractality manual' opens the manual."
 )
@@ -186,7 +188,7 @@ class Commands(click.Group):
     def format_help_text(
         self, ctx: click.Context, formatter: click.HelpFormatter
     ) -> None:
-        """Write where to begin, before the options."""
+        """Write the help's getting-started text, before the options."""
         super().format_help_text(ctx, formatter)
         with formatter.section("Getting started"):
             formatter.write_dl(_FIRST_STEPS)

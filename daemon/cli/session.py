@@ -40,7 +40,7 @@ class Session(msgspec.Struct, frozen=True, dict=True):
         return with_space(text, self.space and platform.quote(safe_line(self.space)))
 
     def has_shared_spaces(self) -> bool:
-        """Whether the home has any, open or closed."""
+        """Whether the home has any shared space, open or closed."""
         return bool(space_folders(self.home))
 
     def client(self) -> Client:
@@ -49,7 +49,9 @@ class Session(msgspec.Struct, frozen=True, dict=True):
         return connect(self.home, space=self.shared_id)
 
     def clients(self) -> list[tuple[str | None, Client]]:
-        """Return that client; without --space also the open shared spaces, by name."""
+        """Return (name, client) for the chosen space and, without --space, for each
+        open shared space.
+        """
         client = self.client()
         has_more = self.space is None and self.has_shared_spaces()
         spaces = spaces_of_home(self.home) if has_more else []

@@ -21,7 +21,7 @@ _LINE: Final = "_FRACTALITY_LINE"
 _WORD: Final = "_FRACTALITY_WORD"
 """bash: the end of the line that it will replace. fish: the word at the cursor."""
 _WORDS: Final = "_FRACTALITY_WORDS"
-"""fish: the words before that one, one on each line."""
+"""fish: the words before the word at the cursor, one on each line."""
 
 _BASH: Final = """\
 %(complete_func)s() {
@@ -60,7 +60,7 @@ complete --no-files --command %(prog_name)s --arguments "(%(complete_func)s)"
 """
 
 _SPECIAL: Final = re.compile(r"[^\w%+,./\x80-\U0010ffff-]")
-"""What bash reads as more than a letter, or as the end of a word to complete."""
+"""The characters that are special to bash, or that end a word for completion."""
 _SPECIAL_IN_DOUBLE_QUOTES: Final = '$`"\\'
 
 
@@ -114,7 +114,7 @@ class _WholeWords(shell_completion.ShellComplete):
     def get_completions(
         self, args: list[str], incomplete: str
     ) -> list[CompletionItem[str]]:
-        """Return what can stand in the place of `incomplete`."""
+        """Return the completions of `incomplete`."""
         option, equals, _ = incomplete.partition("=")
         before = option + equals if equals and option.startswith("-") else ""
         return [
@@ -128,7 +128,7 @@ class _WholeWords(shell_completion.ShellComplete):
 
 
 class Bash(_WholeWords, shell_completion.BashComplete):
-    """bash inserts what it gets as it is, so it is quoted here."""
+    """Completion for bash, which inserts text verbatim, so it is quoted here."""
 
     source_template = _BASH
 
@@ -148,9 +148,11 @@ class Bash(_WholeWords, shell_completion.BashComplete):
         )
 
     def _for_clicks_script(self) -> str:
-        """That script removes backslashes once, and expands patterns of file names.
+        """Return completions for click's own bash script, which removes backslashes
+        once and expands globs.
 
-        It does not say which quote is open, so after one it gets plain words only.
+        It does not report which quote is open, so after a quote it gets plain words
+        only.
         """
         has_quote = re.search("['\"]", os.environ["COMP_WORDS"])
         unfit = _SPECIAL if has_quote else re.compile(r"[*?[]|[+@!]\(")
@@ -162,7 +164,7 @@ class Bash(_WholeWords, shell_completion.BashComplete):
 
 
 class Zsh(_WholeWords, shell_completion.ZshComplete):
-    """zsh quotes by itself."""
+    """Completion for zsh, which does its own quoting."""
 
     def format_completion(self, item: CompletionItem[str]) -> str:
         """Return three lines; `_describe` removes backslashes from the last two."""
@@ -175,7 +177,7 @@ class Zsh(_WholeWords, shell_completion.ZshComplete):
 
 
 class Fish(_WholeWords, shell_completion.FishComplete):
-    """fish quotes by itself."""
+    """Completion for fish, which does its own quoting."""
 
     source_template = _FISH
 
@@ -188,7 +190,9 @@ class Fish(_WholeWords, shell_completion.FishComplete):
     def get_completions(
         self, args: list[str], incomplete: str
     ) -> list[CompletionItem[Any]]:
-        """Click's script cuts a key at a comma, and the rest may be another key."""
+        """Return the completions. For click's own script, omit keys with a comma: it
+        cuts them there, which may give another key.
+        """
         found = super().get_completions(args, incomplete)
         return [each for each in found if _WORDS in os.environ or "," not in each.value]
 

@@ -54,7 +54,7 @@ def take_space(
 
 
 def _split(args: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return the values of the option, and all other arguments."""
+    """Return the values of `--space`, and all other arguments."""
     spaces, others, rest = list[str](), list[str](), iter(args)
     for each in rest:
         if each == "--":

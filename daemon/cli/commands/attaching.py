@@ -62,7 +62,7 @@ def attach(session: Session, paths: tuple[Path, ...], key: str | None) -> None:
 
 
 def _attach_one(client: Client, path: Path, to: str | None) -> Any:
-    """Store a file, attach it to a thought if one is named, and return its node."""
+    """Store a file, attach it to the note `to` if given, and return the file's node."""
     media_type = mimetypes.guess_type(path.name)[0] or UNKNOWN_TYPE
     with (
         progress("Attaching", path.stat().st_size) as bar,
@@ -93,7 +93,7 @@ def _add(client: Client, path: Path, described: Document) -> Any:
             raise ProblemError(failures[0]["problem"])
         node = client.get(node_path(command["key"]))
         if node["metadata"].get(FILE_FIELD, {}).get("hash") == described["hash"]:
-            break  # else it has got another file since
+            break  # otherwise the node's file was replaced since
     return node
 
 
@@ -150,7 +150,7 @@ def files(
 
 
 def _row(file: Document) -> tuple[str, ...]:
-    """Return the cells of `_COLUMNS`."""
+    """Return an attachment's table row, for `_COLUMNS`."""
     share = file["received"] / file["size"] if file["size"] else 1
     others = ", ".join(map(safe_line, file["devices"]))
     return (

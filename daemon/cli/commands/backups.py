@@ -190,7 +190,7 @@ def _print_space(space: "RestoredSpace") -> None:
 
 
 def print_attachments(found: "FoundAttachments") -> None:
-    """Print how the attachments of a backup are."""
+    """Print the state of a backup's attachments."""
     if found.missing and not found.included:
         lacking = many(len(found.missing), "attachment")
         click.echo(f"The backup was made without attachments: it omits {lacking}.")

@@ -20,7 +20,7 @@ from fractality_client.spaces import shared_space_id
 _TIMEOUT_SECONDS: Final = 0.5
 _OFFERED: Final = 50
 LOOKED_UP: Final = 2
-"""Number of keys that tell whether a beginning is unique."""
+"""The number of keys to fetch to decide whether a prefix is unique."""
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 Shell: TypeAlias = Literal["bash", "zsh", "fish"]
@@ -60,7 +60,7 @@ class NodeKeyType(click.ParamType[str]):
     name = "key"
 
     def __init__(self, *, is_permanent: bool = False) -> None:
-        """With `is_permanent`, what is done to the node cannot be undone."""
+        """`is_permanent` marks the argument of a command that cannot be undone."""
         self._is_permanent = is_permanent
 
     def convert(
@@ -80,7 +80,7 @@ class NodeKeyType(click.ParamType[str]):
         if (numbered := key_of_number(client, value)) is not None:
             return numbered
         if value in keys_beginning(client, value, in_trash=True):
-            return value  # not another one that begins like a node in the trash
+            return value  # do not expand the key of a trashed node to another key
         found = _named(client, value)
         if found["keys"]:
             first, *others = dict.fromkeys(
@@ -144,7 +144,9 @@ class WholeKeyType(NodeKeyType):
     def convert(
         self, value: str, param: click.Parameter | None, ctx: click.Context | None
     ) -> str:
-        """Return the key as it is, or that of the number."""
+        """Return the key unchanged, or resolve a number from the last list to
+        its key.
+        """
         if ctx is None or ctx.resilient_parsing or not value.isdecimal():
             return value
         session: Session = ctx.find_root().obj
@@ -167,7 +169,7 @@ def _named(client: Client, text: str) -> Document:
 
 
 def keys_beginning(client: Client, text: str, *, in_trash: bool = False) -> list[str]:
-    """Return two keys that begin with a text, at most; the text itself comes first."""
+    """Return at most two keys with the prefix `text`; an exact match comes first."""
     query: Query = {"prefix": text, "trash": in_trash or None, "limit": LOOKED_UP}
     return [str(node["key"]) for node in items(client.get("/v1/nodes", query))]
 

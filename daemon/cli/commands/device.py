@@ -376,7 +376,7 @@ def _attention(session: Session) -> list[Finding]:
 
 
 def _shared_folders(home: Path) -> list[Path]:
-    """Return the folders through which a running daemon syncs, and those with notes."""
+    """Return the transfer folders and notes folders of a running daemon."""
     try:
         client = connect(home)
         kinds = ("/v1/folders", "/v1/notes-folders")

@@ -68,9 +68,10 @@ def model(session: Session, *, name: str | None, download: bool) -> None:
 
 
 def _used_by_daemon(session: Session) -> str | None:
-    """Let the daemon use the model that its settings name; return which one that is.
+    """Make the daemon switch to the configured model; return the model's name.
 
-    None if it does not run, or has no device yet. Then it looks when it starts.
+    Return None if it is not running or has no device; it then reads the setting at
+    start.
     """
     try:
         return str(session.client().call("PUT", "/v1/model")["name"])
@@ -125,7 +126,7 @@ def _show(session: Session) -> None:
 
 
 def _embeddings(session: Session) -> dict[str, Any]:
-    """Return what the daemon says about embeddings, nothing if it does not run."""
+    """Return the daemon's embedding status; empty if it is not running."""
     try:
         found: dict[str, Any] = session.client().get("/v1/status")
     except (DaemonAbsentError, ProblemError):

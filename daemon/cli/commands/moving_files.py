@@ -45,7 +45,7 @@ def move(
         _cross(session, [*map(str, places)], with_embedded=with_embedded)
         return
     asked = {"to": _in_source(to, folders) or to}
-    _send(session, "Moved", asked | _chosen(client, paths, folders))
+    _send(session, "Moved", asked | _keys_and_paths(client, paths, folders))
 
 
 @click.command("rename", short_help="Rename a note, file or folder, and update links.")
@@ -59,7 +59,7 @@ def rename(session: Session, *, path: str, name: str) -> None:
     """
     client = session.client()
     folders = items(client.get("/v1/notes-folders"))
-    _send(session, "Renamed", {"name": name} | _chosen(client, [path], folders))
+    _send(session, "Renamed", {"name": name} | _keys_and_paths(client, [path], folders))
 
 
 def _on_disk(text: str, folders: Sequence[Document]) -> Path | None:
@@ -96,10 +96,12 @@ def _cross(
         click.echo("The members have them in the shared space's trash for 30 days.")
 
 
-def _chosen(
+def _keys_and_paths(
     client: Client, given: Sequence[str], folders: Sequence[Document]
 ) -> Document:
-    """Tell paths from keys. What exists on the disk comes first."""
+    """Sort arguments into node `keys` and `paths`; an existing file counts as
+    a path.
+    """
     keys, paths = list[str](), list[str]()
     for each in given:
         path = _in_source(each, folders) if Path(each).expanduser().exists() else None
@@ -111,7 +113,7 @@ def _chosen(
 
 
 def _in_source(text: str, folders: Sequence[Document]) -> str | None:
-    """Return a path on this computer as one in its source, None if it is in none."""
+    """Convert a local path to `source/item`; None if it is in no notes folder."""
     path = Path(text).expanduser().resolve()
     for each in folders:
         if path.is_relative_to(each["path"]):

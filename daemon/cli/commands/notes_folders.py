@@ -1,4 +1,4 @@
-"""Commands for folders with notes that are kept in step with the graph."""
+"""Commands for notes folders, which sync with the graph."""
 
 import sys
 from pathlib import Path
@@ -308,13 +308,13 @@ def notes_folder_row(found: Document) -> tuple[str, ...]:
 
 
 def _stall(found: Document) -> str:
-    """Return with whom the device of a folder cannot synchronise, if there is any."""
+    """Return "sync with NAMES is stalled" for a notes folder, or an empty string."""
     names = ", ".join(map(safe_line, found.get("stalled_with", ())))
     return names and f"sync with {names} is stalled"
 
 
 def print_why_notes_folder(found: Document) -> None:
-    """Print what keeps a folder from being in step, and what a person can do."""
+    """Print why a notes folder is not in sync, and how to fix that."""
     click.echo(f"notes in {click.style(safe_line(found['path']), bold=True)}")
     fields = [("in sync", "yes" if found["in_step"] else "not yet")]
     if stalled := _stall(found):

@@ -77,7 +77,7 @@ def status(session: Session) -> None:
 
 
 def _summary(answer: Document) -> str:
-    """Return the state in a few sentences."""
+    """Summarise the daemon's status in a few sentences."""
     space, backup = answer["spaces"][0], answer.get("backed_up_at")
     attention = answer.get("attention", ())
     others = [each for each in space["devices"] if each["role"] != "relay"]

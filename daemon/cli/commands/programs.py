@@ -95,7 +95,7 @@ def add(
     from daemon.core.home.home import keep_program_token
 
     content = {"name": name, "write": can_write, "types": types, "networks": networks}
-    # Only if they are used: a daemon of an older version may still be running.
+    # Send these fields only if they are set: an older daemon may still be running.
     newer = {
         "folders": folder_names(folders),
         "replace": can_replace,
@@ -190,7 +190,9 @@ def mcp(session: Session, *, name: str | None) -> None:
         raise
 
     def token() -> str:
-        """Read it at each call: access may be taken away and given again."""
+        """Read the program's token anew at each call: it may be revoked and granted
+        again.
+        """
         if name is not None:
             return read_program_token(session.home, name, session.shared_id)
         if given := os.environ.get(TOKEN_VARIABLE):
@@ -200,8 +202,8 @@ def mcp(session: Session, *, name: str | None) -> None:
             "name", "specify a program that has a token; 'programs add' creates one"
         )
 
-    with suppress(DaemonAbsentError):  # only it knows the name of a space
-        token()  # without one it does not begin to serve
+    with suppress(DaemonAbsentError):  # only the daemon can resolve a space's name
+        token()  # fail before serving if there is no token
     server = make_server(
         lambda: GraphClient.of_home(session.home, token(), space=session.shared_id),
         version("fractality"),

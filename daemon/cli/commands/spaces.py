@@ -327,7 +327,9 @@ def join(
 
 
 def _add_folder(client: Client, folder: Path, *, may_ask: bool) -> None:
-    """Add a notes folder once the first notes have come, which tell their source."""
+    """Wait for a joined space's first sync, which gives the source name; then add its
+    notes folder.
+    """
     deadline = time.monotonic() + _SYNC_SECONDS
     while True:
         others = [e for e in items(client.get("/v1/devices")) if not e["is_this"]]
@@ -556,7 +558,9 @@ def _shared(client: Client, text: str) -> Document:
 
 
 def _argument(client: Client, found: Document) -> str:
-    """Return what names a space in a command: its id, if the name does not."""
+    """Return a space's name as a shell argument; its id if the name is ambiguous or
+    unsafe.
+    """
     name: str = found["name"]
     names = [each["name"] for each in items(client.get(_SPACES))]
     is_clear = names.count(name) == 1 and name == safe_line(name) and name[:1] != "-"

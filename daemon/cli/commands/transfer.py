@@ -167,12 +167,14 @@ def import_file(
 def _import(
     session: Session, path: Path, query: _Query, source: str | None
 ) -> tuple[ImportReport, Notes | None]:
-    """Import a file or folder. `query` gets all that a further request needs."""
+    """Import a file or folder. Adds the parameters for a follow-up request
+    to `query`.
+    """
     encoding = str(query.get("encoding", ""))
     given = open_importable(path, encoding)
     query |= {"format": given.file_format} | ({"source": source} if source else {})
     is_read_here = path.is_dir() and "dry_run" not in query
-    report = _send_read(session, given, query) if is_read_here else None
+    report = _send_parsed(session, given, query) if is_read_here else None
     if report is None:
         query["digest"] = _digest(given)
         given = open_importable(path, encoding) if given.notes is None else given
@@ -183,16 +185,18 @@ def _import(
 def _send(
     session: Session, given: Importable, query: Mapping[str, str | bool]
 ) -> ImportReport:
-    """Send a file or folder to the daemon; return what became of it."""
+    """Upload a file or folder to the daemon; return the import's report."""
     with progress("Importing", given.total_bytes) as bar:
         kind = _CONTENT_TYPES[given.file_format]
         return _sent(session, counted(given.chunks, bar), kind, query, bar)
 
 
-def _send_read(
+def _send_parsed(
     session: Session, given: Importable, query: Mapping[str, str | bool]
 ) -> ImportReport | None:
-    """Read a folder here, and send what is in it; None if the daemon knows it."""
+    """Parse a vault in this process and upload the result. Return None if it is not
+    plain Markdown, or was imported before.
+    """
     from daemon.cli.reading_notes import is_plain_vault, read_notes
 
     if given.notes is None or not is_plain_vault(given.notes):
@@ -239,9 +243,9 @@ def _sent(
 
 
 def _digest(given: Importable) -> str:
-    """Return a digest of all that will be sent, without times; this reads it.
+    """Return a hash of the content to import, without timestamps.
 
-    Then a file must be opened anew, but a folder need not.
+    This consumes a file's chunks, so a file must be reopened; a folder need not be.
     """
     if given.notes is not None:
         return given.notes.digest()
@@ -289,7 +293,7 @@ def export(session: Session, path: str, *, force: bool) -> None:
 
 
 def _left_out(answer: ApiAnswer) -> dict[str, int]:
-    """Return how much of each kind the graph has, and an export has not."""
+    """Return the counts, by kind, of the graph's items that an export omitted."""
     pairs = re.findall(r"(\w+)=(\d+)", answer.header("Fractality-Left-Out"))
     return {kind: int(count) for kind, count in pairs}
 
@@ -340,20 +344,19 @@ def _export_folder(
 
 
 class _CountedAnswer(msgspec.Struct, frozen=True):
-    """An answer that reports each read to a progress bar."""
+    """An HTTP response that reports each read to a progress bar."""
 
     answer: ApiAnswer
     bar: ProgressBar
 
     def read(self, count: int, /) -> bytes:
-        """Return up to `count` bytes."""
         content = self.answer.read(count)
         self.bar.add_bytes(len(content))
         return content
 
 
 def refuse_existing(target: Path, *, force: bool) -> None:
-    """Raise a conflict if something would be replaced."""
+    """Raise a conflict if `target` would be replaced without `force`."""
     if target.exists() and not force:
         text = (
             f"{target} already exists, so nothing was written. To replace it, use"
@@ -391,7 +394,8 @@ def _new_file(target: Path) -> Iterator[IO[bytes]]:
             file.flush()
             platform.flush(file.fileno())
             platform.patiently(lambda: os.replace(name, target))
-            with contextlib.suppress(OSError):  # some network disks cannot do it
+            # Some network drives do not support this.
+            with contextlib.suppress(OSError):
                 platform.flush_path(target.parent)
     except BaseException:
         Path(name).unlink(missing_ok=True)
@@ -412,7 +416,7 @@ def _remove_abandoned(target: Path) -> None:
 
 
 def print_saved(session: Session, target: Path, written: int, verb: str) -> None:
-    """Say where an answer was written."""
+    """Print the path and size of a saved download."""
     if session.as_json:
         print_json({"path": str(target), "bytes": written})
         return

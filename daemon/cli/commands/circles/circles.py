@@ -128,14 +128,14 @@ def found(
         "question": question,
         "description": description,
     }
-    # An older daemon does not know these.
+    # An older daemon does not know these fields.
     given = {name: value for name, value in newer.items() if value}
     answer = session.client().call("POST", "/v1/circles", {**content, **given})
     if session.as_json:
         print_json(answer)
         return
     click.echo(f"Created {safe_line(answer['name'])}. You are {_me(answer)} in it.")
-    _tell_reader(answer)
+    _print_readers(answer)
     hint("To invite people: fractality circle invite")
 
 
@@ -176,7 +176,7 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
         " UTC. Anybody who has it can join, so send it over a private channel."
     )
     click.echo(safe_line(answer["ticket"]))
-    # Others run this, in homes of their own.
+    # Other people run this command, so it must not name this home.
     click.secho(
         "To join: fractality circle join -    (then paste the invitation, which keeps"
         " it out of the shell history)",
@@ -239,11 +239,11 @@ def join(
         hint("To check its status: fractality circle list")
         return
     click.echo(f"Joined {name}. You are {_me(answer)} in it.")
-    _tell_reader(answer)
+    _print_readers(answer)
 
 
-def _tell_reader(document: Document) -> None:
-    """Say who reads an open circle, also if the person has accepted that unread."""
+def _print_readers(document: Document) -> None:
+    """Print who can read an open circle, even if the user accepted without a prompt."""
     if document["reader"] is not None:
         address = safe_line(document["reader"]["address"])
         click.echo(
@@ -304,7 +304,7 @@ def circle_row(document: Document) -> tuple[str, ...]:
 
 
 def circle_state(document: Document) -> str:
-    """Return in a few words whether a circle is in step, or why it is not."""
+    """Return in a few words whether a circle is in sync, or why it is not."""
     if document["state"] != "active":
         return "you left" if document["state"] == "left" else "you were removed"
     if document["cause"]:
@@ -319,7 +319,7 @@ def circle_state(document: Document) -> str:
 
 
 def is_by_relay(document: Document) -> bool:
-    """Whether nobody is linked, and a relay has everything for the members."""
+    """Whether no member of a circle is connected, but a relay has all its records."""
     return bool(document["in_step"] and not document["links"])
 
 
@@ -346,7 +346,6 @@ def show(session: Session, which: str | None) -> None:
 
 
 def print_circle(document: Document) -> None:
-    """Print the fields of a circle."""
     counts = document["counts"]
     result = document["result_hash"]
     fields = [
@@ -397,7 +396,9 @@ def _reader_state(reader: Document) -> str:
 def _member_row(
     member: Document, aliases: dict[str, str], apart: str
 ) -> tuple[str, ...]:
-    """Return the cells of a member; `apart` is said of those without a link."""
+    """Return a member's table row; `apart` is the state shown if they are not
+    connected.
+    """
     inviter = member["inviter"]
     let_in = safe_line(aliases.get(inviter, inviter)) if inviter else "-"
     state = safe_line(member["state"])

@@ -140,7 +140,7 @@ def post_notes(
         return
     answer = {"added": 0, "updated": 0, "unchanged": 0, "notice": preview["notice"]}
     if rows:
-        _check_room(rows, preview["room"])
+        _check_quota(rows, preview["room"])
         question = f"Send {many(len(rows), 'post')} to {safe_line(chosen['name'])}?"
         _confirm(question, "Nothing was posted. Nothing left this device.", yes=yes)
         sent = {
@@ -166,7 +166,9 @@ def _ticked(
     tick: Sequence[str],
     untick: Sequence[str],
 ) -> Document:
-    """Return the preview with the person's ticks, on which its excerpts depend."""
+    """Fetch the preview of posts with the titles `tick` selected and `untick`
+    deselected; its excerpts depend on the selection.
+    """
     preview = ask(notes)
     if not (preview["items"] or notes["changed"]):
         message = (
@@ -187,8 +189,8 @@ def _ticked(
     return ask({**notes, "ticked": titled(tick), "unticked": titled(untick)})
 
 
-def _check_room(rows: Sequence[Document], room: int) -> None:
-    """Refuse before the question what the daemon would refuse after it."""
+def _check_quota(rows: Sequence[Document], room: int) -> None:
+    """Refuse more new posts than the quota allows, before asking for confirmation."""
     from consensus.rule.parameters import QUOTA
 
     if (added := sum(each["state"] == "new" for each in rows)) > room:

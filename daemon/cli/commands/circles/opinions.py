@@ -1,4 +1,4 @@
-"""Commands that list what was told to a circle, ask for votes, and print the report."""
+"""Commands that list a circle's posts, ask for votes, and print the report."""
 
 import json
 import sys
@@ -203,7 +203,9 @@ def records(session: Session, *, which: str | None) -> None:
 
 
 def ask_about_label(client: Client, circle: Document, published: Document) -> None:
-    """Ask at a terminal for a vote on the label of the node that a text has entered."""
+    """On a terminal, prompt for a vote on the label of the topic that a new post
+    joined.
+    """
     if not sys.stdin.isatty():
         return
     own = items(client.get(circle_path(circle, "contributions"), {"limit": _AT_ONCE}))

@@ -1,4 +1,4 @@
-"""The command `wisdom`: what a collective map holds near a thought."""
+"""The command `wisdom`: finds the topics of a collective map that resemble a note."""
 
 import sys
 from collections.abc import Iterator

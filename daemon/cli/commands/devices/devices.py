@@ -1,4 +1,4 @@
-"""Commands that show the person's devices, bring them into step and remove them."""
+"""Commands that list, sync and remove the person's devices."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -55,7 +55,7 @@ _LINKS: Final = {
     "tcp": ("direct, TCP", "direct (TCP); WebRTC failed"),
     "relay": ("relayed", "relayed; the relay cannot read it"),
 }
-"""The kinds of links to a device, for a table and for `why`."""
+"""The names of the connection types, for a table and for `why`."""
 _SHORT_ID: Final = 8
 _ONLY: Final = "This is your only device. To add another one: fractality pair"
 _ONLY_IN_SPACE: Final = (
@@ -116,7 +116,7 @@ def moment(text: str | None) -> str:
 
 
 def device_state(device: Document) -> str:
-    """Return in a few words whether a device is in step, or why it is not."""
+    """Return in a few words whether a device is in sync, or why it is not."""
     if device["cause"]:
         return safe_line(device["cause"])
     if device["safe"] and device["digest_equal"] and not device["pending_in"]:
@@ -199,7 +199,9 @@ def _print_why(device: Document, own_version: str | None) -> None:
 
 
 def _relay_fields(device: Document) -> list[tuple[str, str]]:
-    """Return what a relay or folder tells of a device, or what a relay lacks."""
+    """Return the (name, value) lines of `why` about relays: a device's confirmation
+    through one, the devices that do not know one, or its outdated version.
+    """
     fields = []
     if through := device.get("through"):
         fields.append(("in sync", f"yes, confirmed through {safe_line(through)}"))
@@ -301,7 +303,7 @@ _UNKNOWN: Final = "You have no device {!r}. 'fractality devices' lists your devi
 
 
 def chosen_device(known: list[Any], text: str, unknown: str = _UNKNOWN) -> Document:
-    """Return the one with this name, this id or this beginning of an id.
+    """Return the device in `known` with the name, id or id prefix `text`.
 
     Raises `NotFoundError` with the text `unknown`, or `ConflictError`.
     """
@@ -459,7 +461,9 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
 
 
 def _change_pause(clients: Sequence[Client], *, is_paused: bool) -> list[Document]:
-    """Pause or resume the first space with all others; return the state of each."""
+    """Pause or resume sync in all spaces, through the first client; return
+    each state.
+    """
     first, *others = clients
     wish = {"paused": is_paused} | ({"all_spaces": True} if others else {})
     return [_synced(first, wish), *(_synced(each, {}) for each in others)]

@@ -1,4 +1,4 @@
-"""The parts of the command `relay` that are about shared folders."""
+"""The parts of the command `relay` that manage transfer folders."""
 
 from datetime import UTC, datetime
 from pathlib import Path
@@ -21,7 +21,7 @@ FOLDER_COLUMNS: Final = (
 
 
 def add_folder(session: Session, folder: Path) -> None:
-    """Sync through a folder from now on."""
+    """Start syncing through a transfer folder."""
     answer = session.client().call("POST", "/v1/folders", {"path": str(folder)})
     remind_of_phrase(session)
     if session.as_json:
@@ -37,7 +37,7 @@ def add_folder(session: Session, folder: Path) -> None:
 
 
 def remove_folder(session: Session, folder: Path) -> None:
-    """Sync through a folder no longer."""
+    """Stop syncing through a transfer folder."""
     path = str(folder)
     session.client().call("DELETE", "/v1/folders", query={"path": path})
     if session.as_json:

@@ -50,7 +50,9 @@ def pair(session: Session) -> None:
 
 
 def await_joiner(session: Session, client: Client, opened: Document, verb: str) -> None:
-    """Show an invitation and wait for its end; `verb` is the command that takes it."""
+    """Show an invitation and wait until it ends; `verb` is the command that
+    accepts it.
+    """
     if session.as_json:
         print_json(opened)
     else:

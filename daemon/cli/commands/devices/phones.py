@@ -171,7 +171,7 @@ def _confirm(client: Client) -> bool:
     while (found := client.get(_INVITATION))["state"] == "open":
         time.sleep(_LOOK_SECONDS)
     if found["state"] != "asking":
-        return bool(found["state"] == "paired")  # in the page
+        return bool(found["state"] == "paired")  # confirmed in the web app
     question = f"{found['name']} wants to pair. Does your phone show {found['check']}?"
     if is_confirmed := confirm(safe_line(question)):
         client.call("POST", "/v1/phones", {"check": found["check"]})

@@ -269,7 +269,7 @@ def needing_packages() -> Iterator[None]:
 
 
 def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None:
-    """Tell the operator how to add the relay, and systemd that it runs."""
+    """Print how to add the relay, and notify systemd that it is ready."""
     shown = "HOST" if host in {_EVERYWHERE, "::"} else host
     address = "https://HOST" if is_behind_proxy else f"{shown}:{relay.port}"
     click.echo(

@@ -1,4 +1,4 @@
-"""Commands for what keeps changes for devices that are not on at the same time."""
+"""Commands for relays and transfer folders, which store changes for offline devices."""
 
 import sys
 from typing import Final

@@ -22,7 +22,7 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""
 _SHARED_WORDS: Final = 0.6
-"""A passage is nearly the same only with this share of the words of both texts."""
+"""The minimum share of words that a text and a passage share to be near-duplicates."""
 _QUOTED_WORDS: Final = 8
 _QUOTED_SHARE: Final = 0.9
 """A text of `_QUOTED_WORDS` or more repeats a passage that has this share of them."""
@@ -31,7 +31,7 @@ _HINT_SECONDS: Final = "0.3"
 """The longest wait for the model; then the hint is left out."""
 _QUERY_CHARACTERS: Final = 1000
 _LINK: Final = "link"
-"""Type of the edges to nodes that an option names, as to those in a text."""
+"""The type of the edges that options create, the same as for links in a text."""
 
 
 @click.command(short_help="Add a note.")
@@ -89,7 +89,7 @@ def add(
         return
     place = f" under {safe_line(parent)}" if parent else ""
     click.echo(f"Added {safe_line(key)}{place}.")
-    _tell_alike(client, key, label)
+    _hint_at_duplicate(client, key, label)
 
 
 def _texts(words: tuple[str, ...], file: IO[bytes] | None) -> tuple[str, str]:
@@ -115,9 +115,9 @@ def _texts(words: tuple[str, ...], file: IO[bytes] | None) -> tuple[str, str]:
 def _edges(
     client: Client, key: str, text: str, links: Iterable[str], tags: Iterable[str]
 ) -> list[Document]:
-    """Return the commands that link a node to what its options name.
+    """Return the batch commands for a new node's edges to `links` and `tags`.
 
-    The daemon makes the edges of its text; names that nothing has are told here.
+    The daemon derives the edges of `text`. Unresolved names in either get a hint here.
     """
     from daemon.formats.markdown.links import normal_tags
 
@@ -143,7 +143,7 @@ def _edges(
 
 
 def _unknown_names(client: Client, text: str) -> list[str]:
-    """Return the names in the links of a text that no node has, or several."""
+    """Return the link targets in a text that match no node, or several."""
     if "[[" not in text:
         return []
     content = text.encode(errors="replace")
@@ -167,14 +167,16 @@ def _named(client: Client, name: str) -> str | None:
 
 
 def _shortened(client: Client, beginning: str) -> str | None:
-    """Return the only key that begins so, None if there is none or several."""
+    """Return the only key with this prefix; None if there is none or several."""
     query: Query = {"prefix": beginning, "limit": LOOKED_UP}
     keys = [str(node["key"]) for node in items(client.get("/v1/nodes", query))]
     return keys[0] if len(keys) == 1 else None
 
 
-def _tell_alike(client: Client, key: str, text: str) -> None:
-    """Name a node that says nearly the same, if a model answers in time."""
+def _hint_at_duplicate(client: Client, key: str, text: str) -> None:
+    """Print a hint about a near-duplicate of a new node, if the model responds
+    in time.
+    """
     try:
         query: dict[str, str | int] = {
             "q": text[:_QUERY_CHARACTERS],
@@ -224,7 +226,7 @@ def _refuse_taken(client: Client, key: str) -> None:
 def _add_with(
     client: Client, key: str, content: Document, commands: list[Document]
 ) -> Any:
-    """Add a node and what belongs to it in one batch; return the node."""
+    """Add a node and run its related `commands` in one batch; return the node."""
     node = {"op": "put_node", "key": key, **content}
     failures = client.batch([node, *commands], links="existing")
     if failures:

@@ -37,7 +37,7 @@ def move(session: Session, *, keys: tuple[str, ...], parent: str) -> None:
     """
     client = session.client()
     carry_out(client, [{"op": "move_nodes", "keys": keys, "parent": parent}])
-    _tell(session, parent, f"Moved {_named(keys)} below {safe_line(parent)}.")
+    _print_result(session, parent, f"Moved {_named(keys)} below {safe_line(parent)}.")
 
 
 @click.command(short_help="Change a note's key.")
@@ -52,7 +52,9 @@ def rename(session: Session, *, key: str, new_key: str) -> None:
     """
     client = session.client()
     carry_out(client, [{"op": "rename_node", "key": key, "to": new_key}])
-    _tell(session, new_key, f"Renamed {safe_line(key)} to {safe_line(new_key)}.")
+    _print_result(
+        session, new_key, f"Renamed {safe_line(key)} to {safe_line(new_key)}."
+    )
 
 
 @click.command(short_help="Merge duplicate notes.")
@@ -68,7 +70,7 @@ def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
     client = session.client()
     check_present(client, keys)
     carry_out(client, [{"op": "merge_node", "key": key, "into": into} for key in keys])
-    _tell(session, into, f"Merged {_named(keys)} into {safe_line(into)}.")
+    _print_result(session, into, f"Merged {_named(keys)} into {safe_line(into)}.")
 
 
 @click.command(short_help="Tag notes, or list the notes with a tag.")
@@ -97,11 +99,11 @@ def tag(session: Session, *, name: str, keys: tuple[str, ...], remove: bool) -> 
         text = f"Tagged {_named(keys)} with #{plain}."
         commands = [*tag_nodes(plain), *({"op": "put_edge", **edge} for edge in edges)]
     carry_out(client, commands)
-    _tell(session, keys[0], safe_line(text))
+    _print_result(session, keys[0], safe_line(text))
 
 
 def tag_nodes(tag: str) -> list[Document]:
-    """Return the commands that add a tag, and those that it is part of.
+    """Return the commands that add a tag and its parent tags.
 
     `boat/sail` is part of `boat`, so it is tagged with it.
     """
@@ -139,8 +141,8 @@ def _named(keys: tuple[str, ...]) -> str:
     return safe_line(keys[0]) if len(keys) == 1 else many(len(keys), "note")
 
 
-def _tell(session: Session, key: str, text: str) -> None:
-    """Print what was done; as JSON, print the node that shows it."""
+def _print_result(session: Session, key: str, text: str) -> None:
+    """Print the message `text` or, with --json, the node `key`."""
     if session.as_json:
         print_json(session.client().get(node_path(key)))
         return

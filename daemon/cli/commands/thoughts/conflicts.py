@@ -107,7 +107,7 @@ def _settle_all(
 
 
 def _settle(client: Client, conflict: Document, keep: str) -> bool:
-    """Settle a conflict; return False if somebody has just done that."""
+    """Resolve a conflict; return False if it was resolved in the meantime."""
     path = node_path(conflict["key"], f"conflicts/{conflict['id']}")
     try:
         client.call("POST", path, {"keep": keep})

@@ -1,4 +1,4 @@
-"""Commands that erase for good."""
+"""Commands that erase permanently."""
 
 import time
 

@@ -1,4 +1,4 @@
-"""Commands that show the past and bring it back."""
+"""Commands that show the history of nodes, restore versions and undo changes."""
 
 import click
 

@@ -48,7 +48,7 @@ _MODEL_SECONDS: Final = 30
 """How long `search --wait` waits for the model."""
 _MARKS: Final = ("<mark>", "</mark>")
 _SHOWN: Final = 200
-"""So many characters of a passage are shown."""
+"""The number of characters of a passage that are printed."""
 
 _Direction: TypeAlias = Literal["out", "in", "both"]
 
@@ -191,14 +191,16 @@ def list_nodes(
             if moved := sum("moved_to" in node for node in page["items"]):
                 hint(f"Not deleted, but moved to a shared space: {moved} of these.")
         elif count == 0:
-            hint("No notes in the trash." if trash else _unless_awaited(client))
+            hint("No notes in the trash." if trash else _empty_result_message(client))
         if page["next"] and not everything:
             hint("There are more notes. To list all: --all")
             return
 
 
-def _unless_awaited(client: Client, nothing: str = "No notes found.") -> str:
-    """Return `nothing`, or that all nodes are still to come from other devices."""
+def _empty_result_message(client: Client, nothing: str = "No notes found.") -> str:
+    """Return the message for an empty result: `nothing`, or a notice that the first
+    sync is still pending.
+    """
     (space,) = client.get("/v1/status")["spaces"]
     is_awaited = space["devices"] and not any(
         each["safe"] and each["digest_equal"] and not each["pending_in"]
@@ -299,7 +301,7 @@ def search(
     elif hits:
         _print_hits(client, hits, is_worded=mode != "vector")
     else:
-        hint(_unless_awaited(client, "Nothing found."))
+        hint(_empty_result_message(client, "Nothing found."))
     hint_at_limit(answer, limit)
     if cause := answer.get("cause"):
         hint(f"Only full-text search was used. {safe_line(cause)}")

@@ -74,7 +74,9 @@ def _print_recent(session: Session, query: dict[str, str | int]) -> None:
 
 
 def _device_names(client: Client, nodes: list[Document]) -> dict[Any, str]:
-    """Return the names of devices by what nodes call them, if there are others."""
+    """Map `changed_by` values to device names; empty if no other device changed
+    a node.
+    """
     if all(node["changed_by"] in {"local", None} for node in nodes):
         return {}
     devices = items(client.get("/v1/devices"))

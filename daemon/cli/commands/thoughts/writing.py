@@ -246,10 +246,10 @@ def unlink(
 
 
 class _PulseCommand(click.Command):
-    """Also takes `pulse KEY AMOUNT`, as the first release did."""
+    """A command that also accepts `pulse KEY AMOUNT`, as the first release did."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Take a number after one key for the amount, unless it names a node."""
+        """Treat a number after a single key as the amount, unless it names a node."""
         given = self.make_parser(ctx).parse_args(list(args))[0]
         match given.pop("keys", None):
             case (key, amount) if not given and _is_amount(ctx, amount):
