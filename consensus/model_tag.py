@@ -11,8 +11,7 @@ import msgspec
 
 TAG_BYTES: Final = 8
 MAX_DIMENSION: Final = 1_024
-"""So many numbers the vectors of a model may have: with more, the products of two of
-them would not be exact."""
+"""The maximum vector length; dot products of longer vectors would not be exact."""
 POOLING: Final = "mean"
 NORMALISATION: Final = "l2"
 

@@ -64,7 +64,7 @@ class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class _FileRecords(msgspec.Struct):
-    """What the lines of a file have said so far."""
+    """The records read so far from the file to verify."""
 
     preset: Preset
     circle: bytes = b""
@@ -74,7 +74,7 @@ class _FileRecords(msgspec.Struct):
     invitations: dict[Author, InvitedMember] = {}
     guests: GuestVerification | None = None
     method: int = 1
-    """Of the report. Files of 0.6.0 and earlier do not name it."""
+    """The report's method. Files of 0.6.0 and earlier do not name it."""
 
     def check_circle(self, circle: bytes) -> None:
         """Raise `ValueError` unless all records are of this circle."""
@@ -152,7 +152,7 @@ def _report(result: Result, standing: RecordMap, opinions: Opinions) -> CircleRe
 
 
 def _read(line: bytes, found: _FileRecords) -> None:
-    """Add what a line has. Raises `InvalidRecordError` or `ValueError`."""
+    """Parse a line into `found`. Raises `InvalidRecordError` or `ValueError`."""
     if len(line) > MAX_LINE_BYTES:
         raise ValueError(_WRONG)
     try:

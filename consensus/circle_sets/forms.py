@@ -56,11 +56,13 @@ TextRecord: TypeAlias = Excerpt | WholeNote
 Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | TextRecord
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
-"""Contributions and retractions that are kept; half of them can take part in consensus.
+"""The posts and retractions stored per author; half of them can take part
+in consensus.
 """
 _REFILL_MS: Final = 20_000
-"""So 127 sock puppets that replace their texts all the time cost a device about six
-embeddings each second."""
+"""At this rate, 127 sock puppets that keep replacing their texts cost a device about
+six embeddings per second.
+"""
 
 
 class Written(msgspec.Struct, frozen=True):
@@ -81,9 +83,9 @@ class Form(msgspec.Struct, frozen=True):
     of_an_author: int
     """How many records of each author are kept."""
     refill_ms: int
-    """Rate limit: after `of_an_author` records, one more is taken in this time."""
+    """Rate limit: after `of_an_author` records, one more is accepted per interval."""
     read: Callable[[bytes], Written]
-    """Raises `MalformedError`."""
+    """Decodes a record. Raises `MalformedError`."""
 
 
 def _read_contribution(content: bytes) -> Written:
@@ -103,7 +105,7 @@ def _read_contribution(content: bytes) -> Written:
 
 
 def place_of_vote(vote: Vote) -> LwwEntry:
-    """Return where a vote stands among those of its author."""
+    """Return a vote's entry in the last-writer-wins map."""
     name = ItemName(0, vote.id)
     return LwwEntry(AuthorKey(vote.author), vote.key, vote.sequence, name)
 
@@ -120,7 +122,7 @@ def _read_vote(content: bytes) -> Written:
 
 
 def place_of_decision(record: ModerationRecord) -> LwwEntry:
-    """Return where a moderation record stands among those of its author."""
+    """Return a moderation record's entry in the last-writer-wins map."""
     name = ItemName(0, record.id)
     return LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name)
 
@@ -137,21 +139,21 @@ def _read_moderation(content: bytes) -> Written:
 
 
 class TextAnchors(msgspec.Struct, frozen=True):
-    """The records that an excerpt or a whole note names as its own."""
+    """The post and the excerpt to which an excerpt or a whole note belongs."""
 
     post: LwwEntry
-    """Its week is not known."""
+    """The post's entry, without its week, which is unknown."""
     excerpt: LwwEntry | None
-    """Only for a whole note."""
+    """The excerpt's entry; set only for a whole note."""
 
 
 def place_of_text(text: TextRecord) -> LwwEntry:
-    """Return where an excerpt or a whole note stands among those of its author."""
+    """Return the entry of an excerpt or a whole note in the last-writer-wins map."""
     return _in_slot_of(text, text.sequence, text.id)
 
 
 def anchors_of(text: TextRecord) -> TextAnchors:
-    """Return where a text says that its post and its excerpt stand."""
+    """Return the map entries of the post and the excerpt that a text refers to."""
     post = _in_slot_of(text, text.post_sequence, text.post)
     if isinstance(text, Excerpt):
         return TextAnchors(post, None)
@@ -212,7 +214,7 @@ FORMS: Final[Mapping[ItemKind, Form]] = {
         _REFILL_MS,
         _read_moderation,
     ),
-    # As many as posts, so no text of a post that stands is ever beyond the bound.
+    # The same limit as for posts, so the text of a current post never exceeds it.
     ItemKind.EXCERPT: Form(
         MAX_EXCERPT_RECORD_BYTES + SIGNATURE_BYTES,
         RECORDS_OF_AN_AUTHOR,

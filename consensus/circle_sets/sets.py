@@ -42,7 +42,7 @@ class _Visible(msgspec.Struct, frozen=True):
 
 
 class RecordSets:
-    """The sets of one circle, one for each `ItemKind`."""
+    """The record sets of one circle, one for each `ItemKind`."""
 
     def __init__(
         self,
@@ -52,8 +52,8 @@ class RecordSets:
     ) -> None:
         """Start with the statements of a membership and without other records.
 
-        `quarantined` has contributions that are never taken, by id, the oldest first.
-        Vectors have as many numbers as `dimension` says, which the circle's rule fixes.
+        `quarantined` has the posts that are never accepted, by id, the oldest first.
+        `dimension` is the length of vectors, which the circle's rule fixes.
         """
         self.dimension: Final = dimension
         self.quarantined = dict(quarantined)
@@ -84,7 +84,7 @@ class RecordSets:
 
     @property
     def moderation(self) -> Moderation:
-        """The decisions in force; the same object until their records change."""
+        """The moderation decisions in force; cached until their records change."""
         total = self.sum(ItemKind.MODERATION)
         if self._moderation[0] != total:
             self._moderation = total, moderation_of(self.moderation_records)
@@ -92,22 +92,24 @@ class RecordSets:
 
     @property
     def visible(self) -> Container[bytes]:
-        """The ids of the contributions that stand and are not hidden."""
+        """The ids of the current posts that are not hidden."""
         return _Visible(self.maps[ItemKind.CONTRIBUTION], self.moderation.hidden)
 
     def in_slots_of(self, posts: Iterable[LwwEntry], kind: ItemKind) -> list[LwwEntry]:
-        """Return the records of a kind with the authors and slots of these posts."""
+        """Return the records of `kind`, such as excerpts, that have the same author and
+        slot as one of `posts`.
+        """
         held = self.maps[kind]
         found = (held.get(each.author, each.slot) for each in posts)
         return [each for each in found if each is not None]
 
     def has_whole_note(self, post: bytes) -> bool:
-        """Whether the contribution with this id stands and has a whole note."""
+        """Whether the post with this id is current and has a whole note."""
         placed = self.maps[ItemKind.CONTRIBUTION].find(post)
         return bool(placed and self.in_slots_of([placed], ItemKind.WHOLE_NOTE))
 
     def authors(self, kind: ItemKind) -> frozenset[AuthorKey]:
-        """Return who may have records of a kind."""
+        """Return the members who may write records of a kind."""
         return self.founders if kind is ItemKind.MODERATION else self.members
 
     def names(self, kind: ItemKind) -> Sequence[ItemName]:
@@ -123,7 +125,7 @@ class RecordSets:
         return self.maps[kind].sum
 
     def lacking(self, kind: ItemKind, names: Sequence[ItemName]) -> list[ItemName]:
-        """Return the names of items to ask for: neither held nor to be ignored."""
+        """Return the names of the items to request: neither stored nor ignored."""
         held: Container[bytes] = (
             self.membership.statements
             if kind is ItemKind.STATEMENT
@@ -178,7 +180,7 @@ class RecordSets:
             del self._ignored[next(iter(self._ignored))]
 
     def quarantine(self, places: Sequence[LwwEntry]) -> None:
-        """Drop contributions and never take them again."""
+        """Drop posts, and never accept them again."""
         self.quarantined.update((each.name.id, each.author) for each in places)
         for oldest in list(self.quarantined)[:-MAX_QUARANTINED]:
             del self.quarantined[oldest]
@@ -189,16 +191,18 @@ class RecordSets:
     def load_places(
         self, places: Iterable[LwwEntry], kind: ItemKind = ItemKind.CONTRIBUTION
     ) -> None:
-        """Add contributions or their texts from the store, without their contents."""
+        """Load the map entries of stored posts, excerpts or whole notes, without
+        contents.
+        """
         held = self.maps[kind]
         plan = held.plan(places)
         held.apply(plan)
         self._drop_dependents(kind, plan.leaving)
 
     def load(self, stored: Iterable[StoredItem]) -> list[Contribution]:
-        """Add records from the store; return the contributions among them.
+        """Add records from the store; return the posts among them.
 
-        Those of authors who may have none now are skipped.
+        Records whose authors are no longer authorised are skipped.
         """
         contributions: list[Contribution] = []
         by_kind: dict[ItemKind, list[StoredItem]] = {}

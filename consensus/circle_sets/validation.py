@@ -55,12 +55,12 @@ class RecordFault(StrEnum):
     MODEL = "model"
     VECTOR = "vector"
     CIRCLE = "circle"
-    """It belongs to another circle."""
+    """The record belongs to another circle."""
     AUTHOR = "author"
     """Its author is not known to be a member (for moderation: a founder)."""
     SIGNATURE = "signature"
     STATEMENT = "statement"
-    """The roster does not accept it, or has no room for it."""
+    """The roster rejects the statement, or is full."""
     EARLY = "early"
     """No statement adds its author yet, or a text's post or excerpt is missing."""
     HIDDEN = "hidden"
@@ -138,7 +138,9 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
 
 
 def text_fault(sets: RecordSets, anchors: TextAnchors) -> RecordFault | None:
-    """Return why its post or excerpt keeps a text out of its set now, or None."""
+    """Return why an excerpt or a whole note cannot be accepted now, given the state of
+    the records that it belongs to; None if it can.
+    """
     fault, excerpt = _post_fault(sets, anchors.post), anchors.excerpt
     if fault is not None or excerpt is None:
         return fault

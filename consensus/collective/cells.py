@@ -1,7 +1,7 @@
-"""Divides the vectors of one model into cells: each belongs to the nearest centre.
+"""Partitions the vectors of one model into cells, each vector by its nearest centre.
 
-Rule: which cells are nearest is computed in whole numbers, so a relay and a device
-agree. How a cell is split need not be: only one process does that.
+Rule: the nearest cells are computed in integers, so a relay and a device agree.
+Splitting a cell need not be deterministic, because only one process does it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -14,15 +14,17 @@ from consensus.rule.exact import Rows, products, similarities, squares
 from crdt.index.quantised_vectors import from_bytes, quantise
 
 COPIES: Final = 4
-"""A voice lies in so many cells, so that those on two sides of a border meet."""
+"""The number of cells that store each topic, so that clusters can cross
+cell borders.
+"""
 SEARCHED: Final = 32
-"""A search asks so many cells."""
+"""The number of cells that a search reads."""
 _AT_ONCE: Final = 2**21
-"""Similarities in memory."""
+"""The maximum number of similarities in memory."""
 _IDS: Final = 2**31
 _ROUNDS: Final = 12
 _LEAST_SHARE: Final = 0.05
-"""A split that leaves less on one side is not worth it."""
+"""The minimum share of a cell's vectors on each side of a split."""
 
 
 class CellCentres:
@@ -36,7 +38,7 @@ class CellCentres:
 
     @classmethod
     def joined(cls, parts: Sequence[Self]) -> Self:
-        """Return the centres of all parts, of which there is at least one."""
+        """Return the union of the centres in `parts`, which must not be empty."""
         whole = cls.__new__(cls)
         whole.ids = np.concatenate([each.ids for each in parts])
         whole.rows = np.concatenate([each.rows for each in parts])
@@ -47,7 +49,9 @@ class CellCentres:
         return len(self.ids)
 
     def nearest(self, vectors: Sequence[bytes], count: int) -> list[list[int]]:
-        """Return the ids nearest to each vector; of equally near ones the smaller."""
+        """Return the ids of the `count` nearest centres for each vector; the smaller id
+        wins ties.
+        """
         found: list[list[int]] = []
         ids, step = self.ids, max(1, _AT_ONCE // len(self))
         count = min(count, len(ids))
@@ -64,9 +68,10 @@ class CellCentres:
 
 
 def split_centres(vectors: Sequence[bytes], most: int) -> list[bytes]:
-    """Return centres that are each the nearest for about `most` vectors or fewer.
+    """Split vectors recursively; return centres with about `most` vectors or fewer
+    each.
 
-    There are none if the vectors are no more than that, or are all alike.
+    The result is empty if there are at most `most` vectors, or all are alike.
     """
     pair = halves(vectors) if len(vectors) > most else None
     if pair is None:
@@ -138,14 +143,14 @@ def halves(vectors: Sequence[bytes]) -> tuple[bytes, bytes] | None:
 
 
 def vector_of(centroid: Sequence[float]) -> bytes:
-    """Return a centroid as the vector of a record: its largest number is 127."""
+    """Quantise a centroid to a record's int8 vector, whose largest magnitude is 127."""
     return quantise(np.array([centroid], np.float32)).tobytes()
 
 
 def closest(
     vector: bytes, others: Sequence[bytes], count: int
 ) -> list[tuple[int, int]]:
-    """Return (place, similarity in basis points) of the most similar vectors."""
+    """Return (index, similarity in basis points) of the most similar of `others`."""
     if not others:
         return []
     row, rows = rows_of([vector]), rows_of(others)
@@ -157,7 +162,7 @@ def closest(
 def best_matches(
     vectors: Sequence[bytes], others: Sequence[bytes]
 ) -> list[tuple[int, int]]:
-    """Return for each vector (place, similarity) of the most similar of the others."""
+    """Return for each vector (index, similarity) of the most similar of `others`."""
     found: list[tuple[int, int]] = []
     columns, step = rows_of(others), max(1, _AT_ONCE // max(len(others), 512))
     for first in range(0, len(vectors), step):
@@ -171,5 +176,5 @@ def best_matches(
 
 
 def rows_of(vectors: Sequence[bytes]) -> Rows:
-    """Return at least one vector as the rows of a matrix."""
+    """Stack one or more vectors as the rows of a matrix."""
     return from_bytes(b"".join(vectors), len(vectors))

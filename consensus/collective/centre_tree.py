@@ -12,16 +12,18 @@ from consensus.collective.cells import CellCentres
 from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
 
 MAX_CHILDREN: Final = 64
-"""A branch with more is split."""
+"""A branch with more children is split."""
 BEAM: Final = 16
-"""A search follows so many branches whose children are branches."""
+"""The beam width among branches whose children are branches."""
 LEAF_BEAM: Final = 32
-"""And so many whose children are cells."""
+"""The beam width among branches whose children are cells."""
 _ROOTS: Final = {ENGLISH.tag: 1, MULTILINGUAL.tag: 2}
 
 
 class BranchCentres:
-    """The centres of some cells, or of some lower branches."""
+    """A branch of the search tree: the centres of its cells or of its
+    child branches.
+    """
 
     def __init__(self, height: int, children: Mapping[int, bytes]) -> None:
         """`children` has at least one centre, by id. At height 1 they are cells."""
@@ -46,7 +48,9 @@ class TreeSearch:
         """For each vector its branches, and in the end its cells; the nearest first."""
 
     def wanted(self) -> list[int]:
-        """Return the branches of the next level, by id; none if the search is done."""
+        """Return the ids of the branches to fetch for the next level; empty
+        when done.
+        """
         if self._is_done:
             return []
         return sorted({branch for beam in self.nearest for branch in beam})

@@ -1,12 +1,12 @@
-"""Makes the collective nodes of one cell from the voices that lie in it.
+"""Clusters the voices (circles' topics) in one cell into collective nodes.
 
 Rules of this file:
 
-1. Several cells can find the same node, because a voice lies in several. It belongs to
-   one of them: the nearest to its centroid of those that hold enough of its voices.
+1. Several cells can find the same node, because a voice is stored in several. Of the
+   cells with enough of its voices, the one nearest to its centroid owns the node.
 2. The rule runs on a sample. Each other voice joins the nearest node, if near enough.
 3. Votes are added up only if they are on the same text.
-4. Only `decayed` depends on the present time. So nothing is stored anew as time passes.
+4. Only `decayed` depends on the current time, so nothing is rewritten as time passes.
 """
 
 import math
@@ -26,30 +26,30 @@ from consensus.rule.result import ConsensusNode
 
 WEEK_MS: Final = 604_800_000
 HALF_LIFE_MS: Final = 13 * WEEK_MS
-"""As that of a contribution in the score of a circle's node."""
+"""The same half-life as a post has in the score of a circle's topic."""
 SHOWN_CIRCLES: Final = 20
 
 
 class HoldingCircle(msgspec.Struct, frozen=True, array_like=True):
-    """A circle that holds a collective node, and what it says."""
+    """A circle with a topic in a collective node, and that topic's label and votes."""
 
     id: bytes
-    """Its public id."""
+    """The circle's public id."""
     name: str
     label: str
     people: int
     affirm: int
     dissent: int
-    """The votes on its own `label`."""
+    """`affirm` and `dissent` count the votes on this circle's own `label`."""
 
 
 class CollectiveNode(msgspec.Struct, frozen=True):
     """Consensus nodes of at least three circles that are close in meaning."""
 
     id: bytes
-    """The reference of its oldest voice: it lasts while the voices change."""
+    """The reference of the node's oldest topic, which is stable while others change."""
     key: bytes
-    """By the rule, as `fractality verify` prints it."""
+    """The key from the consensus rule, as `fractality verify` prints it."""
     model: bytes
     label: str
     resonance: int
@@ -58,20 +58,22 @@ class CollectiveNode(msgspec.Struct, frozen=True):
     """How many circles count: at most two of one sponsor."""
     circles: int
     people: int
-    """Who wrote something similar: the sum over one consensus node of each circle."""
+    """The number of authors, summed over one topic of each circle."""
     affirm: int
     dissent: int
     """The votes on `label`, in the circles that have exactly this text."""
     changed_ms: int
     holders: tuple[HoldingCircle, ...]
-    """The first of its circles, those with most people first."""
+    """Up to `SHOWN_CIRCLES` of the node's circles, those with most people first."""
     vector: bytes
     label_circles: int = 0
     """How many circles have exactly `label`; 0 if stored before 0.6.0."""
 
     @property
     def strength(self) -> float:
-        """Orders nodes as `counted` times `decayed` does, at any time."""
+        """A time-independent sort key that orders nodes like `counted`
+        times `decayed`.
+        """
         weight = max(self.counted * self.resonance, 1)
         return math.log2(weight) + self.changed_ms / HALF_LIFE_MS
 
@@ -86,11 +88,13 @@ class FoundNode(msgspec.Struct, frozen=True):
 
     node: CollectiveNode
     cells: list[int]
-    """Those that have enough of its voices to find it, too."""
+    """The cells that have enough of the node's topics to find it, too."""
 
 
 def find_nodes(voices: Sequence[Voice], sample: Sequence[Voice]) -> list[FoundNode]:
-    """Return the nodes among all voices of a cell, given `sample_of` them."""
+    """Cluster all topics of a cell into collective nodes; `sample` is
+    `sample_of(voices)`.
+    """
     if not sample:
         return []
     by_id = {each.record.id: each for each in sample}
@@ -109,16 +113,16 @@ def find_nodes(voices: Sequence[Voice], sample: Sequence[Voice]) -> list[FoundNo
         for voice in (*(by_id[each] for each in node.representatives), *joined):
             representatives.setdefault(voice.record.author, voice)
         whole = _collective(node, vector, members, representatives, tree)
-        found.append(FoundNode(whole, _holding(members, tree)))
+        found.append(FoundNode(whole, _eligible_cells(members, tree)))
     return found
 
 
 def belonging(
     cell: int, found: Iterable[FoundNode], centres: Mapping[int, bytes]
 ) -> list[CollectiveNode]:
-    """Return those of the nodes found in a cell that belong to it.
+    """Return the found nodes that `cell` owns, as their nearest eligible cell.
 
-    `centres` has the cells that can have nodes now, this one among them.
+    `centres` has the cells that can own nodes now, including `cell`.
     """
     kept = []
     for each in found:
@@ -131,7 +135,7 @@ def belonging(
 def _joining(
     voices: Sequence[Voice], centroids: Sequence[bytes], least: int
 ) -> list[list[Voice]]:
-    """Return for each centroid the voices that join it, the nearest first."""
+    """Return for each centroid the topics that join its node, the nearest first."""
     joined: list[list[Voice]] = [[] for _ in centroids]
     if voices and centroids:
         best = best_matches([each.record.vector for each in voices], centroids)
@@ -142,8 +146,10 @@ def _joining(
     return joined
 
 
-def _holding(members: Sequence[Voice], tree: InviteTree) -> list[int]:
-    """Return the cells that have most of some voices, and enough for a node."""
+def _eligible_cells(members: Sequence[Voice], tree: InviteTree) -> list[int]:
+    """Return the cells that have most of a node's topics, from enough circles to form a
+    node.
+    """
     counts = Counter(cell for voice in members for cell in voice.cells)
     return [
         cell
@@ -161,7 +167,9 @@ def _collective(
     representatives: Mapping[bytes, Voice],
     tree: InviteTree,
 ) -> CollectiveNode:
-    """Return a node; `representatives` has one voice of each circle, by its id."""
+    """Build a collective node; `representatives` has one topic per circle, by
+    its id.
+    """
     oldest = min(members, key=lambda each: (each.since_ms, each.record.reference))
     # Of a circle with several voices here, show the one whose votes are counted.
     same = {v.record.author: v for v in members if v.record.text == node.label}
@@ -172,7 +180,7 @@ def _collective(
         for circle, v in {**representatives, **same}.items()
     ]
     holders.sort(key=lambda each: (-each.people, each.id))
-    # As with the clock of the rule, one circle alone cannot keep a node young.
+    # As in a topic's score, one circle alone cannot keep a node from decaying.
     newest = {v.record.author: v.changed_ms for v in sorted(members, key=_changed)}
     return CollectiveNode(
         id=oldest.record.reference,

@@ -1,4 +1,4 @@
-"""Chooses the voices of a cell on which the rule runs.
+"""Samples the voices (circles' topics) of a cell, as input for the consensus rule.
 
 The rule compares all pairs, so it cannot take the 20,000 voices of a popular idea. It
 gets a sample of them, and all voices of the other ideas.
@@ -17,12 +17,12 @@ from consensus.collective.voices import MAP_PRESETS, Voice
 from consensus.rule.exact import ONE, Rows, products, squares
 
 MAX_NEIGHBOURS: Final = 200
-"""A vector is left out if the sample already has so many of its neighbours."""
+"""A vector is left out if the sample already has this number of its neighbours."""
 _BLOCK: Final = 256
 
 
 def sample_of(voices: Sequence[Voice]) -> list[Voice]:
-    """Return the sample of a cell's voices, in the order of their references."""
+    """Return the sample of a cell's topics to cluster, sorted by reference."""
     if not voices:
         return []
     ordered = sorted(voices, key=lambda each: each.record.reference)
@@ -34,7 +34,9 @@ def sample_of(voices: Sequence[Voice]) -> list[Voice]:
 def sampled(
     vectors: Sequence[bytes], least: int, most: int = MAX_NEIGHBOURS
 ) -> list[int]:
-    """Return the indices of a sample; neighbours have a similarity of `least`."""
+    """Return the indices of a sample that skips each vector with `most` sampled
+    neighbours. Neighbours have a similarity of at least `least`.
+    """
     if len(vectors) <= most:
         return [*range(len(vectors))]
     rows = rows_of(vectors)

@@ -22,7 +22,7 @@ from consensus.rule.invitations import InvitedMember
 from consensus.rule.parameters import Preset
 
 MAP: Final = hashlib.sha256(b"fractality/1 map").digest()
-"""It stands in a voice where a contribution has the id of its circle."""
+"""The value of the circle id field in all records of the collective map."""
 OPERATOR: Final = bytes(32)
 """The founder in the map's tree of invitations."""
 MAP_PRESETS: Final = {ENGLISH.tag: Preset.STRICT, MULTILINGUAL.tag: Preset.MULTILINGUAL}
@@ -30,21 +30,21 @@ MAP_PRESETS: Final = {ENGLISH.tag: Preset.STRICT, MULTILINGUAL.tag: Preset.MULTI
 
 
 class Voice(msgspec.Struct, frozen=True):
-    """What one circle holds on one subject."""
+    """One circle's topic, as an input record of the collective map."""
 
     record: Contribution
     sponsor: Author
-    """Whose map code has brought the circle to the map."""
+    """The holder of the map code with which the circle joined the map."""
     circle_name: str
     people: int
     affirm: int
     dissent: int
     since_ms: int
-    """When it came to the map."""
+    """When the topic was added to the map."""
     changed_ms: int
     """When its text, meaning or people last changed."""
     cells: tuple[int, ...]
-    """In which it lies, the nearest first."""
+    """The cells that store the topic, the nearest first."""
 
 
 def public_id(circle: bytes) -> Author:
@@ -53,7 +53,9 @@ def public_id(circle: bytes) -> Author:
 
 
 def reference_of(circle: bytes, node_key: bytes) -> bytes:
-    """Return the name of a voice, which lasts as long as the key of its node."""
+    """Return a topic's reference on the collective map; it is as stable
+    as `node_key`.
+    """
     digest = hashlib.sha256(b"fractality/1 map voice" + circle + node_key).digest()
     return digest[:REFERENCE_BYTES]
 
@@ -68,9 +70,9 @@ def voice_record(
     vector: bytes,
     changed_ms: int,
 ) -> Contribution:
-    """Return the record for a consensus node of which so many `people` count.
+    """Return the collective map's record for a topic with `people` counted authors.
 
-    They are its sequence: of a circle with very many nodes, the largest take part.
+    `people` becomes the sequence, so a circle over the quota keeps its largest topics.
     """
     return contribute(
         MAP,
@@ -85,7 +87,9 @@ def voice_record(
 
 
 def invitations_of(voices: Iterable[Voice]) -> dict[Author, InvitedMember]:
-    """Return who has invited whom: the circles of one sponsor are one branch."""
+    """Return the map's invitation tree, in which one sponsor's circles form
+    one branch.
+    """
     found: dict[Author, InvitedMember] = {}
     for voice in voices:
         found[voice.sponsor] = InvitedMember(OPERATOR)
@@ -94,7 +98,7 @@ def invitations_of(voices: Iterable[Voice]) -> dict[Author, InvitedMember]:
 
 
 def input_lines(voices: list[Voice]) -> Iterator[bytes]:
-    """Yield the voices of a cell as the lines that `fractality verify` reads."""
+    """Yield the topics of a cell as the lines that `fractality verify` reads."""
     for member, invitation in invitations_of(voices).items():
         inviter = (invitation.inviter or OPERATOR).hex()
         yield msgspec.json.encode({"member": member.hex(), "inviter": inviter}) + b"\n"

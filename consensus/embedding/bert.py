@@ -25,7 +25,7 @@ _ERF_SCALE: Final = 0.3275911
 
 
 class BertConfig(msgspec.Struct, frozen=True):
-    """What `config.json` says about the form of a model."""
+    """A model's architecture, from its `config.json`."""
 
     model_type: str
     hidden_act: str
@@ -108,7 +108,7 @@ class _Layer:
         return self._last(self._narrow(wide) + rows)
 
     def _attend(self, query: Tensor, key: Tensor, value: Tensor) -> Tensor:
-        """Return for each token of one text a mean of all, weighted by attention."""
+        """Return the attention-weighted mean of `value` for each token of one text."""
         shape = (len(query), self._heads, -1)
         by_head = query.reshape(shape).transpose(1, 0, 2)
         weights: Tensor = by_head @ key.reshape(shape).transpose(1, 2, 0)
@@ -152,7 +152,7 @@ class Bert(msgspec.Struct, frozen=True):
         )
 
     def embed(self, texts: Sequence[Sequence[int]]) -> Tensor:
-        """Return one vector of length 1 for each text, given as numbers of tokens.
+        """Return a unit vector for each text, given as token ids.
 
         No text is empty, or has more tokens than the model has positions.
         """
@@ -175,7 +175,7 @@ class Bert(msgspec.Struct, frozen=True):
 
 
 def _portions(texts: Sequence[Sequence[int]]) -> Iterator[Sequence[Sequence[int]]]:
-    """Yield texts that go through the layers together."""
+    """Split texts into batches that go through the layers together."""
     begin = tokens = 0
     for number, text in enumerate(texts):
         if number > begin and tokens + len(text) > _MAX_TOKENS:

@@ -86,16 +86,19 @@ class Embedder:
         self._has_batch = asyncio.Event()
         self._process: _Process | None = None
         self._thread = ThreadPoolExecutor(1, "embedder")
-        """It waits at the pipes: not on every system can the event loop do that."""
+        """Does the blocking pipe I/O, which the event loop cannot do on
+        every system.
+        """
         self._number = 0
         self._dimension = 0
         self._can_approximate: bool | None = None
-        """Whether the process survived its first such batch: native code may crash."""
+        """Whether the process survived its first approximate batch, in which native
+        code may crash; None before that batch.
+        """
         self.life = WorkerLife(idle_ms)
         self._users = 0
 
     async def __aenter__(self) -> Self:
-        """Begin to serve batches."""
         self._users += 1
         if self._users == 1:
             self._serving = asyncio.create_task(self._serve())
@@ -107,7 +110,9 @@ class Embedder:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """After the last user, kill the process and cancel those who wait."""
+        """When the last user leaves, kill the process and cancel the
+        waiting batches.
+        """
         self._users -= 1
         if self._users:
             return

@@ -28,21 +28,23 @@ from fractality_client.platform.tls import client_context
 
 HUB: Final = "https://huggingface.co"
 HUB_VARIABLE: Final = "HF_ENDPOINT"
-"""This variable names another hub, as for other programs."""
+"""The environment variable that selects another model hub, as in other programs."""
 _CHUNK_BYTES: Final = 1024 * 1024
 _TIMEOUT_SECONDS: Final = 30
 _NOT_WRITABLE: Final = {errno.EACCES, errno.EDQUOT, errno.ENOSPC, errno.EROFS}
 _BUSY: Final = {HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE}
 _MAX_RETRIES: Final = 4
 _MAX_WAIT_SECONDS: Final = 300
-"""For all retries of one file together."""
+"""The maximum total wait over all retries of one file."""
 
 Wait: TypeAlias = Callable[[float], bool | None]
-"""Waits for so many seconds; returns True if the download was cancelled meanwhile."""
+"""Sleeps for the given seconds; returns True if the download was
+cancelled meanwhile.
+"""
 
 
 class DownloadError(FractalityError):
-    """A model could not be downloaded; what was there before is unchanged."""
+    """A model could not be downloaded; existing files are unchanged."""
 
 
 def download_model(
@@ -52,11 +54,11 @@ def download_model(
     place: Path | None = None,
     wait: Wait = time.sleep,
 ) -> Path:
-    """Return the folder of a model, after downloading what is not there yet.
+    """Download a model's missing files, and return its folder.
 
-    `progress` is told the number of further bytes that are there. `place` is a folder
-    for models, if it is not the person's. A busy hub is asked again after the time in
-    its `Retry-After`. Raises `DownloadError`.
+    `progress` is called with each count of further bytes. `place` overrides the user's
+    models folder. A busy hub is retried after its `Retry-After`. Raises
+    `DownloadError`.
     """
     hub = (environment.get(HUB_VARIABLE) or HUB).rstrip("/")
     found = published_folder(model) if place is None else place / model.name
@@ -74,7 +76,8 @@ def download_model(
             )
         folder.parent.mkdir(parents=True, exist_ok=True)
         with folder.with_name(f"{model.name}.lock").open("wb") as lock:
-            platform.lock(lock.fileno(), wait=True)  # a command and the daemon may ask
+            # A command and the daemon may both download.
+            platform.lock(lock.fileno(), wait=True)
             if not _is_complete(folder, model):
                 _complete(folder, model, hub, progress, wait)
     except (OSError, HTTPException, ValueError) as error:
@@ -213,7 +216,9 @@ def _http_time(date: str) -> int | None:
 
 
 def _refuse_page(response: HTTPResponse) -> None:
-    """Keep the login page of a network from replacing what has come so far."""
+    """Refuse a captive portal's login page, which would overwrite a
+    partial download.
+    """
     if response.headers.get_content_type() == "text/html":
         message = Message(
             "model.download_web_page", "a web page came instead of the file"

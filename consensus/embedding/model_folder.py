@@ -1,4 +1,4 @@
-"""Finds the folder of a model, and computes the tag of what is in it.
+"""Finds the folder of a model, and computes the model's tag from its files.
 
 Models with a name are kept in the person's data folder, where no upgrade removes them.
 Nothing here downloads them: `model_download` does, when a person asks for it.
@@ -33,7 +33,7 @@ _TRUSTED_SECONDS: Final = 7 * 24 * 3600
 
 
 def published_folder(model: PublishedModel) -> Path:
-    """Return where a published model is, or else where it belongs."""
+    """Return the folder in which a published model is, or would be, installed."""
     own, shared = MODELS / model.name, BESIDE_PROGRAM / model.name
     return shared if os.path.isdir(shared) and not os.path.isdir(own) else own
 
@@ -58,34 +58,34 @@ def file_digest(path: Path) -> bytes:
 
 
 class _KnownDigest(msgspec.Struct, frozen=True):
-    """The SHA-256 of a file, and what the system said of the file at that time."""
+    """A cached SHA-256 of a file, with the file's size and times when it was hashed."""
 
     digest: bytes
     size: int
     modified_ns: int
     changed_ns: int
-    """Programs cannot set this time, as they can the other."""
+    """The ctime, which programs cannot set, unlike the modification time."""
     computed_s: float
 
 
 def _known_digest(path: Path) -> bytes:
-    """Return the SHA-256 of a file, which is remembered if the file is ours.
+    """Return the SHA-256 of a file, cached if the file is in one of our model folders.
 
-    Reading all weights takes longer than anything else when a model is opened. Once in
-    `_TRUSTED_SECONDS` they are read all the same: a disk may lose bits.
+    Reading all weights is the slowest part of opening a model. The cache expires after
+    `_TRUSTED_SECONDS`, to detect disk corruption.
     """
-    state, memory = path.stat(), path.with_suffix(".digest")
-    told = state.st_size, state.st_mtime_ns, platform.touched_ns(str(path), state)
+    state, cache_file = path.stat(), path.with_suffix(".digest")
+    file_stat = state.st_size, state.st_mtime_ns, platform.touched_ns(str(path), state)
     with suppress(OSError, msgspec.DecodeError):
-        known = msgspec.msgpack.decode(memory.read_bytes(), type=_KnownDigest)
-        is_same = told == (known.size, known.modified_ns, known.changed_ns)
+        known = msgspec.msgpack.decode(cache_file.read_bytes(), type=_KnownDigest)
+        is_same = file_stat == (known.size, known.modified_ns, known.changed_ns)
         if is_same and 0 <= time.time() - known.computed_s < _TRUSTED_SECONDS:
             return known.digest
     digest = file_digest(path)
     if path.parent.parent in (MODELS, BESIDE_PROGRAM):
-        known = _KnownDigest(digest, *told, time.time())
+        known = _KnownDigest(digest, *file_stat, time.time())
         with suppress(OSError):  # the program may be installed for reading only
-            memory.write_bytes(msgspec.msgpack.encode(known))
+            cache_file.write_bytes(msgspec.msgpack.encode(known))
     return digest
 
 
@@ -110,7 +110,7 @@ def is_whole(path: Path, file: PublishedFile) -> bool:
 
 
 def is_damaged(folder: Path, tag: bytes | None) -> bool:
-    """Whether a folder should have a published model, but its files are other ones.
+    """Whether the files in a published model's folder differ from the published ones.
 
     `tag` is what `folder_tag` returns, so large files are not read again.
     """

@@ -17,11 +17,11 @@ _KNOWN_MODULES: Final = frozenset({"Transformer", "Pooling", "Normalize"})
 
 
 class UnknownFormError(Exception):
-    """The model is not of a form that is computed here; a library may know it."""
+    """The numpy encoder does not support this architecture; a library may."""
 
 
 class _Module(msgspec.Struct, frozen=True):
-    """A part of a model: the name of its class, with its Python modules in front."""
+    """A stage of a model, given by its fully qualified class name."""
 
     type: str
 
@@ -73,7 +73,7 @@ class NumpyEncoder:
         return self._model.embed([self.tokenizer.framed([each]) for each in pieces])
 
     def token_vectors(self, texts: Sequence[Sequence[int]]) -> Tensor:
-        """Return the input of the first layer for numbers of equally long texts."""
+        """Return the first layer's input for equally long sequences of token ids."""
         return self._model.token_vectors(texts).reshape(len(texts), -1, self.dimension)
 
 

@@ -97,7 +97,7 @@ def _nested(field: int, *parts: bytes) -> bytes:
 
 
 def _varint(value: int) -> bytes:
-    """Return a number that is not negative, seven bits to a byte."""
+    """Encode a non-negative integer as a Protocol Buffers varint."""
     encoded = bytearray()
     while value >> 7:
         encoded.append(value & 0x7F | 0x80)

@@ -28,12 +28,12 @@ class PublishedModel(msgspec.Struct, frozen=True):
 
     name: str
     languages: str
-    """What it understands, in words for a person."""
+    """The model's languages, as text for users."""
     repository: str
     revision: str
     files: Mapping[str, PublishedFile]
     near_enough: float = 0.35
-    """A text that is less similar to a query has nothing to do with it."""
+    """The minimum similarity at which a text is relevant to a query."""
 
     @property
     def tag(self) -> bytes:
@@ -114,6 +114,8 @@ def is_published(tag: bytes) -> bool:
 
 
 def near_enough(tag: bytes) -> float:
-    """Return the limit of the model with this tag; others are treated as English."""
+    """Return a model's minimum similarity for search hits; an unknown tag gets the
+    English model's.
+    """
     found = (each.near_enough for each in PUBLISHED.values() if each.tag == tag)
     return next(found, ENGLISH.near_enough)

@@ -21,12 +21,15 @@ from consensus.embedding.tokenizer import Tokenizer
 from crdt.index.quantised_vectors import from_bytes, quantise
 
 MOST_PIECES: Final = 60_000
-"""So many vectors are kept, in about 30 MB. The English model has half as many."""
+"""The maximum number of cached word piece vectors, about 30 MB. The English model has
+half as many pieces.
+"""
 _HALF_WEIGHT_SHARE: Final = 0.001
-"""A piece with this share in all text has half the weight of a rare one."""
+"""A word piece with this relative frequency has half the weight of a rare one."""
 _MEAN_OF: Final = 255
-"""The means of all pieces and of all texts are estimated from so many pieces. Both are
-subtracted, because what everything has in common says nothing."""
+"""The sample size for estimating the mean vectors of all pieces and of all texts. Both
+are subtracted, because a common component carries no information.
+"""
 _AT_ONCE: Final = 64
 _CACHED_WORDS: Final = 8_192
 _PUNCTUATION: Final = re.compile(r"[!-/:-@\[-`{-~«·»\u2010-\u2bff\u3001-\u3003]")
@@ -47,18 +50,18 @@ class StaticEncoder:
         spread = np.linspace(len(shares) // 15, len(shares) - 1, _MEAN_OF, dtype=int)
         self._mean_piece = self._embed(spread.tolist()).mean(axis=0)
         self._vectors: dict[int, bytes] = {}
-        # Each piece is drawn as often as it counts in a text.
+        # Sample pieces in proportion to frequency times weight.
         counted = np.cumsum(shares * self._weights, dtype=np.float64)
         draws = (np.arange(_MEAN_OF) + 0.5) / _MEAN_OF * counted[-1]
         usual = np.searchsorted(counted, draws).tolist()
-        self._learn(set(usual))
+        self._cache_pieces(set(usual))
         self._mean_text = self._read(usual).mean(axis=0)
         self.dimension = len(self._mean_text)
 
     def encode(self, texts: Sequence[str]) -> bytes:
         """Return the vectors of texts, one after the other, as int8 numbers."""
         split = [self._pieces(text) for text in texts]
-        self._learn({piece for pieces in split for piece in pieces})
+        self._cache_pieces({piece for pieces in split for piece in pieces})
         sums = np.zeros((len(texts), self.dimension), np.float32)
         for row, pieces in enumerate(split):
             if pieces:
@@ -74,8 +77,8 @@ class StaticEncoder:
         words = _PUNCTUATION.sub(" ", text).split()
         return [piece for word in words for piece in self._split(word)]
 
-    def _learn(self, pieces: set[int]) -> None:
-        """Compute and keep the vector of each word piece that is new."""
+    def _cache_pieces(self, pieces: set[int]) -> None:
+        """Compute and cache the vectors of the word pieces that are not cached yet."""
         if len(self._vectors) > MOST_PIECES:
             self._vectors.clear()
         if new := sorted(each for each in pieces if each not in self._vectors):

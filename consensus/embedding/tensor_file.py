@@ -28,7 +28,7 @@ _Natural: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**40)]
 
 
 class _Entry(msgspec.Struct):
-    """The type, the shape, and the place of a tensor behind the header."""
+    """A tensor's type, shape and byte offsets after the header."""
 
     dtype: str
     shape: Annotated[list[_Natural], msgspec.Meta(max_length=4)]
@@ -46,7 +46,7 @@ def read_tensors(path: Path) -> Mapping[str, Tensor]:
 
 
 class MatrixRows:
-    """A matrix of which few rows are needed, so that each is read when it is.
+    """A matrix in a file, whose rows are read on demand.
 
     The system would keep 64 KiB in memory for each row of a mapped matrix.
     """
@@ -73,7 +73,7 @@ class MatrixRows:
 
 
 def _read_header(path: Path) -> tuple[int, dict[str, _Entry]]:
-    """Return where the numbers begin, and the entries of all tensors of floats."""
+    """Return the offset of the tensor data, and the entries of all float tensors."""
     with path.open("rb") as file:
         length = int.from_bytes(file.read(_LENGTH_BYTES), "little")
         if not 0 < length <= _MAX_HEADER_BYTES:

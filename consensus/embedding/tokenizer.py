@@ -1,4 +1,4 @@
-"""Turns texts into the numbers of a model's vocabulary, as `tokenizer.json` says.
+"""Turns texts into token ids, as specified by a model's `tokenizer.json`.
 
 Two kinds of files are known: `word_pieces` and `unigram_pieces`. Other kinds are
 refused, and so are settings that these two do not implement.
@@ -50,7 +50,7 @@ class _UnigramFile(msgspec.Struct, frozen=True):
 
 
 class Tokenizer:
-    """Turns texts into numbers, at most `limit` for each text."""
+    """Turns texts into token ids, at most `limit` for each text."""
 
     def __init__(
         self,
@@ -71,7 +71,7 @@ class Tokenizer:
         )
 
     def numbers(self, text: str) -> list[int]:
-        """Return the numbers of a text, with those of its begin and end."""
+        """Return the token ids of a text, including the start and end tokens."""
         return self.framed(islice(self._inner(text), self._limit - 2))
 
     def framed(self, pieces: Iterable[int]) -> list[int]:

@@ -19,7 +19,7 @@ _UNKNOWN_PENALTY: Final = 10.0
 """How much worse an unknown character is than the worst piece."""
 _SIZE_BYTES: Final = 4
 _LANGUAGE_FACTOR: Final = 10
-"""A piece is about so much more common in its own language than in all of them."""
+"""Roughly how many times more common a piece is in its language than overall."""
 
 
 class PrecompiledNormaliser(msgspec.Struct, frozen=True, tag="Precompiled"):
@@ -31,7 +31,7 @@ class PrecompiledNormaliser(msgspec.Struct, frozen=True, tag="Precompiled"):
     precompiled_charsmap: str
 
     def characters(self) -> "_Characters":
-        """Return what becomes of each character, for `str.translate`."""
+        """Return the character replacement table for `str.translate`."""
         table = base64.b64decode(self.precompiled_charsmap)
         end = _SIZE_BYTES + int.from_bytes(table[:_SIZE_BYTES], "little")
         trie = array("I", table[_SIZE_BYTES:end])
@@ -39,7 +39,7 @@ class PrecompiledNormaliser(msgspec.Struct, frozen=True, tag="Precompiled"):
 
 
 class _Characters(dict[int, str]):
-    """What becomes of each character; looked up when one is met for the first time."""
+    """A table for `str.translate` that looks up each replacement on first use."""
 
     def __init__(self, trie: Sequence[int], replacements: bytes) -> None:
         super().__init__()
@@ -57,7 +57,9 @@ class _Characters(dict[int, str]):
         return result
 
     def _place(self, key: bytes) -> int | None:
-        """Return where the replacement begins, by a walk through a double array."""
+        """Return the offset of a character's replacement, from the
+        double-array trie.
+        """
         at = _offset(self._trie[0])
         for byte in key:
             at ^= byte
@@ -80,7 +82,7 @@ class _Piece(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
 
 class UnigramVocabulary(msgspec.Struct, frozen=True, tag="Unigram"):
-    """The vocabulary in the file of a model; the place of a piece is its number."""
+    """A model's Unigram vocabulary; the index of a piece is its token id."""
 
     vocab: Sequence[_Piece]
     unk_id: int
@@ -102,7 +104,7 @@ class UnigramPieces:
         self._unknown_score = min(self._scores) - _UNKNOWN_PENALTY
 
     def numbers(self, text: str) -> Iterator[int]:
-        """Yield the numbers of the pieces of a text."""
+        """Yield the token ids of a text."""
         composed = normalized("NFC", text)
         for word in composed.translate(self._characters).split():
             yield from self._word(_WORD_BEGIN + word)

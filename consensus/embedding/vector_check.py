@@ -15,7 +15,7 @@ _ONE: Final = 10_000
 
 
 def is_of_text(vector: bytes, embedded: bytes) -> bool:
-    """Whether a record's vector is close enough to the one made of its text here.
+    """Whether a record's vector is close enough to the local embedding of its text.
 
     Both have to be made by the same model.
     """
@@ -23,9 +23,9 @@ def is_of_text(vector: bytes, embedded: bytes) -> bool:
 
 
 def similarity(left: bytes, right: bytes) -> int:
-    """Return the cosine of two vectors in basis points, 0 if one is all zeros.
+    """Return the cosine of two vectors in basis points.
 
-    It is 0, too, if one has more numbers than the other: one model made not both.
+    It is 0 if one is all zeros, or if their dimensions (and so their models) differ.
     """
     if len(left) != len(right):
         return 0

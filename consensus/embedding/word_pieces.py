@@ -40,7 +40,7 @@ class BertNormaliser(msgspec.Struct, frozen=True, tag="BertNormalizer"):
 
 
 class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
-    """The vocabulary of a model: the number of each piece."""
+    """A model's WordPiece vocabulary, which maps each piece to its token id."""
 
     vocab: Mapping[str, int]
     unk_token: str
@@ -48,7 +48,7 @@ class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
     max_input_chars_per_word: int
 
     def numbers(self, text: str) -> Iterator[int]:
-        """Yield the numbers of the pieces of a text."""
+        """Yield the token ids of a text."""
         for word in normalized("NFD", text).translate(_CHARACTERS).split():
             yield from self._word(word)
 
@@ -68,7 +68,9 @@ class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
         return shares
 
     def _word(self, word: str) -> list[int]:
-        """Return the pieces of a word, or the unknown piece if one has no number."""
+        """Return a word's token ids, or the unknown token if the vocabulary lacks a
+        piece.
+        """
         unknown = [self.vocab[self.unk_token]]
         if len(word) > self.max_input_chars_per_word:
             return unknown
@@ -87,7 +89,7 @@ class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
 
 
 class _Characters(dict[int, str]):
-    """What becomes of each character; computed when one is met for the first time."""
+    """A table for `str.translate` that normalises each character on first use."""
 
     def __missing__(self, code: int) -> str:
         character = chr(code)

@@ -41,7 +41,9 @@ _THREADS: Final = ("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS", "VECLIB_MAXIMUM_TH
 """Variables that tell the libraries below numpy how many threads to use."""
 _PROBE: Final = "The old mill by the river should become a place for everybody."
 _PROBE_SIMILARITY: Final = 9_800
-"""Basis points. An encoder that is further from the exact one computes wrongly."""
+"""The minimum similarity, in basis points, of a fast encoder's test vectors to the
+exact ones.
+"""
 
 
 class Encoder(Protocol):
@@ -173,7 +175,7 @@ def _static(exact: Encoder, for_pieces: Encoder) -> Encoder:
 
 
 def _pools_by_mean(folder: Path) -> bool:
-    """Whether a model averages its words: the tag says so of every model."""
+    """Whether a model uses mean pooling, which every model tag assumes."""
     try:
         pooling = json.loads((folder / _POOLING_FILE).read_bytes())
     except (OSError, ValueError):

@@ -45,7 +45,7 @@ class EmbedTexts(msgspec.Struct, frozen=True, array_like=True, tag="embed"):
 
 
 class ApproximateTexts(EmbedTexts, frozen=True, tag="approximate"):
-    """The same, but a faster encoder may be used, whose vectors are close to these."""
+    """A request to embed texts that allows the faster, approximate encoder."""
 
 
 class StaticTexts(ApproximateTexts, frozen=True, tag="static"):

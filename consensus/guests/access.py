@@ -25,7 +25,9 @@ _GROUP: Final = 4
 
 
 def round_id(founding: bytes) -> bytes:
-    """Return what guests sign in place of the circle's id, given its founding."""
+    """Return the id that guests sign in place of the circle's, given its founding
+    statement.
+    """
     return hashlib.sha256(b"fractality/1 guest round\0" + founding).digest()
 
 

@@ -26,18 +26,20 @@ Row: TypeAlias = Sequence[str | int]
 
 _VOTES: Final = {Stance.AFFIRM: 1, Stance.DISSENT: -1, Stance.PASS: 0}
 _FORMULA: Final = re.compile(r"'*\s*[-=+@\uff1d\uff0b\uff0d\uff20]")
-"""Also after apostrophes, so that the escaping can be undone."""
+"""Matches cells that spreadsheets read as formulas, also after apostrophes, so that the
+escaping is reversible.
+"""
 _NO_AUTHOR: Final = 0
 _ACCEPTED: Final = 1
 
 
 class ExportFacts(msgspec.Struct, frozen=True):
-    """What an export needs besides the votes."""
+    """The metadata that a Polis export needs besides the votes."""
 
     name: str
     time_ms: int
     date: str
-    """The same time as Polis writes it."""
+    """The time of the export, in the date format of Polis."""
     randomness: bytes
 
 

@@ -39,7 +39,9 @@ NOT_OPENED: Final = SetGuestRound(
 )
 GUEST: Final = b"g"
 MEMBER: Final = b"m"
-"""A voter is one of these bytes and a key, since a member's key can vote as a guest."""
+"""A voter's id is the prefix `GUEST` or `MEMBER` and a key, since a member's key can
+also vote as a guest.
+"""
 
 
 class GuestStances(msgspec.Struct, frozen=True):
@@ -123,8 +125,8 @@ class JointOpinions:
             id_: {MEMBER + who: stance for who, stance in on_it.items()}
             for id_, on_it in members.stances.items()
         }
-        """By text and voter."""
-        voters: dict[Author, Author] = {}  # so that each name is in memory once
+        """All votes, by text and voter."""
+        voters: dict[Author, Author] = {}  # interns the voter ids
         for id_ in guests.stances.keys() & self.texts.keys():
             for who, stance in guests.stances[id_].items():
                 if needs_code and who not in guests.with_code:
@@ -207,7 +209,9 @@ class JointOpinions:
 
 
 def _counted(tree: InviteTree, voters: Sequence[Author]) -> list[Author]:
-    """Return all guests, and of the members the first of each branch."""
+    """Return the voters who count: all guests, and the first members of each invitation
+    branch.
+    """
     members = (each[1:] for each in voters if each.startswith(MEMBER))
     counted = [MEMBER + each for each in tree.first_counted(members)]
     return counted + [each for each in voters if each.startswith(GUEST)]

@@ -16,7 +16,7 @@ from crdt.keys.crypto import SIGNATURE_BYTES, Domain, verify_signature
 
 MAX_SEQUENCE: Final = 2**63 - 1
 STANCES: Final = (None, Stance.AFFIRM, Stance.DISSENT, Stance.PASS)
-"""By the number under which a stance is stored and sent."""
+"""The stances, indexed by the number that is stored and sent."""
 
 
 class GuestVote(msgspec.Struct, frozen=True):

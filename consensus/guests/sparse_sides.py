@@ -34,7 +34,7 @@ _VALUES: Final = {**VALUES, Stance.PASS: 0}
 
 
 class SparseVoteTable:
-    """The votes of some voters, less the mean of each text."""
+    """A sparse table of votes, centred on the mean of each text."""
 
     def __init__(self, stances: Stances, voters: Collection[Author]) -> None:
         cast = votes_by_author(stances)
@@ -51,7 +51,9 @@ class SparseVoteTable:
         return cut_in_two(self.voters, divided(along, lengths).tolist())
 
     def beats_chance(self) -> bool:
-        """Whether the votes are more ordered than after every shuffle of each text."""
+        """Whether the votes' main axis is clearly stronger than in all shuffles of them
+        (a permutation test).
+        """
         real = self._strength(self._values)
         shuffles = (
             shuffled_votes(self._columns, self._values, number)
@@ -80,7 +82,7 @@ class SparseVoteTable:
         return np.bincount(self._rows, products, len(self.voters)).astype(np.int64)
 
     def _strength(self, values: Numbers) -> Fraction:
-        """Return how much of the differences in the votes lies along the main axis."""
+        """Return how much of the votes' variance lies along the main axis."""
         axis = self._axis(values)
         along: list[int] = self._by_voter(values, axis).tolist()
         return Fraction(sum(each * each for each in along), int(axis @ axis) or 1)

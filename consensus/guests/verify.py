@@ -25,7 +25,9 @@ class GuestVerification:
     """Collects the votes of the guests of one circle."""
 
     def __init__(self, founding: bytes) -> None:
-        """Raise `ValueError` unless this founds a circle with guests."""
+        """Raise `ValueError` unless `founding` is that of a circle that
+        allows guests.
+        """
         try:
             statement = decode_founding(founding)
         except PeerError:
@@ -40,7 +42,7 @@ class GuestVerification:
         self._guests: dict[Author, tuple[Author, bool]] = {}
 
     def add(self, item: bytes, *, has_code: bool) -> None:
-        """Take a signed vote. Raises `InvalidRecordError` or `ValueError`."""
+        """Add a signed vote. Raises `InvalidRecordError` or `ValueError`."""
         try:
             vote = read_guest_vote(self._round, item)
         except ForgedError:

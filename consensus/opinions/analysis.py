@@ -18,7 +18,7 @@ METHOD: Final = 2
 _DISTINCTIVE: Final = 5
 
 Counted: TypeAlias = Callable[[Sequence[Author]], list[Author]]
-"""Returns those of some voters who count: of an invitation branch, the first two."""
+"""Filters voters to those who count: the first two of each invitation branch."""
 
 
 class OpinionGroup(msgspec.Struct, frozen=True):
@@ -30,7 +30,7 @@ class OpinionGroup(msgspec.Struct, frozen=True):
 
 
 class VoteAnalysis:
-    """What some votes show. Each part is computed when it is first needed."""
+    """The opinion groups and verdicts of a set of votes, each computed on first use."""
 
     method = METHOD
 
@@ -41,7 +41,7 @@ class VoteAnalysis:
 
     @cached_property
     def voters(self) -> list[Author]:
-        """Those who can be in a group."""
+        """The voters who are eligible for an opinion group."""
         return self._counted(active_voters(votes_by_author(self._stances)))
 
     @cached_property
@@ -50,7 +50,7 @@ class VoteAnalysis:
         return groups_of(self._stances, self.voters)
 
     def total(self, id_: bytes) -> StanceCount:
-        """Return the votes on a text of all who count, in a group or not."""
+        """Return the votes of all counted voters on a text, in a group or not."""
         on_it = self._stances.get(id_, {})
         return StanceCount.of(on_it[each] for each in self._counted(sorted(on_it)))
 
@@ -65,11 +65,11 @@ class VoteAnalysis:
         return self._by_group[id_]
 
     def divides_groups(self, id_: bytes) -> bool:
-        """Whether one group carries a text and another one rejects it."""
+        """Whether one opinion group supports a text and another rejects it."""
         return bool(self.groups) and self._judge(id_)[0] is TextVerdict.DIVIDED
 
     def listed(self, verdict: TextVerdict) -> list[bytes]:
-        """Return the texts with votes that have a verdict, the clearest first."""
+        """Return the ids of the voted texts with this verdict, the clearest first."""
         return _heaviest_first(
             {
                 id_: weight

@@ -1,10 +1,10 @@
-"""Finds the distinct points inside a large consensus node.
+"""Finds the subtopics (facets) of a large topic.
 
-What all its texts have in common is subtracted from their vectors, and the steps of the
-rule are applied to the rest.
+The mean vector of its texts is subtracted, and the consensus rule clusters the
+residuals.
 
-Rule: whether a node is large, and what its texts have in common, depends on a few texts
-of each counted author. So nobody makes facets by saying much, or with sock puppets.
+Rule: a topic's size and mean depend on only a few texts of each counted author. So
+nobody can create subtopics by posting a lot, or with sock puppets.
 """
 
 from collections import defaultdict
@@ -24,9 +24,9 @@ from consensus.rule.invitations import InviteTree
 from consensus.rule.parameters import MIN_AUTHORS, Thresholds
 
 LARGE_FROM: Final = 24
-"""So many counted texts make a node large."""
+"""The minimum number of counted texts for a topic to have subtopics."""
 COUNTED_TEXTS: Final = 3
-"""How many texts of a counted author count."""
+"""The maximum number of texts per author that count for a topic's size and mean."""
 TAKEN_TEXTS: Final = 16
 """How many texts of an author can be in facets of one node; this bounds the work."""
 _THRESHOLDS: Final = Thresholds(byte=0, star=3000, merge=4000, join=2000, rule="facets")
@@ -42,7 +42,9 @@ class Facet(msgspec.Struct, frozen=True):
 
 
 def taken_ids(authors: Mapping[bytes, Author]) -> list[bytes]:
-    """Return the members of a node that facets need, given the author of each id."""
+    """Return the ids of a topic's posts to cluster into subtopics, up to `TAKEN_TEXTS`
+    per author; none for a small topic. `authors` maps post ids to authors.
+    """
     if len(authors) < LARGE_FROM:
         return []
     by_author: defaultdict[Author, list[bytes]] = defaultdict(list)
@@ -59,7 +61,7 @@ def facets_of(members: Iterable[Contribution], tree: InviteTree) -> tuple[Facet,
     counted = _counted_places(taken, tree)
     if len(counted) < LARGE_FROM:
         return ()
-    field = Field(_rests(taken, counted), base=0)
+    field = Field(_residuals(taken, counted), base=0)
     if len(field) < MIN_AUTHORS:
         return ()
     stars = DenseStars(field, _THRESHOLDS.star)
@@ -81,8 +83,10 @@ def _counted_places(taken: Sequence[Contribution], tree: InviteTree) -> list[int
     return [place for author in authors for place in places[author][:COUNTED_TEXTS]]
 
 
-def _rests(taken: Sequence[Contribution], counted: list[int]) -> list[Contribution]:
-    """Return contributions with what is left of their vectors, if anything is."""
+def _residuals(taken: Sequence[Contribution], counted: list[int]) -> list[Contribution]:
+    """Return the posts with the mean vector of the `counted` indices subtracted; skip
+    posts whose residual is zero.
+    """
     units = Field(taken).units(slice(len(taken))).astype(np.int64)
     rests = units - divided(units[counted].sum(axis=0), len(counted))
     return [

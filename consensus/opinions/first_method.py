@@ -18,7 +18,9 @@ _NOT_LISTED: Final = Fraction(0)
 
 
 class FirstAnalysis(VoteAnalysis):
-    """Two sides at most, and two lists."""
+    """The vote analysis of method 1: at most two opinion groups, and two lists of
+    texts.
+    """
 
     method = 1
 
@@ -28,7 +30,7 @@ class FirstAnalysis(VoteAnalysis):
         counted: Counted,
         table: Callable[[list[Author]], AnyVoteTable],
     ) -> None:
-        """`table` makes the table of some voters."""
+        """`table` builds the vote table for a list of voters."""
         super().__init__(stances, counted)
         self._table = table
 
@@ -38,7 +40,7 @@ class FirstAnalysis(VoteAnalysis):
         return sides_of(self._table(self.voters)) or ()
 
     def listed(self, verdict: TextVerdict) -> list[bytes]:
-        """Return the first texts with a verdict."""
+        """Return the ids of the top texts with this verdict."""
         return super().listed(verdict)[:_MOST_LISTED]
 
     def described(self) -> tuple[OpinionGroup, ...]:

@@ -24,32 +24,39 @@ from consensus.rule.exact import Numbers
 MAX_GROUPS: Final = 5
 _FOLDS: Final = 4
 _FITTED_VOTES: Final = 40_000
-"""The model is fitted to a sample of voters with so many votes, and then places all."""
+"""The number of votes in the sample to which the model is fitted, before it classifies
+all voters.
+"""
 _FITTED_VOTERS: Final = 500
-"""The sample has at least so many."""
+"""The minimum number of voters in the sample to which the model is fitted."""
 _FIRST_GAIN: Final = 1
 _FURTHER_GAIN: Final = 3
 """By how many percent the second group, and each later one, must lower the log loss."""
 
 VoterGroups: TypeAlias = tuple[frozenset[Author], ...]
-"""The largest comes first."""
+"""The voters of each opinion group, the largest group first."""
 
 
 def groups_of(stances: Stances, candidates: Collection[Author]) -> VoterGroups:
-    """Return the groups among some voters; none if the votes do not show any."""
+    """Return the opinion groups among `candidates`; none if the votes show none."""
     decided = {
         who
         for on_it in stances.values()
         for who, stance in on_it.items()
         if stance is not Stance.PASS
     }
-    voters = sorted(decided.intersection(candidates), key=lambda e: (_lot(e), e))
+    voters = sorted(
+        decided.intersection(candidates), key=lambda e: (_stable_hash(e), e)
+    )
     if len(voters) < MIN_VOTERS:
         return ()
     texts = sorted(stances)
     votes = _matrix(stances, voters, texts)
     sample = _sample(votes)
-    folds = (_lots(voters)[sample.voters] * _lots(texts)[sample.texts] >> 24) % _FOLDS
+    folds = (
+        _stable_hashes(voters)[sample.voters] * _stable_hashes(texts)[sample.texts]
+        >> 24
+    ) % _FOLDS
     groups: list[frozenset[Author]] = []
     for model in _predictive_models(sample, folds):
         labels = model.shares_of(votes).argmax(0)
@@ -59,13 +66,13 @@ def groups_of(stances: Stances, candidates: Collection[Author]) -> VoterGroups:
     return tuple(sorted(groups, key=lambda each: (-len(each), min(each))))
 
 
-def _lot(key: bytes) -> int:
-    """Return 24 bits that a text or a person keeps in every report."""
+def _stable_hash(key: bytes) -> int:
+    """Return a stable 24-bit hash of a text's id or a voter's key."""
     return int.from_bytes(hashlib.sha256(key[-AUTHOR_BYTES:]).digest()[:3])
 
 
-def _lots(keys: Iterable[bytes]) -> Numbers:
-    return np.fromiter(map(_lot, keys), np.int64)
+def _stable_hashes(keys: Iterable[bytes]) -> Numbers:
+    return np.fromiter(map(_stable_hash, keys), np.int64)
 
 
 def _matrix(
@@ -115,7 +122,9 @@ def _predictive_models(votes: VoteMatrix, folds: Numbers) -> Iterator[LatentClas
 
 
 def _is_better(before: Numbers, after: Numbers, percent: int) -> bool:
-    """Whether the voters' loss fell by some percent, and by two standard errors."""
+    """Whether the voters' loss fell by more than `percent`, and by two
+    standard errors.
+    """
     gains: list[int] = (before - after).tolist()
     total, count = sum(gains), len(gains)
     spread = count * sum(each**2 for each in gains) - total**2
@@ -123,7 +132,9 @@ def _is_better(before: Numbers, after: Numbers, percent: int) -> bool:
 
 
 def _are_opposed(votes: VoteMatrix, labels: Numbers) -> bool:
-    """Whether of every two groups one is clearly for a text, and the other against."""
+    """Whether each pair of groups has a text that one clearly supports and the other
+    rejects.
+    """
     leanings = []
     for group in np.unique(labels):
         against, in_favour = votes.tally((labels == group).astype(np.int64)).T

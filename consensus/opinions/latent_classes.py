@@ -12,15 +12,15 @@ import numpy as np
 from consensus.rule.exact import Numbers
 
 ONE: Final = 1024
-"""The probability 1."""
+"""The probability 1 in fixed point."""
 _LOG: Final = np.array(
     [0, *((n**64).bit_length() - 1 for n in range(1, ONE + 1))], np.int64
 )
 """64 times the binary logarithm, rounded down."""
 _POWER: Final = np.searchsorted(_LOG[1:], np.arange(-1, _LOG[ONE] + 1), side="right")
-"""Its inverse, for the logarithms from -1 on."""
+"""The inverse table of `_LOG`, for the logarithms from -1 on."""
 _PRIOR: Final = 2
-"""Each class begins with so many votes that are like those of all."""
+"""The number of pseudo-votes, at the overall mean, that smooth each class."""
 _EM_STEPS: Final = 12
 _AXIS_STEPS: Final = 16
 
@@ -31,7 +31,9 @@ class VoteMatrix:
     def __init__(
         self, voters: Numbers, texts: Numbers, is_for: Numbers, shape: tuple[int, int]
     ) -> None:
-        """Take the voter, the text and 1 or 0 of each vote, and how many there are."""
+        """The arrays have one entry per vote; `is_for` is 1 or 0. `shape` is the number
+        of voters and of texts.
+        """
         self.voters: Final = voters
         self.texts: Final = texts
         self.is_for: Final = is_for
@@ -39,13 +41,13 @@ class VoteMatrix:
         self.cells: Final = 2 * texts + is_for
 
     def part(self, chosen: Numbers) -> "VoteMatrix":
-        """Return the votes with some indices."""
+        """Return a matrix with only the votes at the indices `chosen`."""
         return VoteMatrix(
             self.voters[chosen], self.texts[chosen], self.is_for[chosen], self.shape
         )
 
     def by_voter(self, values: Numbers) -> Numbers:
-        """Return the sums of a value of each vote."""
+        """Sum `values`, which has one entry per vote, for each voter."""
         return _sums(self.voters, values, self.shape[0])
 
     def tally(self, weights: Numbers) -> Numbers:
@@ -60,7 +62,7 @@ class LatentClasses:
         """Fit the classes, starting from each voter's share in each class."""
         self._votes = votes
         self.shares = shares
-        """By class and voter."""
+        """The membership probabilities, by class and voter."""
         tally = votes.tally(np.ones(votes.shape[0], np.int64))
         overall = ONE * (tally[:, 1] + 1) // (tally.sum(1) + 2)
         for _ in range(_EM_STEPS if len(shares) > 1 else 1):
@@ -75,7 +77,7 @@ class LatentClasses:
             self.shares = self.shares_of(votes)
 
     def shares_of(self, votes: VoteMatrix) -> Numbers:
-        """Return the posterior share of any voters in each class."""
+        """Return each voter's posterior probability of belonging to each class."""
         sizes = _LOG[self.shares.sum(1) // self.shares.shape[1]]
         fits = np.array([votes.by_voter(_LOG[e][votes.cells]) for e in self._chances])
         fits += sizes[:, None]
@@ -89,7 +91,9 @@ class LatentClasses:
         return held_out.by_voter(_LOG[ONE] - _LOG[parts.sum(0) // ONE])
 
     def split(self) -> "LatentClasses":
-        """Return one more class: that with the strongest main axis is cut in two."""
+        """Return a model with one more class, by splitting the class with the strongest
+        main axis.
+        """
         votes, (classes, _) = self._votes, self.shares.shape
         labels, size = self.shares.argmax(0), classes * votes.shape[1]
         own = labels[votes.voters]

@@ -1,10 +1,10 @@
-"""Makes the report of a circle: common ground, what divides, and the topics.
+"""Builds the report of a circle: common ground, divisive texts and topics.
 
 Rules of this file:
 
-1. Whatever is said of a text is said by votes on this very text.
+1. A text's result depends only on votes on that exact text.
 2. A report has counts, and no key of a person.
-3. Fields for moderation are hashed only if they are set, so older hashes stay.
+3. Fields for moderation are hashed only if they are set, so older hashes stay valid.
 """
 
 import hashlib
@@ -29,7 +29,7 @@ from consensus.rule.result import ConsensusNode
 MOST_LISTED: Final = 20
 """How many topics a report has at most."""
 MOST_THIN: Final = 5_000
-"""And how many texts with too few votes."""
+"""The maximum number of texts with too few votes in a report."""
 _GUEST: Final = b""
 _UNMODERATED: Final = Moderation()
 _HASHED_IF_SET: Final = frozenset({"question", "description", "hidden", "by_guest"})
@@ -48,7 +48,7 @@ class ReportBasis(StrEnum):
 
 
 class ToldText(msgspec.Struct, frozen=True):
-    """What a report needs of a live contribution, or of a guest's accepted text."""
+    """A post or a guest's accepted text, reduced to the fields that a report needs."""
 
     id: bytes
     author: Author
@@ -57,12 +57,11 @@ class ToldText(msgspec.Struct, frozen=True):
 
     @property
     def by_guest(self) -> bool:
-        """Whether a guest proposed it."""
         return self.author == _GUEST
 
 
 class Topic(msgspec.Struct, frozen=True):
-    """What a report needs of a consensus node."""
+    """A topic, reduced to the fields that a report needs."""
 
     key: bytes
     label_id: bytes
@@ -157,14 +156,14 @@ class CircleReport(msgspec.Struct, frozen=True):
 
 
 def told_text(contribution: Contribution) -> ToldText | None:
-    """Return what a report needs of a contribution; None of a retraction."""
+    """Reduce a post to the fields that a report needs; return None for a retraction."""
     if not contribution.is_live:
         return None
     return ToldText(contribution.id, contribution.author, contribution.text)
 
 
 def topic_of(node: ConsensusNode) -> Topic:
-    """Return what a report needs of a node."""
+    """Reduce a topic to the fields that a report needs."""
     people, counted = node.contributor_count, node.counted_authors
     return Topic(node.key, node.label_id, people, counted, len(node.members))
 
@@ -186,7 +185,7 @@ class Opinions:
         *,
         method: int = METHOD,
     ) -> None:
-        """Count the standing votes of members; `texts` includes hidden ones."""
+        """Count the members' current votes; `texts` includes hidden ones."""
         told = {each.id: each for each in texts if each is not None}
         told |= {
             id_: ToldText(id_, _GUEST, x) for id_, x in moderation.accepted.items()
@@ -196,7 +195,7 @@ class Opinions:
             id_: told.pop(id_) for id_ in sorted(moderation.hidden) if id_ in told
         }
         self.texts: Final = told
-        """What can be voted on: live contributions and guests' texts, unless hidden."""
+        """The texts open to votes: live posts and guests' texts, unless hidden."""
         self.stances: Final[Stances] = stances_of(votes, self.texts)
         self.tree: Final = tree
         stances, counted = self.stances, tree.first_counted
@@ -299,7 +298,9 @@ def _without_unset(value: object) -> Any:
 
 
 def basis_of_report(found: VoteAnalysis) -> ReportBasis:
-    """Return what the lists rest on."""
+    """Return whether a report rests on opinion groups or on the plain tally,
+    and why.
+    """
     if found.groups:
         return ReportBasis.SIDES
     return (

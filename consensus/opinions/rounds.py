@@ -1,7 +1,7 @@
-"""Chooses the contributions on which a member's next votes tell most.
+"""Orders posts for voting, so that the most informative votes come first.
 
-Rule: all members get nearly the same order. Votes that are spread thinly over many
-texts would say nothing of any. Guests come in crowds, so each draws an order.
+Rule: all members get nearly the same order, because votes that are spread thinly over
+many texts are inconclusive. Guests are numerous, so each gets a random order.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -13,7 +13,7 @@ from consensus.opinions.stances import StanceCount, Stances
 from consensus.records.contribution import Author
 
 _ENOUGH: Final = 16
-"""So many votes halve the worth of one more."""
+"""The number of votes on a text that halves the value of one more."""
 _FEW: Final = 3
 _NONE: Final = StanceCount()
 
@@ -26,7 +26,7 @@ def round_of(
 ) -> list[bytes]:
     """Return the ids of the texts on which a member has not voted, the best first.
 
-    `people` says for each label for how many people it stands. Equal texts come once.
+    `people` has the number of people behind each topic's label. Equal texts come once.
     """
     counts = {id_: StanceCount.of(on_it.values()) for id_, on_it in stances.items()}
     met = {texts[id_].text for id_, on_it in stances.items() if voter in on_it}
@@ -39,7 +39,7 @@ def ranked_texts(
     people: Mapping[bytes, int],
     left_out: Iterable[str] = (),
 ) -> list[bytes]:
-    """Return the ids of texts, first those on which one more vote tells most."""
+    """Return the ids of texts, sorted by how informative one more vote would be."""
     kinds = {id_: (counts.get(id_, _NONE), people.get(id_, 1)) for id_ in texts}
     worths = {kind: float(worth(*kind)) for kind in {*kinds.values()}}
     met = set(left_out)
@@ -52,7 +52,7 @@ def ranked_texts(
 
 
 def worth(count: StanceCount, people: int) -> Fraction:
-    """Return how much one more vote on a text tells.
+    """Return how informative one more vote on a text would be.
 
     It is high if the text stands for many people, if its result is open, and if few
     pass. A text that has its first votes comes before one that has none.
@@ -73,5 +73,5 @@ def draw_weight(count: StanceCount) -> float:
 def drawn_order(
     weights: Sequence[float], expovariate: Callable[[float], float]
 ) -> list[int]:
-    """Return the indices of some weights, drawn by weight without replacement."""
+    """Return all indices of `weights`, drawn by weight without replacement."""
     return sorted(range(len(weights)), key=lambda at: expovariate(weights[at]))

@@ -26,11 +26,13 @@ from consensus.rule.invitations import InviteTree
 MIN_VOTES: Final = 7
 """With fewer votes a member is on no side."""
 MIN_VOTERS: Final = 20
-"""With fewer counted voters the plain tally says as much."""
+"""With fewer counted voters, the plain tally is as informative as opinion groups."""
 MIN_SIDE: Final = 5
 SHUFFLES: Final = 19
 MARGIN: Final = Fraction(21, 20)
-"""How much stronger than in every shuffle the difference of the sides must be."""
+"""The factor by which the votes' main axis must be stronger than that of
+each shuffle.
+"""
 STEPS: Final = 32
 UNIT: Final = 256
 SCALE: Final = 2**12
@@ -42,21 +44,23 @@ Sides: TypeAlias = tuple[frozenset[Author], frozenset[Author]]
 
 
 class AnyVoteTable(Protocol):
-    """Votes in which sides can be looked for."""
+    """A table of votes whose voters can be split into two sides."""
 
     @property
     def voters(self) -> Sequence[Author]:
-        """Those who can be on a side."""
+        """The voters who are eligible for a side."""
 
     def split(self) -> Sides | None:
         """Return the voters on both sides of the main axis; None if all vote alike."""
 
     def beats_chance(self) -> bool:
-        """Whether the votes are more ordered than after every shuffle of each text."""
+        """Whether the votes' main axis is clearly stronger than in all shuffles of them
+        (a permutation test).
+        """
 
 
 class VoteTable:
-    """The votes of counted voters for and against, less the mean of each text."""
+    """The counted voters' votes for and against, centred on the mean of each text."""
 
     def __init__(self, stances: Stances, tree: InviteTree) -> None:
         cast = votes_by_author(stances)
@@ -72,7 +76,9 @@ class VoteTable:
         return cut_in_two(self.voters, divided(gram @ _axis(gram), lengths).tolist())
 
     def beats_chance(self) -> bool:
-        """Whether the votes are more ordered than after every shuffle of each text."""
+        """Whether the votes' main axis is clearly stronger than in all shuffles of them
+        (a permutation test).
+        """
         real = _strength(self._gram(self._values))
         shuffles = (
             shuffled_votes(self._columns, self._values, number)
@@ -106,12 +112,12 @@ def sides_of(table: AnyVoteTable) -> Sides | None:
 
 
 def votes_by_author(stances: Stances) -> Counter[Author]:
-    """Return how many votes each has cast, passes included."""
+    """Return the number of votes of each voter, passes included."""
     return Counter(author for on_it in stances.values() for author in on_it)
 
 
 def active_voters(cast: Counter[Author]) -> list[Author]:
-    """Return those with enough votes for a side, most votes first."""
+    """Return the voters with enough votes to be on a side, the most active first."""
     active = [author for author, count in cast.items() if count >= MIN_VOTES]
     return sorted(active, key=lambda author: (-cast[author], author))
 
@@ -134,12 +140,12 @@ def centred_votes(
     columns, rows, values = flat.reshape(-1, 3).T
     sums = np.bincount(columns, values).astype(np.int64)[columns]
     values = values - divided(sums, np.bincount(columns)[columns])
-    tells = values != 0  # 0 where all say the same
+    tells = values != 0  # 0 if the votes on a text are unanimous
     return np.unique(columns[tells], return_inverse=True)[1], rows[tells], values[tells]
 
 
 def shuffled_votes(columns: Numbers, values: Numbers, number: int) -> Numbers:
-    """Return the values, shuffled within each text in the way that a number fixes."""
+    """Return the vote values, shuffled within each text; `number` is the seed."""
     seed = b"fractality/1 shuffle" + bytes([number])
     stream = hashlib.shake_256(seed).digest(4 * len(values))
     lots = columns << 32 | np.frombuffer(stream, ">u4")
@@ -171,14 +177,16 @@ def _axis(gram: Numbers) -> Numbers:
 
 
 def _strength(gram: Numbers) -> Fraction:
-    """Return how much of the differences in the votes lies along the main axis."""
+    """Return how much of the votes' variance lies along the main axis."""
     axis = _axis(gram)
     pairs = zip(axis.tolist(), (gram @ axis).tolist(), strict=True)
     return Fraction(sum(a * b for a, b in pairs), int(axis @ axis) or 1)
 
 
 def _best_cut(positions: list[int]) -> int | None:
-    """Return how many of some sorted positions lie before the cut of two means."""
+    """Return the index that best splits sorted positions in two (2-means); None if all
+    are equal.
+    """
     n, sums = len(positions), [0, *accumulate(positions)]
     return max(
         (k for k in range(1, n) if positions[k - 1] != positions[k]),

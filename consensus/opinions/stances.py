@@ -1,10 +1,10 @@
-"""Writes and reads votes on single contributions.
+"""Writes and reads votes on single posts.
 
 Rules of this file:
 
-1. Such a vote is an ordinary vote record: its key is the id of the contribution, and
-   one of its names is a mark. So devices of all releases keep it and hand it on.
-2. A mark is the id of no contribution. So it makes a vote count for no node.
+1. A vote on a post is an ordinary vote record: its key is the post's id, and one of the
+   ids that it names is a marker. So devices of all releases store and forward it.
+2. A marker is not the id of any post, so it never makes a vote count for a topic.
 """
 
 import hashlib
@@ -31,7 +31,7 @@ class Stance(StrEnum):
 
 
 Stances: TypeAlias = Mapping[bytes, Mapping[Author, Stance]]
-"""By the id of a contribution, what each member says who has voted on it."""
+"""Each voter's stance, by the id of the post."""
 STANCE_OF_CHOICE: Final = {Choice.AFFIRM: Stance.AFFIRM, Choice.DISSENT: Stance.DISSENT}
 _CHOICES: Final[Mapping[Stance | None, Choice]] = {
     stance: choice for choice, stance in STANCE_OF_CHOICE.items()
@@ -47,12 +47,11 @@ class StanceCount(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, stances: Iterable[Stance]) -> "StanceCount":
-        """Return the count of some stances."""
+        """Tally stances."""
         counts = Counter(stances)
         return cls(counts[Stance.AFFIRM], counts[Stance.DISSENT], counts[Stance.PASS])
 
     def __add__(self, other: "StanceCount") -> "StanceCount":
-        """Return the count of both."""
         return StanceCount(
             self.affirm + other.affirm,
             self.dissent + other.dissent,
@@ -61,31 +60,31 @@ class StanceCount(msgspec.Struct, frozen=True):
 
     @property
     def seen(self) -> int:
-        """How many have voted."""
+        """The total number of votes, including passes."""
         return self.affirm + self.dissent + self.passed
 
 
 def written(
     stance: Stance | None, of_node: Sequence[bytes] = ()
 ) -> tuple[list[bytes], Choice]:
-    """Return the names and the choice of a vote; None takes a vote back.
+    """Encode a stance as a vote record's `names` and `choice`; None withdraws a vote.
 
-    If the contribution is the label of a node, `of_node` has names of that node. Then
-    the vote counts for the node, too.
+    If the post is a topic's label, `of_node` has ids of that topic's posts. Then the
+    vote counts for the topic, too.
     """
     mark = PASS_MARK if stance is Stance.PASS else TEXT_MARK
     return [mark, *of_node[: MAX_NAMED - 1]], _CHOICES.get(stance, Choice.WITHDRAW)
 
 
 def stance_in(vote: Vote) -> Stance | None:
-    """Return what a vote says of the contribution whose id is its key, if anything."""
+    """Return a vote's stance on the post whose id is its key; None if it has none."""
     if vote.choice is Choice.WITHDRAW:
         return Stance.PASS if PASS_MARK in vote.names else None
     return STANCE_OF_CHOICE[vote.choice] if TEXT_MARK in vote.names else None
 
 
 def stances_of(votes: Iterable[Vote], live: Container[bytes]) -> Stances:
-    """Return what the standing votes of members say of live contributions."""
+    """Return the members' current stances on the `live` posts, by post and voter."""
     found: defaultdict[bytes, dict[Author, Stance]] = defaultdict(dict)
     for vote in votes:
         if vote.key in live and (stance := stance_in(vote)) is not None:

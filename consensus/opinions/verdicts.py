@@ -1,4 +1,4 @@
-"""Decides what the votes on one text show.
+"""Derives a verdict from the votes on one text.
 
 Rule: a majority is claimed only with 90 % confidence, in each group and among all.
 """
@@ -12,9 +12,9 @@ from typing import Final
 from consensus.opinions.stances import StanceCount
 
 _Z_SQUARED: Final = 164
-"""In hundredths. 1.28 standard errors are a one-sided bound of 90 %."""
+"""The squared z-score in hundredths: 1.28 is a one-sided confidence bound of 90 %."""
 _ENOUGH: Final = 10
-"""With fewer votes, an open result may be for lack of votes."""
+"""With fewer votes, an inconclusive result may be due to a lack of votes."""
 
 
 class TextVerdict(StrEnum):
@@ -29,7 +29,7 @@ class TextVerdict(StrEnum):
 
 
 def leaning(count: StanceCount) -> int:
-    """Return 1 or -1 if more are for or against beyond the bound, else 0."""
+    """Return 1 for a significant majority in favour, -1 for one against, else 0."""
     lead = count.affirm - count.dissent
     if 100 * lead**2 < _Z_SQUARED * (count.affirm + count.dissent + 2):
         return 0
@@ -67,7 +67,7 @@ def agreement(groups: Sequence[StanceCount]) -> Fraction:
 
 
 def lead_of(count: StanceCount) -> Fraction:
-    """Return the lead of those for a text, from -1 to 1; few votes give a small one."""
+    """Return the margin in favour of a text, from -1 to 1; few votes shrink it."""
     return Fraction(count.affirm - count.dissent, count.seen + 2)
 
 
@@ -82,6 +82,8 @@ def distinction(own: StanceCount, others: StanceCount) -> Fraction:
 
 
 def _is_contested(fewer: int, more: int) -> bool:
-    """Whether a third is in the minority, and beyond the bound more than a fifth."""
+    """Whether the minority has at least a third of the votes, and significantly more
+    than a fifth.
+    """
     is_sure = 100 * (4 * fewer - more) ** 2 >= 4 * _Z_SQUARED * (fewer + more)
     return fewer > 1 and 2 * fewer >= more and is_sure

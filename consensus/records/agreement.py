@@ -33,10 +33,9 @@ def nodes_of(
     place: Mapping[bytes, ConsensusKey],
     standing: Container[bytes],
 ) -> list[ConsensusKey]:
-    """Return the nodes that have at least half of the named contributions.
+    """Return the topics, at most two, that have at least half of the posts in `names`.
 
-    Only contributions that still stand matter. `place` has the node of each
-    contribution that is in one. There are at most two such nodes.
+    Only the current posts in `standing` count. `place` maps post ids to topics.
     """
     there = [name for name in names if name in standing]
     shares = Counter(place[name] for name in there if name in place)
@@ -69,5 +68,5 @@ def tally(votes: NodeVotes) -> VoteCount:
 
 
 def _age(vote: Vote) -> tuple[int, bytes]:
-    """Sort votes of one author, the newest first."""
+    """Return the sort key that puts an author's newest vote first."""
     return -vote.sequence, vote.id

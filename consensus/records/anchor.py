@@ -1,4 +1,4 @@
-"""Anchors: signed words of members about which consensus they computed, and when.
+"""Anchors: members' signed claims of which consensus result they computed, and when.
 
 Specification: docs/protocol/anchor.md. Whoever has the same contributions has the same
 result. So two anchors about equal sets with different results show a fault or a lie.
@@ -22,7 +22,7 @@ _MAX_NUMBER: Final = 2**63 - 1
 
 
 class Anchor(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """What a member says about the consensus of a circle."""
+    """A member's claim about the consensus result of a circle."""
 
     version: Literal[1]
     circle: Bytes32
@@ -30,14 +30,14 @@ class Anchor(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields
     """The member's pseudonym."""
     result_hash: Bytes32
     fingerprint: Bytes32
-    """Of everything from which the result follows; made by `basis_of`."""
+    """The fingerprint of the result's inputs, from `basis_of`."""
     contributions: Annotated[int, msgspec.Meta(ge=0, le=_MAX_NUMBER)]
-    """How many there are."""
+    """The number of posts."""
     time_ms: Annotated[int, msgspec.Meta(ge=0, le=_MAX_NUMBER)]
     """By the clock of the member's device."""
 
     def contradicts(self, other: "Anchor") -> bool:
-        """Whether both are about the same set and have different results."""
+        """Whether both anchors have the same inputs but different results."""
         is_same = (self.circle, self.fingerprint) == (other.circle, other.fingerprint)
         return is_same and self.result_hash != other.result_hash
 

@@ -32,9 +32,9 @@ MAX_SEQUENCE: Final = 2**64 - 1
 MAX_EPOCH: Final = 2**32 - 1
 SECONDS_OF_AN_EPOCH: Final = 604_800
 LARGEST: Final = 127
-"""Every vector has a number of this magnitude, and none of a larger one."""
+"""The largest magnitude among the components of every quantised vector."""
 MOST_RETRACTION_BYTES: Final = 128
-"""A retraction is no longer, and every other record is."""
+"""The maximum size of a retraction; all other records are longer."""
 
 
 class Operation(IntEnum):
@@ -51,7 +51,7 @@ Reference: TypeAlias = bytes
 
 
 class Contribution(msgspec.Struct, frozen=True):
-    """A valid record; its signature is kept and checked separately."""
+    """A valid post or retraction; its signature is stored and checked separately."""
 
     circle: bytes
     author: Author
@@ -163,7 +163,9 @@ def epoch_start_ms(epoch: int) -> int:
 
 
 def shown_since_ms(epoch: int, now_ms: int) -> int:
-    """Return when a week began, but no time in the future: anybody can claim one."""
+    """Return the start of a week, capped at `now_ms`: authors can claim a
+    future week.
+    """
     return min(epoch_start_ms(epoch), now_ms)
 
 

@@ -1,4 +1,4 @@
-"""Encodes, checks and signs excerpts: what there is to read behind a post's title.
+"""Encodes, checks and signs excerpts: the short texts that accompany posts' titles.
 
 Specification: docs/protocol/excerpt.md. Rules of this file:
 
@@ -45,7 +45,7 @@ WireReference: TypeAlias = Annotated[
 
 
 class Excerpt(msgspec.Struct, frozen=True):
-    """A valid record; its signature is kept and checked separately."""
+    """A valid excerpt record; its signature is stored and checked separately."""
 
     circle: bytes
     author: Author
@@ -64,7 +64,7 @@ class Excerpt(msgspec.Struct, frozen=True):
 
     @property
     def is_empty(self) -> bool:
-        """Whether it only takes a former excerpt back."""
+        """Whether this record only withdraws an earlier excerpt."""
         return not self.text and self.parent is None and not self.links
 
 

@@ -43,7 +43,7 @@ class _Decision(
 
 
 class SetQuestion(_Decision, frozen=True, tag=0):
-    """Sets what the circle asks. Either part may be empty."""
+    """Sets the circle's question and description. Either may be empty."""
 
     question: str
     description: str
@@ -79,7 +79,7 @@ class IssueCodes(_Decision, frozen=True, tag=4):
             min_length=CODE_HASH_BYTES, max_length=CODES_OF_A_RECORD * CODE_HASH_BYTES
         ),
     ]
-    """Their hashes, concatenated."""
+    """The hashes of the codes, concatenated."""
 
 
 Decision: TypeAlias = SetQuestion | HideText | AcceptText | SetGuestRound | IssueCodes
@@ -98,12 +98,14 @@ class ModerationRecord(msgspec.Struct, frozen=True):
 
     @property
     def slot(self) -> bytes:
-        """What it decides on. Of the records of one slot, the newest counts."""
+        """The id of the decision's subject. Of the records in one slot, the newest
+        counts.
+        """
         return slot_of(self.decision)
 
 
 class Moderation(msgspec.Struct, frozen=True):
-    """The decisions in force."""
+    """The moderation decisions in force in a circle."""
 
     question: str = ""
     description: str = ""
@@ -112,7 +114,7 @@ class Moderation(msgspec.Struct, frozen=True):
     accepted: dict[bytes, str] = {}
     """Guests' texts by their ids, including hidden ones."""
     guest_round: SetGuestRound | None = None
-    """None until a founder opens it."""
+    """The settings of the guests' round; None until a founder opens it."""
     code_hashes: frozenset[bytes] = frozenset()
 
 
@@ -173,7 +175,7 @@ def guest_text_id(text: str) -> bytes:
 
 
 def slot_of(decision: Decision) -> bytes:
-    """Return the id (32 bytes) of what a decision is about."""
+    """Return the id (32 bytes) of a decision's subject."""
     match decision:
         case SetQuestion():
             subject = b"\x00"
@@ -189,7 +191,7 @@ def slot_of(decision: Decision) -> bytes:
 
 
 def moderation_of(records: Iterable[ModerationRecord]) -> Moderation:
-    """Return what is in force, given the records of the present founders."""
+    """Return the decisions in force, given the records of the current founders."""
     newest: dict[bytes, Decision] = {}
     for record in sorted(records, key=lambda each: (-each.sequence, each.id)):
         newest.setdefault(record.slot, record.decision)

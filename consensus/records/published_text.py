@@ -49,7 +49,7 @@ def fitting_characters(text: str, most_bytes: int = MAX_TEXT_BYTES) -> int:
 
 
 def refuse_direction_controls(text: str, field: str) -> None:
-    """Raise `InvalidError` naming `field` if a new text or name has such a control."""
+    """Raise `InvalidError` naming `field` if a text has a Unicode direction control."""
     if found := _DIRECTION_CONTROLS.search(text):
         detail = Message(
             "circle.direction_control",

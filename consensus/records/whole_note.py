@@ -39,7 +39,7 @@ class WholeNote(msgspec.Struct, frozen=True):
     excerpt: bytes
     """The id of the excerpt that it belongs to."""
     sequence: int
-    """The sequence of that excerpt."""
+    """The sequence of the excerpt that the note belongs to."""
     post: bytes
     post_sequence: int
     text: str

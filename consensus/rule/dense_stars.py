@@ -18,7 +18,7 @@ _CANDIDATES: Final = 256
 
 
 class DenseStars:
-    """The star cover of a field, computed once."""
+    """The star cover of one model's posts, computed once without storing pairs."""
 
     def __init__(self, field: Field, star: int) -> None:
         self._field = field
@@ -56,7 +56,9 @@ class DenseStars:
             waiting = waiting[self._star[waiting] < 0]
 
     def _centres(self, candidates: Indices) -> Indices:
-        """Return the centres among the best contributions that no star has yet."""
+        """Choose star centres among `candidates`, the best-ranked posts without
+        a star.
+        """
         is_near = self._field.similarities(candidates, candidates) >= self._least
         is_covered = np.zeros(len(candidates), np.bool_)
         chosen = []

@@ -1,4 +1,5 @@
-"""Computes how much other authors say what each contribution says, in bounded memory.
+"""Computes each post's density (its similarity to other authors' posts) in bounded
+memory.
 
 Specification: docs/protocol/consensus.md: the density, and the weight of a label.
 
@@ -25,10 +26,10 @@ _ROWS: Final = 1024
 
 
 class _Block(msgspec.Struct, frozen=True):
-    """All contributions of some authors."""
+    """All posts of a range of authors."""
 
     start: int
-    """Where it begins in the order by author."""
+    """The block's offset among the posts sorted by author."""
     numbers: Indices
     firsts: Numbers
     """Where each author begins in `numbers`."""
@@ -37,10 +38,10 @@ class _Block(msgspec.Struct, frozen=True):
 
 
 def densities(field: Field, numbers: Indices, least: int) -> Numbers:
-    """Return for each of some contributions how near those of other authors are.
+    """Return the density of each post in `numbers`.
 
-    For each other author among `numbers`, the largest similarity counts, minus the
-    base of the field, if it is at least `least`.
+    Each other author among them adds the similarity of their closest post minus
+    `field.base`, if that similarity is at least `least`.
     """
     order = np.argsort(field.authors[numbers], kind="stable")
     blocks = list(_blocks(numbers[order], field.authors[numbers][order]))
@@ -61,7 +62,7 @@ def densities(field: Field, numbers: Indices, least: int) -> Numbers:
 def _sums(
     near: npt.NDArray[np.float32], others: _Block, block: _Block, least: int, base: int
 ) -> Numbers:
-    """Return what the authors of `others` add for each contribution of `block`."""
+    """Return the density that the authors of `others` add to each post of `block`."""
     best = np.maximum.reduceat(near, others.firsts, axis=1)
     if others is block:
         best[np.arange(len(best)), block.of_author] = 0

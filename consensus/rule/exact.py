@@ -43,7 +43,7 @@ def products(left: Rows, right: Rows) -> Products:
 
 
 def paired_products(left: Rows, right: Rows) -> Products:
-    """Return the dot product of each left row with the right row in the same place."""
+    """Return the dot product of each left row with the right row of the same index."""
     found: Products = np.einsum(
         "ij,ij->i", left.astype(np.float32), right.astype(np.float32)
     )
@@ -91,7 +91,7 @@ def units(rows: Rows, square: Numbers) -> Floats:
 
 
 def centre(total: Numbers) -> Numbers:
-    """Return a sum of units scaled to a length of about 2 ** 14: a centroid."""
+    """Return a centroid: a sum of unit vectors, scaled to a length of about 2 ** 14."""
     length = isqrt(squared(total))
     found: Numbers = np.sign(total) * ((np.abs(total) << 14) // length)
     return found
@@ -133,12 +133,14 @@ def squared(values: Numbers) -> int:
 
 
 def closeness(left: Floats, right: Floats) -> Floats:
-    """Return similarities of every left with every right unit or centroid."""
+    """Return the similarity of every left with every right row, in basis points. Rows
+    are fixed-point unit vectors or centroids.
+    """
     return _in_basis_points(left @ right.T)
 
 
 def paired_closeness(left: Floats, right: Floats) -> Floats:
-    """Return the `closeness` of each left row with the right row in the same place."""
+    """Return the similarity of each left row with the right row of the same index."""
     return _in_basis_points(np.einsum("ij,ij->i", left, right))
 
 

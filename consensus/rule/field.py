@@ -36,10 +36,10 @@ CancelCheck: TypeAlias = Callable[[], None]
 ROWS_AT_ONCE: Final = 1024
 """Rows that are multiplied at once; this bounds the memory for the products."""
 _ROWS_DIVIDED: Final = 64
-"""Rows of products that are divided at once: so few stay in the processor's cache."""
+"""The rows of products divided at once; few enough to fit the CPU cache."""
 _FIRST_ROOM: Final = 64
 _FEW_PAIRS: Final = 64
-"""Up to one pair in so many of a block, checking them one by one is faster."""
+"""If at most 1 / this of a block's pairs are candidates, checking each is faster."""
 
 
 class TooManyPairsError(Exception):
@@ -47,7 +47,7 @@ class TooManyPairsError(Exception):
 
 
 class Field:
-    """The vectors and authors of contributions, by their numbers."""
+    """The vectors and authors of one model's posts, in arrays indexed by row number."""
 
     def __init__(
         self,
@@ -94,7 +94,7 @@ class Field:
 
     @property
     def is_here(self) -> npt.NDArray[np.bool_]:
-        """For each number, whether the contribution was not removed."""
+        """For each row, whether its post is still present."""
         return self._is_here[: len(self)]
 
     def add(self, contribution: Contribution) -> int:
@@ -133,7 +133,7 @@ class Field:
         return self.contributions[number].id
 
     def newest_epochs(self) -> Numbers:
-        """Return the newest epoch of each author who has contributions here."""
+        """Return the week of each author's newest post."""
         newest = np.full(len(self._authors), -1, np.int64)
         epochs = self._epoch_of[: len(self)]
         np.maximum.at(newest, self.authors[self.is_here], epochs[self.is_here])
@@ -182,7 +182,7 @@ class Field:
         return first, second, similarity
 
     def sieve(self, least: int, pairs: int) -> Sieve:
-        """Return a sieve that suits these vectors, to compare so many pairs."""
+        """Return a prefilter for similar vectors, tuned for comparing `pairs` pairs."""
         if pairs < SKETCHED_FROM or len(self) < ROWS_AT_ONCE:
             return Sieve(least)
         # At random, because contributions that came together are often alike.
@@ -245,7 +245,9 @@ class Field:
         return found
 
     def units(self, numbers: Indices | slice) -> Floats:
-        """Return the vectors of contributions, scaled to units."""
+        """Return the posts' vectors as fixed-point unit vectors (length about 2
+        ** 14).
+        """
         return units(self._rows[numbers], self._squares[numbers])
 
     def _near_in(self, start: int, number: int, least: int) -> tuple[Indices, Indices]:
@@ -267,9 +269,10 @@ class Field:
     def _pairs_among(
         self, left: int, right: int, places: tuple[Places, Places], least: int
     ) -> Indices:
-        """Return the neighbours among some pairs of two blocks, the smaller first.
+        """Return the candidate pairs `places` with a similarity of at least `least`.
 
-        The three rows have the two numbers and the similarity.
+        `left` and `right` are the offsets of two blocks. The result's rows are the
+        smaller post number, the larger one, and the similarity.
         """
         first, second = places[0] + left, places[1] + right
         first, second = first[first < second], second[first < second]

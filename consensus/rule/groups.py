@@ -46,7 +46,7 @@ class Seed(msgspec.Struct, frozen=True):
     """A star with enough authors to begin a group."""
 
     star: int
-    """The number of its centre."""
+    """The row number of the star's centre."""
     representatives: tuple[int, ...]
     """One contribution of each author."""
     centroid: bytes
@@ -81,7 +81,7 @@ class Groups:
         self._centroids: RoundCache[tuple[int, ...], bytes] = RoundCache()
         self._columns: dict[bytes, _Column] = {}
         self._compared = 0
-        """Up to which number contributions were compared with the cached centroids."""
+        """The row number up to which posts were compared with the cached centroids."""
 
     def compute(self) -> tuple[Sequence[Group], Indices]:
         """Return the groups in order, and for each contribution the index of its group.
@@ -99,7 +99,9 @@ class Groups:
         return groups, self._assign_uncached(groups)
 
     def _update_seed(self, star: int) -> None:
-        """Choose the representatives of a changed star; with enough it is a seed."""
+        """Choose one post per author of a changed star; with enough authors, the star
+        becomes the seed of a group.
+        """
         best: dict[int, tuple[int, bytes, int]] = {}
         authors = self._field.authors
         for member in self._stars.members.get(star, ()):
@@ -120,7 +122,7 @@ class Groups:
             self._seeds[star] = Seed(star, representatives, centroid)
 
     def _centroid(self, numbers: Sequence[int]) -> bytes:
-        """Return the centroid of the units of some contributions."""
+        """Return the encoded centroid of the unit vectors of the posts `numbers`."""
         total = np.zeros(self._field.dimension)
         for first in range(0, len(numbers), ROWS_AT_ONCE):
             part = np.array(numbers[first : first + ROWS_AT_ONCE], np.int32)
@@ -129,7 +131,9 @@ class Groups:
         return encoded_centre(centre(total.astype(np.int64)))
 
     def _note_crowded(self, fresh: Sequence[int]) -> None:
-        """Compare the seeds that have changed with all seeds."""
+        """Compare the changed seeds with all seeds, and mark those that may be close
+        enough to merge.
+        """
         if not fresh:
             return
         stars = np.array([*fresh, *self._seeds.keys() - fresh])
@@ -168,7 +172,9 @@ class Groups:
         return groups
 
     def _together(self, seeds: Sequence[Seed]) -> Iterator[list[Seed]]:
-        """Yield each seed that no earlier one took, with the seeds that it takes."""
+        """Yield lists of seeds to merge: greedily, each unmerged seed with all unmerged
+        seeds close to it.
+        """
         centroids = decoded_centres([seed.centroid for seed in seeds])
         waiting = np.arange(len(seeds))
         while len(waiting):
@@ -215,9 +221,10 @@ class Groups:
         numbers_between: tuple[int, int],
         room: int,
     ) -> int:
-        """Add the close ones of a range of contributions to columns.
+        """Add a range of posts to the cached column of each close centroid in `keys`.
 
-        Return for how many more there is room; below 0 the columns are incomplete.
+        Return the cache's remaining capacity; if it is negative, the columns are
+        incomplete.
         """
         start, end = numbers_between
         if not keys or start == end or room < 0:
@@ -243,7 +250,9 @@ class Groups:
     def _closeness(
         self, block: slice, member: Places, keys: Sequence[bytes], which: Places
     ) -> Floats:
-        """Return how close some rows of a block are, each to one of the centroids."""
+        """Return for each i the similarity of row `member[i]` of `block` to the
+        centroid `keys[which[i]]`.
+        """
         if len(member) > _PAIRED_AT_ONCE:
             units = self._field.units(block)
             return closeness(units, decoded_centres(keys))[member, which]
@@ -266,7 +275,7 @@ class Groups:
         return joined
 
     def _assign_uncached(self, groups: Sequence[Group]) -> Indices:
-        """Do what `_assign` does, without keeping which contributions are close."""
+        """Assign each post to the closest group, without caching similarities."""
         joined = np.full(len(self._field), NO_GROUP, np.int32)
         centroids = decoded_centres([group.centroid for group in groups])
         at_once = _rows_for(len(groups))
@@ -284,7 +293,9 @@ class Groups:
 def _add_to_columns(
     columns: dict[bytes, _Column], keys: Sequence[bytes], pairs: Indices
 ) -> None:
-    """Add pairs, whose rows are: the place of a key, a number, and their closeness."""
+    """Append posts to the centroids' columns. The rows of `pairs` are the index into
+    `keys`, the post's number, and the similarity.
+    """
     which, numbers, values = pairs[:, np.argsort(pairs[0], kind="stable")]
     bounds = np.searchsorted(which, np.arange(len(keys) + 1))
     for at in np.flatnonzero(np.diff(bounds)).tolist():
@@ -297,5 +308,5 @@ def _add_to_columns(
 
 
 def _rows_for(columns: int) -> int:
-    """Return how many rows are compared at once with so many columns."""
+    """Return how many rows to compare at once with `columns` columns."""
     return max(1, min(ROWS_AT_ONCE, _CLOSE_AT_ONCE // max(1, columns)))

@@ -31,17 +31,19 @@ class InviteTree:
     """The invite tree of a circle. An author who is not in it counts as a founder."""
 
     def __init__(self, invitations: Mapping[Author, InvitedMember]) -> None:
-        """Raise `InvalidError` if members are said to have invited each other."""
+        """Raise `InvalidError` if the invitations form a cycle."""
         self._branches = _branches(invitations)
 
     def counted(self, authors: Iterable[Author]) -> int:
-        """Return how many of some different authors count."""
+        """Count distinct `authors`, but at most two of each invitation branch."""
         branches = Counter(map(self._branches.get, authors))
         founders = branches.pop(None, 0)
         return founders + sum(min(MAX_PER_BRANCH, size) for size in branches.values())
 
     def first_counted(self, authors: Iterable[Author]) -> list[Author]:
-        """Return those of some different authors that count: the first of a branch."""
+        """Return the distinct `authors` who count: founders, and the first two of each
+        invitation branch.
+        """
         taken = Counter[Author]()
         found = []
         for author in authors:
@@ -52,9 +54,9 @@ class InviteTree:
         return found
 
     def one_of_each(self, contributions: Mapping[bytes, Author]) -> list[bytes]:
-        """Return one contribution of each founder and branch, the smallest ids.
+        """Return the smallest post id of each founder and each invitation branch.
 
-        `contributions` has the author of each, by their ids.
+        `contributions` maps post ids to authors.
         """
         chosen: dict[Author, bytes] = {}
         for identity in sorted(contributions):

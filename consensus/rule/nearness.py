@@ -14,12 +14,12 @@ from consensus.rule.exact import Floats, closeness, decoded_centres, squares, un
 from consensus.rule.result import ConsensusNode
 
 Related: TypeAlias = tuple[tuple[bytes, int], ...]
-"""The keys of some nodes, each with a similarity in basis points."""
+"""Pairs of a topic's key and a similarity in basis points."""
 _PAIRS_AT_ONCE: Final = 2**20
 
 
 class NodesNear:
-    """Searches some consensus nodes, by the centroids of all in one array."""
+    """An exact nearest-neighbour search over the centroids of topics."""
 
     def __init__(self, nodes: Sequence[ConsensusNode]) -> None:
         self._models: Final[dict[bytes, tuple[list[ConsensusNode], Floats]]] = {
@@ -47,9 +47,9 @@ class NodesNear:
 
 
 class RelatedNodes:
-    """Follows which nodes are most similar to each node, from result to result.
+    """Tracks the most similar topics of each topic across successive results.
 
-    Only what a change can affect is compared again.
+    Only topics that a change can affect are compared again.
     """
 
     def __init__(self, limit: int, least: int) -> None:
@@ -78,19 +78,21 @@ class RelatedNodes:
         return self._related
 
     def _complete(self, keys: Sequence[bytes], changed: Container[bytes]) -> None:
-        """Find what is missing or outdated for the nodes of one model."""
+        """Recompute the missing or outdated lists of related topics, for one model."""
         centroids = decoded_centres([self._centroids[key] for key in keys])
         new = [at for at, key in enumerate(keys) if key in changed]
         nearest_new = self._compare(keys, centroids, new).tolist()
         outdated = [
             at
             for at, (key, near) in enumerate(zip(keys, nearest_new, strict=True))
-            if key not in changed and near >= self._enough_for(key)
+            if key not in changed and near >= self._entry_threshold(key)
         ]
         self._compare(keys, centroids, outdated)
 
-    def _enough_for(self, key: bytes) -> float:
-        """Return from which similarity on a new node may be related to a node."""
+    def _entry_threshold(self, key: bytes) -> float:
+        """Return the minimum similarity at which a new topic can enter the list of
+        topics related to `key`.
+        """
         related = self._related.get(key)
         if related is None:
             return -np.inf
@@ -99,7 +101,9 @@ class RelatedNodes:
     def _compare(
         self, keys: Sequence[bytes], centroids: Floats, places: Sequence[int]
     ) -> Floats:
-        """Note what is related to some nodes; return how near they get to each one."""
+        """Store the related topics of the topics at the indices `places`; return every
+        topic's highest similarity to any of them.
+        """
         nearest = np.full(len(keys), -np.inf)
         at_once = max(1, _PAIRS_AT_ONCE // len(keys))
         for start in range(0, len(places), at_once):

@@ -67,9 +67,9 @@ class Neighbours:
             self._link(other, number, similarity)
 
     def remove(self, number: int) -> None:
-        """Remove a contribution that was just removed from the field.
+        """Remove a post that was just removed from the field.
 
-        Its own list of neighbours stays, for those who have to follow.
+        Its own list of neighbours stays, because `Stars.remove` still needs it.
         """
         shares = self._shares(number)
         for other, share in zip(self.of(number).tolist(), shares, strict=True):
@@ -107,9 +107,9 @@ class Neighbours:
         )
 
     def _densities(self, numbers: range, whose: Indices, near: Indices) -> list[int]:
-        """Return the densities of some contributions, given all their neighbours.
+        """Return the densities of the posts `numbers`, given all their neighbours.
 
-        `near` has neighbours and similarities, and `whose` says whose each one is.
+        `near` has rows of neighbours and similarities; `whose` has each column's post.
         """
         authors = self._field.authors
         is_other = authors[near[0]] != authors[whose]

@@ -26,7 +26,7 @@ from consensus.rule.round_cache import RoundCache
 from consensus.rule.score import own_clock, score
 
 _Bytes: TypeAlias = bytes
-"""The bytes of an array, as the key of a value that depends on it."""
+"""The bytes of an array, used as a cache key."""
 
 
 class Nodes:

@@ -18,7 +18,9 @@ MIN_AUTHORS: Final = 3
 MAX_PER_BRANCH: Final = 2
 """How many authors of one branch of invitations count at most."""
 CONSENSUS_FROM: Final = 4
-"""With so many counted authors the status of a node is `consensus`, not `emerging`."""
+"""The number of counted authors at which a topic turns from `emerging`
+to `consensus`.
+"""
 QUOTA: Final = 500
 """How many live contributions of one author take part at most."""
 MAX_PAIRS: Final = 2**22
@@ -32,11 +34,11 @@ class Thresholds(msgspec.Struct, frozen=True):
     byte: int
     """The number of the preset in keys and statements."""
     star: int
-    """Between a contribution and its neighbours, so also the centre of its star."""
+    """The minimum similarity of a post to a neighbour, and so to its star's centre."""
     merge: int
-    """Between two stars that are merged into one group."""
+    """The minimum similarity of two stars that are merged into one group."""
     join: int
-    """Between a contribution and the group that it joins."""
+    """The minimum similarity of a post to the group that it joins."""
     rule: str = "rc1"
     """The name of the rule, in keys and between devices."""
     dimension: int = 384

@@ -40,12 +40,14 @@ class RecordMap:
         self._live: dict[Author, list[_Standing]] = {}
 
     def __iter__(self) -> Iterator[Contribution]:
-        """Yield every record that stands, including retractions."""
+        """Yield every current record, including retractions."""
         for records in self._standing.values():
             yield from records.values()
 
     def put(self, record: Contribution) -> RecordMapChange:
-        """Add a record if it is newer than that in its place; return what changed."""
+        """Add a record if it is the newest for its author and reference; return the
+        change.
+        """
         records = self._standing.setdefault(record.author, {})
         former = records.get(record.reference)
         if former is not None and not _replaces(record, former):

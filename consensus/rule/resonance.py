@@ -27,7 +27,7 @@ from consensus.rule.stars import Stars
 _ALWAYS_SINGLE: Final = 64
 """Fewer changed records than this are always applied one by one."""
 _REBUILD_SHARE: Final = 8
-"""Above one changed record in this many, it is faster to compute everything again."""
+"""If more than 1 / this of the records change, a full recomputation is faster."""
 
 
 class Resonance:
@@ -190,7 +190,9 @@ class _OneModel:
     def _begin_again(
         self, entering: Iterable[Contribution], leaving: Container[bytes]
     ) -> None:
-        """Compute everything from the present contributions and some changes."""
+        """Recompute everything from the current posts, plus `entering`, minus
+        `leaving`.
+        """
         there = zip(self._field.contributions, self._field.is_here, strict=True)
         staying = (
             each for each, is_here in there if is_here and each.id not in leaving

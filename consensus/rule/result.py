@@ -85,10 +85,10 @@ def nodes_by_member_keys(
     preset: Preset,
     nodes: Iterable[ConsensusNode],
 ) -> dict[bytes, bytes]:
-    """Return for some keys the node that has the contribution behind the key.
+    """Map each of `keys` to the key of the topic that now has the post from which that
+    key derives.
 
-    That is the contribution which gave a node this key, or would do so. Keys of other
-    contributions are left out.
+    Keys that derive from no post in `nodes` are left out.
     """
     return {
         key: node.key

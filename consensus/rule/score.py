@@ -57,14 +57,18 @@ _UNIT_BITS: Final = 28
 
 
 def own_clock(newest_epochs: Numbers) -> int:
-    """Return the third largest of the authors' newest epochs, 0 with fewer authors."""
+    """Return the week that scores treat as now: the third latest of the authors' newest
+    weeks, or 0 with fewer authors.
+    """
     if len(newest_epochs) < MIN_AUTHORS:
         return 0
     return int(np.partition(newest_epochs, -MIN_AUTHORS)[-MIN_AUTHORS])
 
 
 def score(units: Floats, epochs: Sequence[int], clock: int) -> int:
-    """Return the score in basis points, given the representatives' units and epochs."""
+    """Return a topic's score in basis points, from the unit vector and week of one post
+    per author; `clock` is the current week.
+    """
     weights = [HALF[min(max(0, clock - each), len(HALF) - 1)] for each in epochs]
     rows = units.astype(np.int64)
     # Weights are up to 2 ** 30, units up to 2 ** 14: 64 bits do for 2 ** 18 authors.

@@ -21,7 +21,7 @@ Directions: TypeAlias = npt.NDArray[np.float32]
 Places: TypeAlias = npt.NDArray[np.intp]
 
 SAMPLE: Final = 2048
-"""So many vectors are enough to choose how sketches are made."""
+"""The number of vectors sampled to choose the projection for sketches."""
 SKETCHED_FROM: Final = 2**25
 """With fewer pairs, making sketches takes longer than it saves."""
 _MARGIN: Final = 30
@@ -29,14 +29,16 @@ _MARGIN: Final = 30
 520 numbers that are cut off, and by 5 for its length. Floats add less than 2."""
 _WIDTH_STEP: Final = 32
 _CHECK_COST: Final = 30_000
-"""Checking one pair exactly takes as long as so many multiplications in a block."""
+"""The cost of checking one pair exactly, in multiplications of a block product."""
 
 
 class Sieve:
     """Lets through pairs with a similarity of about `least` basis points or more."""
 
     def __init__(self, least: int, sample: Directions | None = None) -> None:
-        """Make sketches that suit `sample`; without one, a sketch is the vector."""
+        """Fit the projection of sketches to `sample`; without one, vectors are used
+        whole.
+        """
         self._least = np.float32((least - _MARGIN) / ONE)
         self._axes: Directions | None = None
         self._width = 0
@@ -44,20 +46,22 @@ class Sieve:
             self._choose(sample)
 
     def sketches(self, directions: Directions) -> Directions:
-        """Return what `pairs` needs to know of some vectors."""
+        """Return the sketches (reduced vectors) that `pairs` compares."""
         if self._axes is None:
             return directions
         return _shortened(directions @ self._axes, self._width)
 
     def pairs(self, left: Directions, right: Directions) -> tuple[Places, Places]:
-        """Return the rows of two sketches that may be similar, by the left row."""
+        """Return the row indices of the pairs that may be similar, sorted by
+        left row.
+        """
         passed = np.flatnonzero(left @ right.T >= self._least)
         first, second = np.divmod(passed, len(right))
         return first, second
 
     def _choose(self, sample: Directions) -> None:
         """Choose the width of sketches with which the whole search is fastest."""
-        # The axes suit the vectors that made them too well, so others try them.
+        # The axes overfit their training vectors, so test them on the other half.
         making, trying = sample[::2].astype(np.float64), sample[1::2]
         axes = np.linalg.eigh(making.T @ making)[1][:, ::-1].astype(np.float32)
         turned = trying @ axes
@@ -72,7 +76,9 @@ class Sieve:
 
 
 def _shortened(turned: Directions, width: int) -> Directions:
-    """Return `width` numbers of each vector: the first, and the length of the rest."""
+    """Cut each vector to `width` numbers: its leading components, and the norm of the
+    rest.
+    """
     short = turned[:, :width].copy()
     short[:, -1] = np.linalg.norm(turned[:, width - 1 :], axis=1)
     return short

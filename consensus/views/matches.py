@@ -13,11 +13,11 @@ from numpy.typing import NDArray
 
 MATCH_FROM: Final = 0.65
 GAP_BELOW: Final = 0.60
-"""A topic is new to a person if none of their notes reaches this with any post."""
+"""A topic is new to a person if no note has this similarity to any of its posts."""
 _TITLE_ONLY: Final = -0.10
-"""Titles alone match from 0.75,"""
+"""The score offset that makes titles alone match from a similarity of 0.75."""
 _EXCERPT_ONLY: Final = 0.03
-"""and excerpts alone from 0.62."""
+"""The score offset that makes excerpts alone match from a similarity of 0.62."""
 _ROUNDING: Final = 1e-5
 _ROWS_AT_ONCE: Final = 2_000
 _RELATED_NOTES: Final = 5
@@ -27,11 +27,11 @@ _Rows: TypeAlias = slice | Sequence[int] | NDArray[np.intp]
 
 
 class _Vectors(msgspec.Struct, frozen=True):
-    """One row for each text, in a quarter of the memory that floats take."""
+    """An int8 vector for each text, in a quarter of the memory that floats take."""
 
     rows: NDArray[np.int8]
     scales: _Floats
-    """What gives each row the length 1; 0 for a text without a vector."""
+    """The factor that normalises each row; 0 for a text without a vector."""
 
     def unit(self, some: _Rows) -> _Floats:
         found: _Floats = self.rows[some] * self.scales[some][:, None]
@@ -72,7 +72,7 @@ def compared_texts(
     is_named: Sequence[bool],
     dimension: int,
 ) -> ComparedTexts:
-    """Return texts from their int8 vectors; a missing one is empty."""
+    """Build `ComparedTexts` from int8 vectors; a missing vector is empty bytes."""
     named = np.array(is_named, np.bool_)
     return ComparedTexts(
         _vectors(titles, dimension), _vectors(excerpts, dimension), named
@@ -90,7 +90,9 @@ def numbered(authors: Iterable[bytes]) -> NDArray[np.intp]:
 def matches_of(
     note: int, notes: ComparedTexts, posts: ComparedTexts, authors: NDArray[np.intp]
 ) -> list[RowMatch]:
-    """Return the matches of one note, the best first. `authors` numbers each post's."""
+    """Return the matches of one note, the best first. `authors` has the number of each
+    post's author.
+    """
     row = _column(posts, notes, [note])[:, 0]
     near = np.flatnonzero(row >= MATCH_FROM)
     best: dict[int, int] = {}
@@ -117,7 +119,7 @@ def nearest_posts(
 def all_matches(
     notes: ComparedTexts, posts: ComparedTexts, authors: NDArray[np.intp]
 ) -> AllMatches:
-    """Return what `matches_of` gives for each note, in one pass."""
+    """Return the matches of all notes, computed in one pass."""
     closest, found = np.zeros(len(posts), np.float32), list[RowMatch]()
     for author in np.unique(authors):
         own, candidates = np.flatnonzero(authors == author), list[RowMatch]()

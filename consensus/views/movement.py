@@ -18,7 +18,7 @@ MovementKind: TypeAlias = Literal["rising", "falling", "burst"]
 
 PERSONS: Final = 2
 SCORE: Final = 500
-"""Basis points of resonance."""
+"""The minimum change of score, in basis points, for a topic to rise or fall."""
 BURST: Final = 3
 PIECES: Final = 24
 
@@ -43,7 +43,7 @@ class Movement(msgspec.Struct, frozen=True):
 
 
 def movement(history: Sequence[Moment], window_ms: int, now_ms: int) -> Movement | None:
-    """Return how a node moved, None if it did not; moments come oldest first."""
+    """Return a topic's trend within the window, or None; `history` is oldest first."""
     start = now_ms - window_ms
     earlier = [each for each in history if each.time_ms <= start]
     inside = [each for each in history if start < each.time_ms <= now_ms]

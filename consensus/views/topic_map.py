@@ -32,7 +32,7 @@ _Pair: TypeAlias = tuple[bytes, bytes]
 
 
 class MappedPost(msgspec.Struct, frozen=True):
-    """A visible post, with what its author said about its place."""
+    """A visible post, with the parent and the links that its author gave it."""
 
     id: bytes
     author: Author
@@ -43,19 +43,19 @@ class MappedPost(msgspec.Struct, frozen=True):
 
 
 class TopicPlace(msgspec.Struct, frozen=True):
-    """Where a topic stands, and why."""
+    """A topic's parent in the mind map, and the reason for it."""
 
     parent: bytes
     reason: PlaceReason
     people: int
-    """How many gave that parent or link."""
+    """The number of people who chose that parent or link."""
 
 
 class TopicMap(msgspec.Struct, frozen=True):
     """A forest of topics, by their keys."""
 
     places: Mapping[bytes, TopicPlace]
-    """Topics at the top have none."""
+    """The parent of each topic; top-level topics have no entry."""
     links: Mapping[_Pair, int]
     """All pairs that enough people link, with their number; the lower key is first."""
     groups: Sequence[Sequence[bytes]]
@@ -70,7 +70,7 @@ class TopicMap(msgspec.Struct, frozen=True):
 def topic_map(
     topics: Mapping[bytes, Sequence[bytes]], posts: Iterable[MappedPost]
 ) -> TopicMap:
-    """Return the map of some topics, each given with the ids of its posts."""
+    """Arrange topics, each given with the ids of its posts, as a mind map."""
     by_id = {each.id: each for each in posts}
     members = {
         key: [by_id[e] for e in ids if e in by_id] for key, ids in topics.items()
@@ -96,7 +96,9 @@ def _below_hubs(
     posts: Iterable[MappedPost],
     links: Mapping[_Pair, int],
 ) -> list[tuple[bytes, TopicPlace]]:
-    """Return topics with the hubs that they link to: by people, the narrower first."""
+    """Return candidate placements of topics below hubs that they link to: most people
+    first, then the hubs with fewer backlinks.
+    """
     topic_of = _topics_of_posts(members)
     directed = [
         (topic_of.get((post.author, post.reference)), topic_of.get((post.author, each)))
@@ -125,7 +127,9 @@ def _topics_of_posts(
 def _agreed(
     members: Mapping[bytes, Sequence[MappedPost]], posts: Iterable[MappedPost]
 ) -> tuple[dict[_Pair, int], dict[_Pair, int]]:
-    """Return the (child, parent) and the linked pairs that enough people gave."""
+    """Return the (child, parent) pairs and the linked pairs of topics that enough
+    people chose, each with the number of people.
+    """
     named = {(each.author, each.reference): each for each in posts}
     topic_of = _topics_of_posts(members)
     parents, links = (
