@@ -27,7 +27,7 @@ _ALONE: Final = (
 
 def main() -> None:
     """Run the command that the arguments of this process name."""
-    if problems := list(_hidden()):
+    if problems := list(_shadowed_packages()):
         sys.exit("\n".join(("Error: Fractality cannot start.", *problems)))
     if "_FRACTALITY_COMPLETE" not in os.environ and _shares_daemon():
         sys.stderr.write(
@@ -41,8 +41,8 @@ def main() -> None:
     run()
 
 
-def _hidden() -> Iterator[str]:
-    """Yield a sentence for each package in whose place Python finds something else."""
+def _shadowed_packages() -> Iterator[str]:
+    """Yield an error message for each of our packages that another module shadows."""
     for name in PACKAGES:
         spec, own = find_spec(name), os.path.join(_OURS, name)
         found = spec and spec.origin
@@ -58,7 +58,7 @@ def _hidden() -> Iterator[str]:
 def _shares_daemon() -> bool:
     """Whether another distribution has put its files into our folder `daemon`.
 
-    Only those with that word in their name are read: reading all would slow each start.
+    Only distributions with "daemon" in their name are checked, to keep the start fast.
     """
     for name in os.listdir(_OURS):
         if "daemon" in name.lower() and name.endswith(".dist-info"):
