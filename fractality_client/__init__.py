@@ -82,7 +82,9 @@ __all__ = [
 if not TYPE_CHECKING:  # so that a checker still finds names that do not exist
 
     def __getattr__(name: str) -> object:
-        """Load a name when it is used: who needs only the errors gets no HTTP."""
+        """Import a name on first use, so that importing only the errors loads no HTTP
+        code.
+        """
         if name in __all__:
             light = "errors", "events", "shapes", "changes", "text_edits"
             for part in (*light, "connection", "spaces", "graph_client"):

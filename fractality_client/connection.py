@@ -53,7 +53,7 @@ _NO_RUN_FILE: Final = (
     TypeError,
     ValueError,
 )
-"""What reading run.json raises if it is absent, cut short or something else."""
+"""The errors from reading a run.json that is absent, truncated or malformed."""
 
 
 class Upload:
@@ -85,7 +85,9 @@ class Upload:
 
     @contextlib.contextmanager
     def chunk_errors_first(self) -> Iterator[None]:
-        """Raise the error of the chunks, if any, instead of errors that it caused."""
+        """If iterating the body's chunks failed, raise that error instead of later
+        ones.
+        """
         try:
             yield
         finally:
@@ -147,7 +149,7 @@ class ProblemError(FractalityError):
 
     @cached_property
     def values(self) -> Document:
-        """What was put into the text, by name."""
+        """The values that were substituted into the message, by name."""
         return dict(self.document.get("values", {}))
 
 
@@ -173,7 +175,7 @@ def _connection_errors(home: Path) -> Iterator[None]:
 
 
 class ApiAnswer:
-    """An answer whose content is still to be read."""
+    """An HTTP response whose body is still to be read."""
 
     def __init__(self, response: http.client.HTTPResponse, home: Path) -> None:
         self._response = response
@@ -244,9 +246,9 @@ class Client(Confidential, frozen=True):
         query: Query | None = None,
         read_tag: str = "",
     ) -> bytes:
-        """Send `content` and return the whole answer.
+        """Send `content` and return the whole response body.
 
-        `read_tag` is that of the text which `content` changes.
+        `read_tag` is the entity tag of the text that `content` is an edit of.
         """
         headers = {} if content is None else {"Content-Type": content_type}
         if read_tag:
@@ -254,7 +256,9 @@ class Client(Confidential, frozen=True):
         return self._exchange(method, path, content, headers, query)[0]
 
     def read_text(self, path: str) -> tuple[str, str]:
-        """Return a text and its entity tag, by which a changed one is merged."""
+        """Return a text and its entity tag, which lets the daemon merge a
+        later edit.
+        """
         content, tag = self._exchange("GET", path, None, {}, None)
         return content.decode(), tag
 

@@ -19,7 +19,7 @@ class FractalityError(Exception):
 
     @cached_property
     def values(self) -> Mapping[str, Any]:
-        """What was put into the text, by name."""
+        """The values that were substituted into the message, by name."""
         text = self._text()
         return text.values if isinstance(text, Message) else {}
 
@@ -47,7 +47,7 @@ class InvalidError(RefusedError):
 
 
 class StoreError(FractalityError):
-    """The store cannot serve until a person acts."""
+    """The store is unusable until the user intervenes."""
 
 
 class KeyUnavailableError(StoreError):

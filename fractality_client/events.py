@@ -5,7 +5,7 @@ from typing import Final
 import msgspec
 
 LOCAL: Final = "local"
-"""The origin of what this device wrote."""
+"""The `origin` of events for changes made on this device."""
 
 
 class Event(msgspec.Struct, frozen=True, omit_defaults=True):

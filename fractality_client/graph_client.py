@@ -56,10 +56,10 @@ class GrantedAccess(msgspec.Struct, frozen=True):
 
 
 class NumberedEvent(msgspec.Struct, frozen=True):
-    """An event, and its number, from which a program can go on later."""
+    """An event with its number, from which a program can resume the stream."""
 
     number: int | None
-    """None if events are lost: then read anew what you show."""
+    """None if events were lost; the program should then reload its data."""
     event: Event | None
 
 
@@ -120,7 +120,7 @@ class GraphClient:
             query["cursor"] = page.next
 
     def find(self, name: str, *, limit: int = 20) -> shapes.FoundNames:
-        """Return the key if a node has it, or else those with this path or title."""
+        """Look up nodes by `name`: as a key, or else as a path or title."""
         query: Query = {"name": name, "limit": limit}
         return self._ask(shapes.FoundNames, "GET", "/v1/named", query=query)
 
@@ -355,7 +355,7 @@ class GraphClient:
         self._send("DELETE", f"/v1/edges/{quote(edge_id, safe='')}")
 
     def pulse(self, key: str, energy: float = 1.0) -> float:
-        """Add energy to a node; return what it has now. Both are in ATP."""
+        """Add energy to a node; return its new energy. Both are in ATP."""
         path = node_path(key, "pulse")
         return self._ask(shapes.Energy, "POST", path, {"energy": energy}).atp
 
@@ -429,7 +429,8 @@ class GraphClient:
                     yield NumberedEvent(int(each.id), event)
 
     def call(self, method: str, path: str, content: Any = None) -> Any:
-        """Use a route that has no method here: send JSON, and return the answer's.
+        """Call a route that has no method here: send JSON, and return the decoded
+        response.
 
         docs/reference/api.md describes the routes.
         """

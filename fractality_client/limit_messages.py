@@ -1,4 +1,4 @@
-"""Puts what msgspec says of a broken constraint into ordinary words."""
+"""Rewords msgspec's constraint errors in plain language."""
 
 import re
 from typing import Final
@@ -21,7 +21,9 @@ _PATTERNS: Final = {
 
 
 def worded_limit(complaint: str) -> str:
-    """Return msgspec's complaint about a constraint as a `Message`; others stay."""
+    """Reword a msgspec constraint error as a `Message`; return other
+    errors unchanged.
+    """
     found = _CONSTRAINT.fullmatch(complaint)
     if found is None:
         return complaint

@@ -23,7 +23,7 @@ def key_stem(text: str) -> str:
 def new_key(text: str, randomness: bytes) -> str:
     """Return a key made from a text and `END_BYTES` random bytes."""
     end = "".join(_END_ALPHABET[byte % len(_END_ALPHABET)] for byte in randomness)
-    if end.isalpha() or end.isdigit():  # `is_made_key` must tell it after a new label
+    if end.isalpha() or end.isdigit():  # `is_made_key` relies on the mix after a rename
         end = end[:-1] + ("2" if end.isalpha() else "a")
     return f"{key_stem(text)}-{end}"
 

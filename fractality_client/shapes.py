@@ -1,4 +1,4 @@
-"""The answers of the API that the client reads. The daemon makes them from these."""
+"""The API's response types, shared by the client and the daemon."""
 
 from typing import Any, Literal
 

@@ -35,7 +35,7 @@ def means_dataless(error: OSError, path: str | Path) -> bool:
     """Whether a file or folder could not be read because it is only in the cloud."""
     if error.errno == errno.EDEADLK:  # see getiopolicy_np(3)
         return True
-    try:  # the error of a failed download can be any
+    try:  # a failed download can raise any error
         found = os.lstat(path)
     except OSError:
         return False

@@ -1,4 +1,4 @@
-"""Linux. It also says what the names do that `posix` does not have."""
+"""The Linux implementation. It also documents the names that `posix` lacks."""
 
 import errno
 import os
@@ -62,7 +62,7 @@ def flush_in_group(file: int) -> None:
 
 
 def end_group_flush(file: int) -> None:
-    """Complete `flush_in_group` for all files on the disk of this one."""
+    """Complete `flush_in_group` for all files on the same disk as `file`."""
 
 
 def copy_creation_time(source: str, target: str) -> None:
@@ -89,7 +89,7 @@ def write_back(file: int) -> None:
 
 
 def flush_path(path: Path) -> None:
-    """Do the same for a closed file, or for the names in a folder."""
+    """Make a closed file, or the entries of a folder, durable (fsync)."""
     descriptor = os.open(path, os.O_RDONLY)
     try:
         flush(descriptor)
@@ -98,14 +98,16 @@ def flush_path(path: Path) -> None:
 
 
 def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
-    """Swap two names, or take a free one, in one step; False if the disk cannot."""
+    """Atomically swap two paths, or rename without replacing; return False if the file
+    system cannot.
+    """
     old, new = os.fsencode(path), os.fsencode(to)
     return posix._renamed("renameat2", _HERE, old, _HERE, new, 2 if is_swap else 1)
 
 
 @contextmanager
 def mount_watch() -> Iterator[Callable[[], bool]]:
-    """Yield what tells whether a disk was mounted or unmounted since it was asked."""
+    """Yield a function that returns whether any mount changed since its last call."""
     import select
 
     changes = select.poll()
@@ -117,7 +119,9 @@ def mount_watch() -> Iterator[Callable[[], bool]]:
 
 
 def mounts_among(root: str, folders: Collection[str]) -> set[str]:
-    """Return those of some subfolders, with `/`, at which something is mounted."""
+    """Return the mount points among `folders`, which are `/`-separated paths
+    in `root`.
+    """
     try:
         lines = _MOUNT_INFO.read_bytes().splitlines() if folders else []
     except OSError:
@@ -125,8 +129,8 @@ def mounts_among(root: str, folders: Collection[str]) -> set[str]:
     start, found = os.path.join(os.path.realpath(root), ""), set[str]()
     for line in lines:
         source, place = (os.fsdecode(_unescaped(e)) for e in line.split(b" ")[3:5])
-        # `ismount` misses a bind mount from the same disk. One of a folder onto itself
-        # is no disk: systemd makes those for the sandbox of the service.
+        # `ismount` misses a bind mount from the same disk. A folder mounted onto itself
+        # does not count: systemd does that for the service's sandbox.
         if place.startswith(start) and (
             not place.endswith(source) or os.path.ismount(place)
         ):
@@ -139,12 +143,12 @@ def _unescaped(path: bytes) -> bytes:
 
 
 def watched_path(folder: Path) -> str:
-    """Return the path by which to watch a folder; those of its events begin with it."""
+    """Return the path by which to watch a folder; all event paths begin with it."""
     return str(folder)
 
 
 def needs_polling(folder: Path) -> bool:
-    """Whether the system reports no changes there: on a drive of Windows under WSL."""
+    """Whether a folder gets no change events, as on a Windows drive under WSL."""
     if "microsoft" not in os.uname().release.lower():
         return False
     kind, longest = "", -1
@@ -217,18 +221,20 @@ def steady_ns() -> int:
 
 
 def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
-    """Return what shows a file as a double click does; None without a desktop."""
+    """Return a function that opens a file like a double click; None without
+    a desktop.
+    """
     has_desktop = environment.get("DISPLAY") or environment.get("WAYLAND_DISPLAY")
     return posix._opening_by("xdg-open", environment) if has_desktop else None
 
 
 def is_denied_locally(error: OSError) -> bool:
-    """Whether the system may keep this program from the local network by an error."""
+    """Whether an error may mean that the system denies access to the local network."""
     return False
 
 
 def address_news() -> "socket.socket | None":
-    """Return a socket that can be read when addresses have changed, or None."""
+    """Return a socket that becomes readable when network addresses change, or None."""
     import socket
 
     with suppress(OSError), ExitStack() as failing:
@@ -257,7 +263,9 @@ def interface_state(name: str) -> tuple[bool, bool]:
 
 
 def keep_to_interface(hearing: "socket.socket", name: str) -> None:
-    """Let a socket hear no other network: Linux passes on what any has asked for."""
+    """Bind a socket to one interface. Otherwise Linux also delivers the multicast that
+    other sockets joined on other networks.
+    """
     import socket
 
     with suppress(OSError):  # before Linux 5.7, only root may
@@ -265,7 +273,9 @@ def keep_to_interface(hearing: "socket.socket", name: str) -> None:
 
 
 def routed_interfaces() -> list[str]:
-    """Return those that lead to a router, the best first, if that is quick to learn."""
+    """Return the interfaces with a gateway, the best first, if that is cheap to find
+    out.
+    """
     return [name for name, _ in gateways()]
 
 
@@ -290,7 +300,9 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
 
 
 def notification_commands(title: str, text: str) -> list[list[str]]:
-    """Return commands of which one may show a notification. Texts have no quotes."""
+    """Return alternative commands that show a desktop notification. The texts must
+    contain no quotes.
+    """
     name = "org.freedesktop.Notifications"
     call = ["busctl", "--user", "--", "call", name, "/" + name.replace(".", "/"), name]
     values = ["susssasa{sv}i", title, "0", "", title, text, "0", "0", "-1"]

@@ -29,7 +29,9 @@ _COPY_ATTRIBUTES: Final = 1 << 2 | 1 << 18 | 1 << 19
 _CREATION_TIME: Final = struct.pack("=HH5I", 5, 0, 0x200, 0, 0, 0, 0)
 """A `struct attrlist` of getattrlist(2) that names only `ATTR_CMN_CRTIME`."""
 _LENGTH_BYTES, _TIME_BYTES = 4, 16
-"""Its answer is a length and a `struct timespec`; setattrlist(2) takes no length."""
+"""The sizes of getattrlist(2)'s result: a length and a `struct timespec`.
+setattrlist(2) takes no length.
+"""
 _NOT_THROUGH_LINK: Final = 1
 """`FSOPT_NOFOLLOW`."""
 _OPEN_FILES: Final = 10_240
@@ -47,7 +49,9 @@ def models_folder(environment: Mapping[str, str]) -> Path:
 
 
 def _folder(former: Path, is_named: bool, name: str) -> Path:  # noqa: FBT001
-    """Return the folder that releases before 0.3.0 used, if there is one."""
+    """Return `former`, the folder of releases before 0.3.0, if it exists or is
+    configured; else `name` in the user's data folder.
+    """
     if is_named or former.exists():
         return former
     from platformdirs.macos import MacOS

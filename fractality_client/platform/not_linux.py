@@ -1,4 +1,4 @@
-"""What macOS and Windows both do without. `linux` says what each name does there."""
+"""Fallbacks for the features that macOS and Windows lack; `linux` documents them."""
 
 import os
 from collections.abc import Callable, Collection

@@ -1,4 +1,4 @@
-"""What Linux and macOS do in the same way."""
+"""The platform code that Linux and macOS share."""
 
 import errno
 import os
@@ -19,7 +19,7 @@ assert sys.platform != "win32"  # noqa: S101  # for the type checker
 DETACHED: Final[Mapping[str, Any]] = {"start_new_session": True}
 """Arguments of `Popen` for a process that lives on without the terminal."""
 END_SIGNALS: Final = (signal.SIGTERM, signal.SIGHUP)
-"""By them the system ends a command, as Ctrl-C does."""
+"""The signals that end a command, as Ctrl-C does."""
 NO_FOLLOW: Final = os.O_NOFOLLOW | os.O_NONBLOCK
 """Flags of `open_file` that neither follow a symbolic link nor wait at a pipe."""
 PORT_TAKEN: Final = frozenset({errno.EADDRINUSE})
@@ -32,10 +32,12 @@ COMMANDS: Final[Mapping[str, str]] = {
     "remove folder": "rm -r {}",
     "end processes": "kill {}",
 }
-"""What a person is told to type; the word in it comes from `quote`."""
+"""Templates of shell commands suggested to users; fill them in through `quote`."""
 _LINE_BYTES: Final = 4096
 _START_SECONDS: Final = 2.0
-"""A command that runs for so long has started the browser and waits for its end."""
+"""An opener that still runs after this time has started the browser and waits
+for it.
+"""
 
 read_at: Final = os.pread
 write_at: Final = os.pwrite
@@ -43,17 +45,23 @@ user_id: Final = os.geteuid
 
 
 def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
-    """Do as `os.open`, for bytes. The file can be renamed and deleted while open."""
+    """Like `os.open`, in binary mode. The file can be renamed and deleted
+    while open.
+    """
     return os.open(path, flags, mode)
 
 
 def patiently(change: Callable[[], object]) -> None:
-    """Rename or delete a file; wait a moment if it is not possible while one reads."""
+    """Run `change`, a rename or deletion; on Windows, retry while the file is
+    in use.
+    """
     change()
 
 
 def lock(file: int, *, wait: bool = False) -> None:
-    """Lock a file until it is closed, or raise `BlockingIOError` if somebody has."""
+    """Lock a file until it is closed. If it is locked, wait or
+    raise `BlockingIOError`.
+    """
     import fcntl
 
     fcntl.flock(file, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
@@ -85,7 +93,7 @@ def set_mode(file: int, mode: int) -> None:
 
 
 def give_to_owner(top: Path) -> None:
-    """Give all that is root's in a folder to the owner of the folder."""
+    """Change the owner of root's files below `top` to the owner of `top`."""
     owner = top.stat()
     ids = owner.st_uid, owner.st_gid
     # By descriptors, and never through a link: the owner can change these folders.
@@ -104,20 +112,20 @@ def may_change(folder: Path) -> bool:
 
 
 def allows_path(path: str) -> bool:
-    """Whether the system takes each part of a path with `/` for a plain name."""
+    """Whether each part of a `/`-separated path is a valid file name on this system."""
     return True
 
 
 def long_path(path: str | Path) -> str:
-    """Return a path in the form to which the system lets the longest one be added.
+    """Return a path in the form that lifts the system's length limit (Windows).
 
-    What is added must have the system's own separators. It is not for people to read.
+    Appended parts must use the system's own separators. The result is not for display.
     """
     return str(path)
 
 
 def touched_ns(file: str, found: os.stat_result) -> int:
-    """Return when anything was done to a file last; `found` is its `lstat`."""
+    """Return when a file's content or metadata last changed; `found` is its `lstat`."""
     return found.st_ctime_ns
 
 
@@ -127,7 +135,7 @@ def is_held(file: Path) -> bool:
 
 
 def means_held(error: OSError) -> bool:
-    """Whether an error says that."""
+    """Whether an error means that another program has the file open."""
     return False
 
 
@@ -141,13 +149,15 @@ def is_alive(process: int) -> bool:
 
 
 def ask_to_stop(process: int) -> None:
-    """Let a daemon end in order, or raise `OSError`."""
+    """Ask a daemon to shut down cleanly, or raise `OSError`."""
     os.kill(process, signal.SIGTERM)
 
 
 @contextmanager
 def stop_requests(stop: Callable[[], None]) -> Iterator[None]:
-    """Call `stop` in the running loop when a person or the system wants the end."""
+    """Call `stop` in the running loop when the user or the system requests
+    a shutdown.
+    """
     import asyncio
 
     for number in (signal.SIGTERM, signal.SIGINT):
@@ -171,21 +181,23 @@ def is_reserved(connection: "socket.socket", part: int) -> bool:
 
 
 def claim_port(listening: "socket.socket") -> None:
-    """Let a socket take a port at once after a restart, and share it with nobody."""
+    """Set up a socket to rebind its port at once after a restart, and exclusively."""
     import socket
 
     listening.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
 
 
 def limit_unsent(connection: "socket.socket", size: int) -> None:
-    """Let the system hold at most so many bytes of a TCP connection that are unsent."""
+    """Limit the unsent data that the kernel buffers for a TCP connection to `size`
+    bytes.
+    """
     import socket
 
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, size)
 
 
 def prepare_command() -> None:
-    """Make the standard streams fit for any text."""
+    """Configure the standard streams to handle any Unicode text."""
 
 
 def quote(text: str) -> str:
@@ -251,7 +263,9 @@ def typed_lines(typed: Callable[[bytes], None]) -> Iterator[None]:
 def _opening_by(
     name: str, environment: Mapping[str, str]
 ) -> Callable[[Path], bool] | None:
-    """Return what opens a file by a command of the system, None if there is none."""
+    """Return a function that opens a file with the command `name`; None if it is
+    missing.
+    """
     import shutil
     import subprocess
 
@@ -284,7 +298,7 @@ def _c_library() -> object:
 
 
 def _renamed(function: str, *arguments: object) -> bool:
-    """Rename by a function of the C library; return False if it or the disk cannot."""
+    """Rename by a function of the C library; return False if it is unsupported."""
     import ctypes
 
     rename = getattr(_c_library(), function, None)

@@ -51,7 +51,7 @@ _STOP_EVENT: Final = "Local\\fractality-stop-{}"
 _QUERY_AND_WAIT, _MAY_SET, _STILL_WAITING, _FOR_EVER = 0x00101000, 2, 258, -1
 _BELOW_NORMAL: Final = 0x4000
 _MAX_SOCKETS: Final = 512
-"""More than these end the event loop: see `select`."""
+"""The limit of `select`: more sockets would crash the event loop."""
 for _function in (_kernel.OpenProcess, _kernel.CreateEventW, _kernel.OpenEventW):
     _function.restype = c_void_p
 
@@ -183,7 +183,8 @@ def prepare_command() -> None:
 
 
 def quote(text: str) -> str:
-    # For PowerShell. Unlike single quotes, these keep cmd from running a part, too.
+    # For PowerShell. Unlike single quotes, double quotes also keep cmd from running a
+    # part.
     if re.fullmatch(r"[\w./:\\-]+", text):
         return text
     escaped = re.sub("[`$\u201c-\u201e]", r"`\g<0>", text).replace('"', '""')
@@ -273,7 +274,7 @@ def is_denied_locally(error: OSError) -> bool:
 def gateways() -> list[tuple[str, str]]:
     import socket
 
-    route = (ctypes.c_uint32 * 14)()  # MIB_IPFORWARDROW; it only looks the way up
+    route = (ctypes.c_uint32 * 14)()  # MIB_IPFORWARDROW; this only looks up the route
     anywhere = int.from_bytes(socket.inet_aton("192.0.2.1"), "little")
     if ctypes.WinDLL("iphlpapi").GetBestRoute(anywhere, 0, route) or not route[3]:
         return []

@@ -32,7 +32,9 @@ _NO_NAME: Final = re.compile(
     r"|(^|/)(con|prn|aux|nul|con(in|out)\$|(com|lpt)[\d¹²³]) *([./]|$)",
     re.IGNORECASE,
 )
-"""Forbidden signs, an end that is dropped, the short name of a folder, a device."""
+"""Matches paths that are invalid on Windows: forbidden characters, a trailing dot or
+space, a folder's 8.3 short name, or a device name.
+"""
 _PAUSES_SECONDS: Final = (0.01, 0.02, 0.05, 0.1, 0.3, 0.5, 1.0)
 _LOOK, _DELETE, _DENIED, _SHARED = 0x80, 0x10000, 5, 32
 _SET_TIMES: Final = 0x100
@@ -69,7 +71,9 @@ _ME: Final = _user_of(c_void_p(-1))
 
 @contextmanager
 def _own_rights() -> Iterator[_Attributes]:
-    """Yield rights for this user and the system alone; what is inside inherits them."""
+    """Yield inheritable security attributes that allow only this user and
+    the system.
+    """
     rights, text = c_void_p(), f"D:P(A;OICI;FA;;;{_ME})(A;OICI;FA;;;SY)"
     read = _security.ConvertStringSecurityDescriptorToSecurityDescriptorW
     _check(read(text, 1, byref(rights), None))
@@ -173,7 +177,7 @@ def patiently(change: Callable[[], object]) -> None:
 
 
 def lock(file: int, *, wait: bool = False) -> None:
-    # Nobody can read what is locked, so it is one byte far behind the end.
+    # Locked bytes cannot be read, so lock one byte far beyond the end.
     place = (ctypes.c_uint64 * 4)(0, 0, 1 << 62, 0)
     handle = c_void_p(msvcrt.get_osfhandle(file))
     is_locked = _kernel.LockFileEx(handle, 2 if wait else 3, 0, 1, 0, place)
@@ -251,14 +255,14 @@ def is_held(file: Path) -> bool:
 
 
 def means_held(error: OSError) -> bool:
-    # A file that is only read cannot be replaced either: that is "denied".
+    # Replacing a file that is open for reading fails with "access denied".
     is_replacing = error.winerror == _DENIED and error.filename2 is not None
     is_open = is_replacing and os.access(error.filename2, os.W_OK)
     return is_open or error.winerror in {_SHARED, _LOCKED}
 
 
 def set_mode(file: int, mode: int) -> None:
-    pass  # a new file inherits those of its folder
+    pass  # a new file inherits the permissions of its folder
 
 
 def give_to_owner(top: Path) -> None:

@@ -1,4 +1,4 @@
-"""The person's registry, shortcuts and programs in the background, on Windows alone."""
+"""Windows only: the user's registry, shortcuts and background processes."""
 
 import ctypes
 import subprocess
@@ -17,7 +17,7 @@ _SHELL_LINK, _LINK_INTERFACE, _FILE_INTERFACE = (
     for number in (0x21401, 0x214F9, 0x10B)
 )
 _QUERY, _RELEASE, _SAVE, _SET_ARGUMENTS, _SET_ICON, _SET_PATH = 0, 2, 6, 11, 17, 20
-"""Places of methods in `IUnknown`, `IPersistFile` and `IShellLinkW`."""
+"""The vtable indices of methods in `IUnknown`, `IPersistFile` and `IShellLinkW`."""
 _IN_PROCESS: Final = 1
 
 
