@@ -62,7 +62,8 @@ def measure(home: Path, nodes: int, seed: int) -> Iterator[Figure]:
 
 
 def _import(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
-    lines = [*batch_lines(nodes, seed)]  # to make them takes as long as to store them
+    # Generating the lines takes as long as storing them.
+    lines = [*batch_lines(nodes, seed)]
     started = time.perf_counter()
     done = daemon.stream("/v1/batch", lines)
     seconds = time.perf_counter() - started
@@ -142,7 +143,9 @@ def _requests(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
 
 
 def awaited_writes(daemon: DaemonProcess, nodes: int, seed: int) -> float:
-    """Write nodes with two edges, each after the last one; return how many a second."""
+    """Write nodes with two edges each, one request at a time; return nodes
+    per second.
+    """
     rng, vocabulary = random.Random(f"writes {seed}"), Vocabulary(seed)
     bodies = []
     for number in range(_AWAITED_WRITES):

@@ -78,7 +78,9 @@ def real_vectors(parser: DataParser, arguments: argparse.Namespace) -> Vectors:
 
 
 def measure_cells(real: Vectors) -> Iterator[Figure]:
-    """Yield how many nodes the cells keep, and how many a search finds."""
+    """Yield the number of collective nodes with and without the partition into cells,
+    and the recall of a search.
+    """
     dice = Random(1)
     vectors = [row.tobytes() for row in real]
     dice.shuffle(vectors)
@@ -127,7 +129,9 @@ def _kept(
 
 
 def _grown(vectors: Sequence[bytes]) -> Mapping[int, bytes]:
-    """Return the centres after the vectors have come, some at a time."""
+    """Return the cell centres after adding the vectors in batches and splitting each
+    full cell.
+    """
     centres, count = {1: vectors[0]}, 0
     while True:
         homes = defaultdict[int, list[bytes]](list)
@@ -166,7 +170,9 @@ def _voice(number: int, vector: bytes, circle: int, cells: Sequence[int]) -> Voi
 def _nodes_of_cell(
     cell: int, voices: Sequence[Voice], centres: Mapping[int, bytes]
 ) -> list[CollectiveNode]:
-    """Return the nodes that belong to a cell, given all its voices."""
+    """Return the collective nodes that belong to a cell, given all topics in
+    the cell.
+    """
     return belonging(cell, find_nodes(voices, sample_of(voices)), centres)
 
 

@@ -22,14 +22,14 @@ _QUIET_SECONDS: Final = 5.0
 
 
 class _Poller:
-    """Follows one daemon with one token."""
+    """Polls one daemon's feed of changes with one token."""
 
     def __init__(self, port: int, token: str) -> None:
         self._port, self._headers = port, {"Authorization": f"Bearer {token}"}
         self._since = ""
 
     def catch_up(self) -> float:
-        """Read all pages that wait; return the seconds that this took."""
+        """Read all pending pages of the feed; return the seconds that this took."""
         with closing(http.client.HTTPConnection("127.0.0.1", self._port)) as connection:
             connection.connect()
             started, has_more = time.perf_counter(), True

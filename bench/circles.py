@@ -35,7 +35,7 @@ Found = TypeVar("Found")
 
 LARGEST: Final = 10_000
 _BATCH: Final = 64
-"""About as many as one message of a session has."""
+"""Roughly the number of records in one sync message."""
 _KIND: Final = ItemKind.CONTRIBUTION
 CLOCKS: Final = Clocks(
     wall_ms=lambda: time.time_ns() // 1_000_000,
@@ -54,7 +54,7 @@ class UnservedStore:
         self._connection = connection
 
     async def read(self, read: Callable[[Connection], Found]) -> Found:
-        """Return what `read` returns."""
+        """Call `read` with the database connection, and return its result."""
         with store_errors():
             return read(self._connection)
 

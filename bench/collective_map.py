@@ -34,7 +34,7 @@ from daemon.core.home.setup import initialise
 from relay.collective.reading import read_highlights
 
 _HOLDERS: Final = 5
-"""So many circles have a subject, on average."""
+"""The average number of circles that post on one subject."""
 _FULL: Final = 128, 6_400
 _CHANGES: Final = 10
 _SMALL: Final = 100_000
@@ -80,7 +80,9 @@ def _pool(real: Vectors, count: int, rng: np.random.Generator) -> np.ndarray:
 async def _at_size(
     real: Vectors, count: int, *, is_enlarged: bool
 ) -> AsyncIterator[Figure]:
-    """Fill a relay while a device uses it, then ask its map."""
+    """Measure filling a relay with `count` posts while a device syncs through it, and
+    then searches and changes of its collective map.
+    """
     rng = np.random.default_rng(1)
     pool = _pool(real, count, rng)
     async with running_relay() as relay:
@@ -125,7 +127,9 @@ async def _changes(
     count: int,
     rng: np.random.Generator,
 ) -> AsyncIterator[Figure]:
-    """Change one thought of a circle at a time."""
+    """Replace one post repeatedly; yield the delays until the circle's topics and the
+    collective map are updated.
+    """
     size = len(said) * SAYING
     await relay.wait()
     computed, mapped = [], []
@@ -147,7 +151,7 @@ async def _changes(
 
 
 async def _full_circle(real: Vectors, count: int) -> AsyncIterator[Figure]:
-    """Add the largest circle to a map of so many contributions."""
+    """Measure adding a circle of the maximum size to a map of `count` posts."""
     rng = np.random.default_rng(1)
     pool = _pool(real, count, rng)
     said = np.concatenate((pool, subjects(real, _FULL[1], rng)))[: _FULL[1]]
@@ -172,7 +176,9 @@ async def _full_circle(real: Vectors, count: int) -> AsyncIterator[Figure]:
 
 @contextmanager
 def _envelopes(relay: RunningRelay) -> Iterator[list[float]]:
-    """Let a device write twice a second; yield the ms until the relay has each."""
+    """Make a device write twice a second; yield a list that collects the milliseconds
+    until each write reaches the relay.
+    """
     waits: list[float] = []
     is_over = threading.Event()
 

@@ -64,7 +64,7 @@ def measure_contributions(count: int, seed: int) -> Iterator[Figure]:
 
 
 async def _longest_wait(count: int, seed: int) -> float:
-    """Return how late the event loop was while consensus was computed, in seconds."""
+    """Return the event loop's longest stall while consensus is computed, in seconds."""
     made = _contributions(count, seed)
     records = [next(made) for _ in range(count)]
 
@@ -83,7 +83,7 @@ async def _longest_wait(count: int, seed: int) -> float:
             on_result=note,
         )
         async with circle_consensus:
-            await asyncio.sleep(0)  # so that what came before counts before
+            await asyncio.sleep(0)  # let earlier stalls be recorded before the reset
             forget_stalls()
             await circle_consensus.result()
             for _ in range(_RESULTS):
@@ -93,7 +93,7 @@ async def _longest_wait(count: int, seed: int) -> float:
 
 
 def _contributions(count: int, seed: int) -> Iterator[Contribution]:
-    """Yield contributions without end; each vector is near one of the thoughts."""
+    """Yield posts without end; each vector is near one of the cluster centres."""
     rng = np.random.default_rng(seed)
     thoughts = rng.standard_normal((count // _PER_THOUGHT, DIMENSION))
     noise = _NOISE * np.linalg.norm(thoughts, axis=1).mean() / DIMENSION**0.5

@@ -33,7 +33,7 @@ _READS_MEANWHILE: Final = (
 )
 _READ_EVERY_SECONDS: Final = 0.02
 SELDOM_SECONDS: Final = 0.05
-"""How often to ask during long work: each time takes 1 ms from both devices."""
+"""The polling interval during long work: each poll costs both devices 1 ms."""
 
 
 def measure_devices(
@@ -139,7 +139,7 @@ def live_edits(
         target=_watch, args=(phone, seen, everything, count), daemon=True
     )
     watcher.start()
-    time.sleep(_REST_SECONDS)  # until it follows the events
+    time.sleep(_REST_SECONDS)  # until the watcher has subscribed to events
     sent: dict[str, float] = {}
     begun = time.perf_counter()
     for number, name in enumerate(names):
@@ -167,7 +167,9 @@ def _watch(
 
 
 def _apart(laptop: DaemonProcess, phone: DaemonProcess, seed: int) -> Figure:
-    """Edit on both devices while they are not linked, then link them."""
+    """Edit on two disconnected devices; measure the time from reconnection until they
+    are in sync.
+    """
     edit_apart(laptop, phone, seed)
     wait_until(lambda: _is_linked(laptop))
     seconds = wait_until(lambda: in_step((laptop, phone)))
@@ -176,7 +178,9 @@ def _apart(laptop: DaemonProcess, phone: DaemonProcess, seed: int) -> Figure:
 
 
 def edit_apart(laptop: DaemonProcess, phone: DaemonProcess, seed: int) -> None:
-    """Write 1,000 times on each of two devices without a link, and let them link."""
+    """Write 1,000 times on each of two disconnected devices, then let
+    them reconnect.
+    """
     words = Vocabulary(seed)
     for daemon in (laptop, phone):
         daemon.ask("POST", "/v1/sync", {"paused": True})
@@ -227,7 +231,7 @@ def _is_linked(daemon: DaemonProcess) -> bool:
 
 
 def _back_after_kill(laptop: DaemonProcess, phone: DaemonProcess) -> float:
-    """Start the killed device again; return the seconds until both are in step."""
+    """Restart the killed device; return the seconds until both devices are in sync."""
     with phone:
         started = time.perf_counter()
         laptop.ask("PUT", "/v1/nodes/while-away", {"label": "written meanwhile"})
@@ -236,7 +240,9 @@ def _back_after_kill(laptop: DaemonProcess, phone: DaemonProcess) -> float:
 
 
 def first_sync_from(home: Path, nodes: int) -> Iterator[Figure]:
-    """Yield the same for a home that has the graph; the new one is made beside it."""
+    """Yield the figures of a first sync from `home` to a new device, whose home is
+    created beside it.
+    """
     folder = home.parent
     with DaemonProcess(home) as laptop:
         pair(laptop, folder / "phone")
@@ -307,7 +313,7 @@ def _idle(folder: Path) -> Iterator[Figure]:
 
 @contextmanager
 def _group(folder: Path, count: int) -> Iterator[list[DaemonProcess]]:
-    """Run some devices of one person; all are in step at the beginning."""
+    """Run `count` devices of one person, and yield them once they are in sync."""
     with ExitStack() as open_daemons:
         daemons = [open_daemons.enter_context(_initialised(folder / "device-0"))]
         for number in range(1, count):

@@ -55,11 +55,11 @@ _HEADLINES: Final = (
 )
 """Patterns of the README's rows. The best and worst ratios displace the last ones."""
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
-"""What is measured by default, in this order."""
+"""The parts that are measured by default, in this order."""
 LONG_PARTS: Final = ("million", "model", "saves", "upgraded")
 
-# Each row of a group: what the page calls it, and the case of a benchmark. If a case
-# has several figures, the first one is taken.
+# Each group maps a row's title in the manual to a benchmark case. If a case has several
+# figures, the first is used.
 _ONE_DEVICE: Final = {
     "Import in one request": "import by batch",
     "Durable change of a node, right after the import": "change after the import",
@@ -124,7 +124,7 @@ class Group(NamedTuple):
 
     title: str
     rows: Mapping[str, str]
-    """The case of each row."""
+    """The benchmark case of each row, by the row's title."""
     benchmarks: Sequence[Callable[[], Iterator[Figure]]]
 
 
@@ -227,7 +227,9 @@ def _table(part: str, arguments: argparse.Namespace) -> str:
 
 
 def with_part(part: str, block: str) -> dict[Path, str]:
-    """Return both pages with the new block of one part."""
+    """Return the texts of the figures page and the README, with one part's block
+    replaced.
+    """
     page = filled((REPOSITORY / PAGE).read_text(), {part: block})
     readme = filled((REPOSITORY / README).read_text(), headlines(page))
     return {PAGE: page, README: readme}
@@ -280,7 +282,7 @@ def measured(group: Group) -> list[str]:
         for figure in figures:
             sys.stderr.write(figure.line() + "\n")
             found.setdefault(figure.case, figure)
-            if wanted <= found.keys():  # what would follow can take minutes
+            if wanted <= found.keys():  # the remaining cases can take minutes
                 break
     if missing := sorted(wanted - found.keys()):
         message = f"no figure for {missing}; is the model there? Run: make install"
@@ -303,7 +305,7 @@ def filled(page: str, blocks: Mapping[str, str]) -> str:
 
 
 def block_of(page: str, name: str) -> str:
-    """Return what stands between the marks of a part."""
+    """Return the text between the markers of the part `name`."""
     rest = page.partition(f"<!-- make figures: {name} -->\n")[2]
     return rest.partition("\n<!-- end -->")[0]
 

@@ -41,7 +41,7 @@ def _device(program: Sequence[str]) -> Iterator[tuple[DaemonProcess, Path]]:
 
 
 def _at_rest(daemon: DaemonProcess, nodes: int) -> float:
-    """Wait until a daemon is idle with so many nodes; return its CPU time."""
+    """Wait until a daemon is idle and has `nodes` nodes; return its CPU time."""
     while True:
         before = daemon.processor_seconds()
         time.sleep(_IDLE_SECONDS)

@@ -33,7 +33,7 @@ class Vocabulary:
         self._weights = list(accumulate(1 / (rank + 10) for rank in range(_WORDS)))
 
     def sentence(self, rng: random.Random, count: int | None = None) -> str:
-        """Return some words; without `count`, as many as a label has."""
+        """Return `count` random words; by default as many as a label has."""
         count = rng.randint(*_LABEL_WORDS) if count is None else count
         return " ".join(rng.choices(self.words, cum_weights=self._weights, k=count))
 

@@ -73,7 +73,7 @@ class _Tree:
 def measure_tree(
     vectors: Sequence[bytes], questions: Sequence[bytes]
 ) -> Iterator[Figure]:
-    """Yield what a search in the tree loses against a comparison with all cells."""
+    """Yield the recall of a tree search, compared with an exact scan of all cells."""
     tree, size = _Tree(vectors[0]), len(vectors)
     for each in vectors:
         tree.add(each)

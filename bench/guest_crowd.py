@@ -49,15 +49,17 @@ class Crowd:
     """Sends each vote in a request of its own, until a relay acknowledges it."""
 
     def __init__(self, urls: Sequence[str], halls: int = 1) -> None:
-        """`urls` has the round's API at each process; each hall has an address."""
+        """`urls` has the round's API at each relay process. `halls` is the number of
+        source addresses that the guests share.
+        """
         self._urls = urls
         self._halls = halls
         self._turns = [*range(AT_ONCE)]
-        """For each seat, which URL it uses; after a failure it takes the next."""
+        """The URL index of each concurrent guest; a failure advances it."""
         self.acknowledged: Final[dict[tuple[bytes, bytes], Stance]] = {}
-        """By guest and text."""
+        """The votes that the relay has acknowledged, by guest and text."""
         self.repeated = 0
-        """Requests that were refused for now, or that got no answer."""
+        """The number of requests repeated after a temporary refusal or no response."""
 
     async def vote(
         self,

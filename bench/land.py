@@ -1,7 +1,8 @@
-"""Measures the land: `python -m bench.land FOLDER` tells how well it keeps meaning.
+"""Measures how well the graph layout preserves meaning: `python -m bench.land FOLDER`.
 
-*Kept* is the share of the ten thoughts nearest in meaning that are among the hundred
-nearest on the land. It is measured on real texts, for thoughts that are no beacons.
+*Kept* is the share of a node's ten nearest neighbours in meaning that are among its
+hundred nearest in the layout. It is measured on real texts, for nodes that are not
+landmarks (beacons).
 """
 
 import json
@@ -57,7 +58,9 @@ def measure_land(home: Path, nodes: int) -> Iterator[Figure]:
 
 
 def main() -> int:
-    """Measure and print a line of JSON; return 1 if too little is kept."""
+    """Print the figures as a line of JSON; return 1 if the layout preserves too few
+    neighbours.
+    """
     parser = DataParser("bench.land", *TEXTS)
     folder = parser.checked(parser.parse_args().folder)
     sys.stdout.write(machine() + "\n")
@@ -104,7 +107,7 @@ def _embedded(encoder: NumpyEncoder, texts: list[str]) -> bytes:
 def _laid_out(
     vectors: bytes, count: int
 ) -> tuple[npt.NDArray[np.float64], npt.NDArray[np.bool_]]:
-    """Return the place of each vector, and whether it is a beacon."""
+    """Return each vector's position in the layout, and whether it is a landmark."""
     hashes = [key_hash(str(number)) for number in range(count)]
     plan = draw_plan(Unplanned(vectors, [1.0] * count, hashes, ()), count, ()).plan
     at = {hashed: number for number, hashed in enumerate(hashes)}

@@ -38,7 +38,7 @@ def seconds_to_address(*words: str) -> float:
 
 
 def main() -> None:
-    """Measure both ways in turns."""
+    """Measure the menu entry and `fractality run` in turns."""
     runs, clicks = [], []
     for _ in range(_ROUNDS):
         runs.append(seconds_to_address("run", "--browser"))

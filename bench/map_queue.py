@@ -29,13 +29,15 @@ from relay.open_circles.working import keep_working
 _CIRCLES: Final = 20_000
 _OTHER_SUBJECTS: Final = 2_000
 _JOB_SECONDS: Final = 0.05
-"""Less than a circle or a cell takes, so the queue's own cost weighs more."""
+"""The duration of a dummy job. Real jobs take longer, so this stresses the queue."""
 _BACKLOG: Final = 10_000
 _WINDOW_SECONDS: Final = 15
 
 
 async def popular_idea(real: Vectors) -> AsyncIterator[Figure]:
-    """Let many circles hold one idea and another each. Their results are given."""
+    """Measure a collective map in which all circles share one topic, and each has one
+    other. The circles' topics are inserted, not computed.
+    """
     rng = np.random.default_rng(1)
     pool = subjects(real, 1 + _OTHER_SUBJECTS, rng)
 
@@ -101,7 +103,9 @@ async def _add_circle(sql: PostgresConnection, vectors: Vectors) -> None:
 
 
 async def waiting_workers() -> AsyncIterator[Figure]:
-    """Let one worker, then eight, take jobs that only wait."""
+    """Measure the throughput of one worker, then of eight, with jobs that
+    only sleep.
+    """
     rates = {}
     async with running_relay("--workers", "0") as relay:
         for count in (1, 8):

@@ -42,7 +42,9 @@ def main() -> None:
 
 
 def tree_of(centres: Sequence[bytes]) -> dict[int, BranchCentres]:
-    """Return the branches above some cells, as an upgrade makes them; the root last."""
+    """Return the branches of the search tree over cell centres, as a relay's upgrade
+    builds them; the root comes last.
+    """
     tree: dict[int, BranchCentres] = {}
     level, height = dict(enumerate(centres, 1)), 1
     while len(level) > 1:

@@ -1,4 +1,4 @@
-"""Measures searches in a collective map, also in one with a billion's directory."""
+"""Measures searches in a collective map, also with the cells of a billion posts."""
 
 import asyncio
 import os
@@ -40,7 +40,7 @@ _WIDE_CIRCLES: Final = 20
 async def searches(
     relay: RunningRelay, real: Vectors, count: int, rng: np.random.Generator
 ) -> AsyncIterator[Figure]:
-    """Ask the map as GraphQL and a device do; compare with a scan of all nodes."""
+    """Yield the latency, recall and traffic of searches in the collective map."""
     rows = await relay.sql.fetch(f"SELECT {NODE_COLUMNS} FROM collective_node")
     nodes = [*{(node := cell_node(*row).node).id: node for row in rows}.values()]
     vectors = [each.vector for each in nodes]
@@ -62,7 +62,9 @@ async def searches(
 async def with_large_directory(
     relay: RunningRelay, real: Vectors, count: int, rng: np.random.Generator
 ) -> AsyncIterator[Figure]:
-    """Add empty cells all around a map, then search it and place nodes everywhere."""
+    """Add many empty cells to a collective map; then measure searches, the assignment
+    of vectors to cells, and memory.
+    """
     await _enlarge(relay, real, rng)
     async for figure in searches(relay, real, count, rng):
         yield figure
@@ -124,7 +126,9 @@ async def _enlarge(
 
 
 async def _wisdom(relay: RunningRelay, questions: Sequence[bytes]) -> list[float]:
-    """Return the MB of each question, with the visit that precedes the notice."""
+    """Return the traffic of each `wisdom` query in MB, including its
+    preview request.
+    """
     meter, sizes = RelayMeter(relay), []
     async with await asyncio.start_server(meter.serve, "127.0.0.1", 0) as server:
         address = parse_relay_address(f"127.0.0.1:{server.sockets[0].getsockname()[1]}")

@@ -33,7 +33,7 @@ from crdt.roster.circle_roster import (
 )
 
 SAYING: Final = 10
-"""Contributions of a circle on one subject."""
+"""The number of posts that a circle has on each of its subjects."""
 _APART: Final = 0.9
 _NOISE: Final = 0.35
 _DRAWN: Final = 0.75
@@ -81,7 +81,7 @@ class MappedCircle:
     """A circle whose founder has invited all others."""
 
     def __init__(self, name: str, members: int, relay: ReadingRelay) -> None:
-        """Found it, and invite."""
+        """Found the circle, and invite its members."""
         space = SpaceId(os.urandom(16))
         self.founding, keys = found_circle(
             _person(0), space, os.urandom(32), name=name, preset=0, reader=relay
@@ -100,14 +100,14 @@ class MappedCircle:
         self.statements: Final = [e.encoded for e in membership.statements.values()]
         self._authors = [(each.author_key, each.author.signing_key()) for each in who]
         self.items: Final = defaultdict[ItemKind, dict[ItemName, bytes]](dict)
-        """What its members have, by name."""
+        """The members' encoded records, by kind and name."""
         self.items[ItemKind.STATEMENT] = {
             ItemName(0, each.hash): each.encoded
             for each in membership.statements.values()
         }
 
     def add(self, kind: ItemKind, contents: Sequence[bytes]) -> None:
-        """Let its members have some more records."""
+        """Add encoded records to the circle's `items`."""
         for each in contents:
             placed = FORMS[kind].read(each).placed
             self.items[kind][StoredItem(kind, placed, each).entry.name] = each
@@ -123,7 +123,9 @@ class MappedCircle:
     def records(
         self, said: _Units, rng: np.random.Generator, sequence: int = 1
     ) -> Sequence[bytes]:
-        """Return the contributions on some subjects; a later sequence replaces them."""
+        """Return signed posts on the subject vectors `said`; a higher `sequence`
+        replaces earlier posts.
+        """
         vectors = said_again(np.repeat(said, SAYING, axis=0), rng)
         made = []
         for number, vector in enumerate(vectors):

@@ -45,7 +45,7 @@ Found = TypeVar("Found")
 
 _MEMBERS: Final = 128
 _WINDOW_SECONDS: Final = PACE.check_delays[1] + PACE.gather + 1
-"""After a vote; all who check it have come by then."""
+"""The time after a vote within which all members who check it contact the relay."""
 _IDLE_SECONDS: Final = 10
 _ALL_DONE: Final = "NOT EXISTS (SELECT FROM job)"
 
@@ -161,7 +161,9 @@ async def _fill(
     member: Callable[[], OpenSharing],
     arguments: argparse.Namespace,
 ) -> Sequence[Sequence[bytes]]:
-    """Bring the contributions, then votes on their nodes; return the nodes."""
+    """Upload the posts, then votes on their topics; return each topic's key and label
+    id.
+    """
 
     async def bring(kind: ItemKind, contents: Sequence[bytes]) -> None:
         records.add(kind, contents)
@@ -187,7 +189,9 @@ async def _fill(
 async def _spread(
     relay: RunningRelay, members: Sequence[OpenSharing], new: Sequence[Item]
 ) -> None:
-    """Tell all of a vote of the first member, and wait for what follows from it."""
+    """Notify all members of the first member's vote, and wait until the relay has
+    processed it.
+    """
     author, *others = members
     author.changed(RecordsChange(ItemKind.VOTE, new))
     for each in others:
@@ -207,7 +211,9 @@ async def _confirmed(members: Sequence[OpenSharing]) -> None:
 
 
 def _later_visits() -> int:
-    """Return how often an author comes after the window, until that is hourly."""
+    """Return how often a vote's author polls the relay after the measured window, until
+    polling has slowed to hourly.
+    """
     quiet, count = 0.0, 0
     while quiet < 2 * PACE.rests[1]:
         quiet += PACE.rest(quiet, lambda: 0.5) + PACE.gather

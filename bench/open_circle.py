@@ -36,7 +36,7 @@ SMALL: Final = 10_000
 """The largest circle in which all contributions are compared."""
 LARGE: Final = 12_000
 MEMBERS: Final = 10
-"""Contributions of a consensus node."""
+"""The number of posts in each topic."""
 _MODEL: Final = b"a  model"
 _ASKED: Final = 100
 _AT_ONCE: Final = 1_000

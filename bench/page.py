@@ -1,9 +1,9 @@
-"""Measures the page in Chromium: `python -m bench.page`.
+"""Measures the web app in Chromium: `python -m bench.page`.
 
-It tells how soon an edit is seen on another device's page, how soon a page with many
-thoughts is there, and how smoothly the land moves; and what `page_search`,
-`page_note`, `page_mind_map` and `page_guest` tell. The thoughts of the land that moves
-are made up in the page: no store has them, so a million takes a minute.
+The figures are the delay until another device shows an edit, the load time with many
+nodes, the smoothness of the graph view, and those of `page_search`, `page_note`,
+`page_mind_map` and `page_guest`. The graph view's nodes are generated in the browser
+and never stored, so a million take a minute.
 """
 
 import argparse
@@ -33,7 +33,7 @@ from tests.support.daemons.daemons import Api
 
 _EDITS: Final = 100
 _STORED: Final = 100_000
-"""Thoughts in the store while the page is opened."""
+"""The number of nodes in the store while the web app is opened."""
 _OPENINGS: Final = 10
 _MOVING_SECONDS: Final = 8.0
 _NOTE_INPUT: Final = """() => {
@@ -76,7 +76,9 @@ _NOTE_BEGIN: Final = """
     }
   }).observe(document, { subtree: true, childList: true });
 """
-"""Notes when the land got its thoughts, and when it and the list were first shown."""
+"""A script that records when the graph view got its nodes, and when it and the list of
+recent notes were first shown.
+"""
 _MAKE_UP: Final = """
   const count = COUNT;
   const last = 65535; // the largest coordinate and the brightest light
@@ -106,7 +108,7 @@ _MAKE_UP: Final = """
       ? Promise.resolve(new Response(bytes, { headers: { ETag: '"made-up"' } }))
       : ask(address, ...others);
 """
-"""Gives the page thoughts around some hills, in the form of `GET /v1/land`."""
+"""A script that answers `GET /v1/land` with generated clusters of nodes."""
 _NOTE_FRAMES: Final = """() => {
   window.times = [];
   const note = (now) => {
@@ -129,7 +131,7 @@ def main() -> None:
 
 
 def measure_page(sizes: list[int], stored: int = _STORED) -> Iterator[Figure]:
-    """Yield the figures of the page, with a moving land of each size."""
+    """Yield the figures of the web app, with a panned graph view of each size."""
     with (
         TemporaryDirectory(prefix="fractality-bench-") as folder,
         chromium() as browser,
@@ -160,7 +162,9 @@ def _measured(
 
 
 def _opened(browser: Browser, daemon: DaemonProcess, stored: int) -> Iterator[Figure]:
-    """Load the page again and again; yield when the list and the land are there."""
+    """Load the web app repeatedly; yield the times until the list of notes and the
+    graph view appear.
+    """
     listed, shown = [], []
     with signed_in(browser, _api(daemon)) as page:
         page.add_init_script(_NOTE_BEGIN)
@@ -181,7 +185,9 @@ def _opened(browser: Browser, daemon: DaemonProcess, stored: int) -> Iterator[Fi
 def _edits(
     browser: Browser, laptop: DaemonProcess, phone: DaemonProcess
 ) -> Iterator[float]:
-    """Write into a text; yield the ms until the other page shows each piece."""
+    """Type into a note; yield the ms until the other device's browser shows
+    each edit.
+    """
     with (
         signed_in(browser, _api(laptop)) as here,
         signed_in(browser, _api(phone)) as there,
@@ -202,7 +208,7 @@ def _edits(
 def _moving_land(
     browser: Browser, daemon: DaemonProcess, count: int
 ) -> Iterator[Figure]:
-    """Show a land that no store has, and move it by the mouse."""
+    """Measure panning a graph view of `count` generated nodes with the mouse."""
     with signed_in(browser, _api(daemon)) as page:
         open_view(page, "Graph")
         page.route("**/v1/nodes/read", _name_all)
@@ -218,7 +224,7 @@ def _moving_land(
 
 
 def _moved(page: Page) -> list[float]:
-    """Move the land in circles; return the ms between its frames."""
+    """Pan the graph view in circles; return the ms between its frames."""
     page.mouse.move(900, 400)
     page.mouse.down()
     page.evaluate(_NOTE_FRAMES)

@@ -45,7 +45,9 @@ _TIME_UNTIL: Final = """async ([selector, hash]) => {
   await new Promise((resolve) => setTimeout(resolve));
   return performance.now() - begun;
 }"""
-"""From a new address or the next key, until after the first frame with an element."""
+"""A script that times from a navigation or the next key press until after the first
+frame that shows `selector`.
+"""
 _NOTE_FRAMES: Final = """() => {
   const times = (window.times = []);
   const note = (now) => {
@@ -95,7 +97,7 @@ def _measured(browser: Browser, api: Api) -> Iterator[Figure]:
 
 
 def _measured_note(browser: Browser, api: Api) -> Iterator[Figure]:
-    """Yield the figures of the same tree as the list in a note."""
+    """Yield the figures of the mind map when it is stored as a list in one note."""
     converted = api.request("POST", f"/v1/mind-maps/{_ROOT}/convert", {})
     if converted.status != 200:
         raise RuntimeError(converted)

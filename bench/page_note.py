@@ -137,7 +137,9 @@ def _serving(program: Sequence[str]) -> Iterator[Api]:
 def measure_note(
     browser: Browser, api: Api, notes: Sequence[Path] = (), release: Api | None = None
 ) -> Iterator[Figure]:
-    """Store long notes; yield the times to open them and from a key to its picture."""
+    """Store long notes; yield the times to open them, and from a key press to its
+    paint.
+    """
     count = _BYTES // len(_SECTION.format(number=100)) + 2
     text = "".join(_SECTION.format(number=number) for number in range(count))
     items = "".join(_ITEM.format(number=each) for each in range(_BYTES // 50))
@@ -170,7 +172,9 @@ def measure_note(
 
 
 def _openings(pages: dict[str, Page], key: str, name: str) -> Iterator[Figure]:
-    """Load each page in turn and open a note twice. A page's key ends its cases."""
+    """Yield the times to load each page and to open a note in it twice. The keys of
+    `pages` are suffixes for the case names.
+    """
     times = defaultdict(list)
     for _ in range(_OPENINGS):
         for suffix, page in pages.items():
@@ -199,7 +203,9 @@ def _keystrokes(
     shares: Sequence[float] = (1, 0.5, 0),
     from_end: int = 0,
 ) -> Iterator[Figure]:
-    """Type at shares of a note's length, `from_end` letters before the line's end."""
+    """Yield the latency of key presses in a note. `shares` are positions as fractions
+    of its length; the cursor is `from_end` characters before the line's end.
+    """
     texts = []
     for page in pages.values():
         page.evaluate(f"location.hash = '#/thought/{key}'")

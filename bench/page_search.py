@@ -25,7 +25,7 @@ from tests.support.daemons.daemons import Api
 _SEED: Final = 1
 _QUESTIONS: Final = 16
 _PAUSE_SECONDS: Final = 0.12
-"""Between the hits and the next key, as somebody types who reads them."""
+"""The pause between the results and the next key press, to mimic a reading user."""
 _AWAIT_HITS: Final = """(words) => {
   window.shown = new Promise((resolve) => {
     let pressed;
@@ -72,7 +72,7 @@ def measure_search(browser: Browser, folder: Path) -> Iterator[Figure]:
 
 
 def _questions(texts: dict[str, str]) -> Iterator[str]:
-    """Yield two words: by turns those of a title and those of a text."""
+    """Yield queries of two words, alternately from a title and from a text."""
     rng = random.Random(_SEED)
     for at, path in enumerate(rng.sample(sorted(texts), _QUESTIONS)):
         line = texts[path].split("\n\n")[3] if at % 2 else path.partition("/")[2]

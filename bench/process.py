@@ -21,7 +21,6 @@ class _Connection(http.client.HTTPConnection):
     """Connects again after the daemon has closed it for being idle."""
 
     def putrequest(self, *arguments: Any, **options: Any) -> None:
-        """Begin a request."""
         if self.sock is not None and select.select([self.sock], [], [], 0)[0]:
             self.close()
         super().putrequest(*arguments, **options)
@@ -34,7 +33,7 @@ def processor_seconds(process: int) -> float:
 
 
 def resident_megabytes(process: int) -> int:
-    """Return how much memory a process has now, with the parts of files in it."""
+    """Return a process's resident memory, including mapped files."""
     status = Path(f"/proc/{process}/status").read_text()
     return int(status.partition("VmRSS:")[2].split()[0]) // 1024
 
@@ -111,7 +110,6 @@ class DaemonProcess:
 
     @property
     def pid(self) -> int:
-        """The id of the daemon's process."""
         return self._process.pid
 
     def processor_seconds(self) -> float:

@@ -27,7 +27,7 @@ class DataSet(msgspec.Struct, frozen=True):
         return "\n    ".join([f"  {self.path}: {self.title}", self.address, *lines])
 
     def missing_from(self, folder: Path) -> str:
-        """Return the line for a report that has to do without it."""
+        """Return the report's line for this data set being absent from `folder`."""
         return f"{folder / self.path}: get it from {self.address}; see --help"
 
 

@@ -55,7 +55,7 @@ QUESTIONS: Final = (
     "what the mayor does with our taxes",
     "let visitors come to our town",
 )
-"""These were chosen before anybody had read the statements."""
+"""The test queries, chosen before the statements were read."""
 _MODES: Final = ("text", "vector", "hybrid")
 _AT_ONCE: Final = 200
 _TEN: Final = 10
@@ -63,7 +63,7 @@ _QUERIES: Final = 770
 """Texts that are used as queries, spread evenly over the file."""
 _NEAR: Final = 20
 _TIMED: Final = 8 * MAX_TEXTS
-"""Statements by which the speed of a model is measured."""
+"""The number of statements with which a model's speed is measured."""
 
 
 def main() -> int:

@@ -90,16 +90,16 @@ _READ: Final = """async (key) => {
 
 
 class Shown(TypedDict):
-    """What the editor makes of a note."""
+    """The content that the editor displays for a note."""
 
     source: str
     text: str
-    """Without code, formulas, comments and embedded notes."""
+    """The visible text without code, formulas, comments and embedded notes."""
     failures: list[str]
     languages: list[str]
-    """Of the blocks that are shown as code."""
+    """The languages of the blocks that are shown as code."""
     embeds: list[str]
-    """Those that have stayed links."""
+    """The embeds that are shown only as links."""
     has_comment: bool
 
 
@@ -129,7 +129,9 @@ def shown_of(page: Page, key: str) -> Shown:
 
 
 def raw_markup(shown: Shown, files: set[str]) -> Iterator[str]:
-    """Yield what is raw. `files` has the names of the vault's files, in lower case."""
+    """Yield the unrendered markup of a note. `files` has the vault's file names, in
+    lower case.
+    """
     for kind, pattern in _RAW.items():
         if found := re.search(pattern, shown["text"], re.MULTILINE):
             around = shown["text"][max(0, found.start() - 20) : found.start() + 70]

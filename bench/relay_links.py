@@ -32,7 +32,7 @@ from transport.space_sync.frames import Acknowledge, Condition, Hello, encode
 
 NODES: Final = 100_000
 IDLE_DEVICES: Final = 200
-"""Each is the only one of its space, which costs the relay most."""
+"""Each device has a space of its own, which is the relay's costliest case."""
 _SETTLE_SECONDS: Final = 5
 _MEGABYTE: Final = 1_000_000
 _NO_DIRECT_LINK: Final = """
@@ -46,7 +46,9 @@ port = 9
 
 
 def measure_relay(seed: int, nodes: int = NODES) -> Iterator[Figure]:
-    """Yield how fast devices are that have only a relay, and what it costs."""
+    """Yield the sync speed of devices that connect only through a relay, and the
+    relay's resource use.
+    """
     with _relay() as (folder, invitation, _):
         yield _edits(folder, invitation, seed)
     with _relay() as (folder, invitation, _):
@@ -77,7 +79,7 @@ def _relay() -> Iterator[tuple[Path, str, int]]:
 
 
 def _edits(folder: Path, invitation: str, seed: int) -> Figure:
-    """Measure edits between two linked devices that have no direct link."""
+    """Measure the latency of edits between two devices connected only by a relay."""
     homes = folder / "laptop", folder / "phone"
     initialise(homes[0], "laptop", "key-file", None)
     with DaemonProcess(homes[0]) as laptop:
@@ -92,7 +94,9 @@ def _edits(folder: Path, invitation: str, seed: int) -> Figure:
 
 
 def _newcomer(folder: Path, invitation: str, seed: int, nodes: int) -> Figure:
-    """Measure how long a new device needs if no other device is on."""
+    """Measure a new device's first sync from the relay, with all other
+    devices offline.
+    """
     initialise(folder / "laptop", "laptop", "key-file", None)
     with DaemonProcess(folder / "laptop") as laptop:
         laptop.stream("/v1/batch", batch_lines(nodes, seed))
@@ -109,7 +113,7 @@ def _newcomer(folder: Path, invitation: str, seed: int, nodes: int) -> Figure:
 
 
 def _is_safe(daemon: DaemonProcess) -> bool:
-    """Whether a daemon and its relay have the same."""
+    """Whether a daemon and its relay are in sync in both directions."""
     relays = daemon.ask("GET", "/v1/relays")["items"]
     return bool(relays) and relays[0]["safe"] and not relays[0]["pending_in"]
 
@@ -182,7 +186,7 @@ class _Member:
         self.is_linked = asyncio.Event()
 
     async def stay(self, address: RelayAddress, relay: bytes) -> None:
-        """Enter a relay, and do nothing there."""
+        """Connect to a relay, and keep the connection open and idle."""
         while True:  # a relay admits few visitors of one address in a second
             with suppress(RelayError):
                 link = await enter(address, relay, self.space, self.identity)

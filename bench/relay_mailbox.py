@@ -15,9 +15,9 @@ from relay.database.mailbox import Mailbox
 from relay.database.stored_space import NewEnvelope
 
 DEVICES: Final = 100
-"""Each is the only one of its space."""
+"""Each device has a space of its own."""
 ENVELOPES: Final = 2000
-"""Per device."""
+"""The number of envelopes per device."""
 AT_ONCE: Final = 20
 ENVELOPE_BYTES: Final = 300
 PAGE_BYTES: Final = 256 * 1024

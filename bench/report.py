@@ -94,7 +94,6 @@ class Beside:
         self._rows.setdefault(what, {})[model] = value
 
     def print(self) -> None:
-        """Print the table."""
         models = list(
             dict.fromkeys(each for row in self._rows.values() for each in row)
         )

@@ -56,7 +56,7 @@ ORDERS: Final = 20
 _WEEK_MS: Final = 604_800_000
 _SETS: Final = (BANKING77, CLINC150, POLIS_COMMENTS)
 _SINGLY: Final = 300
-"""So many records of each order come one by one."""
+"""The number of records of each order that are added one by one."""
 _BASELINE: Final = 0.70
 _FIRST_OTHERS: Final = 20
 _LEAST: Final = 3
@@ -266,7 +266,7 @@ def _running_average(floats: Tensor) -> list[list[int]]:
 
 
 def _stability(name: str, records: Sequence[Contribution]) -> None:
-    """Print how many keys are lost when 1 % of the records come later.
+    """Print how many topic keys are lost when 1 % of the records arrive late.
 
     It is measured twice: the late records are dated a week later than all others, or
     keep their own week. Then nothing shows that they are late, and each sorts before
@@ -319,7 +319,9 @@ def _dated(record: Contribution, epoch: int) -> Contribution:
 
 
 def _alike(members: set[bytes], others: Iterable[set[bytes]]) -> bool:
-    """Whether one of the others shares at least half of all members with these."""
+    """Whether a set in `others` has a Jaccard similarity of at least 0.5 with
+    `members`.
+    """
     return any(2 * len(members & each) >= len(members | each) for each in others)
 
 

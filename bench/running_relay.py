@@ -28,12 +28,12 @@ from transport.relay.relay_address import parse_relay_invitation
 from transport.relay.sharing import visiting_open_relay
 
 HELD: Final = 100
-"""Subjects of each of the many circles."""
+"""The number of subjects in each generated circle."""
 _MEMBERS: Final = 10
 _VOTERS: Final = 3
-"""On each consensus node."""
+"""The number of voters on each topic."""
 _UNVOTED: Final = 20
-"""So many circles can wait for their consensus before the next one comes."""
+"""The maximum number of circles that await their topics while the relay is filled."""
 _DONE: Final = f"NOT EXISTS (SELECT FROM job WHERE kind <> {WorkKind.INDEX})"
 _COMPUTED: Final = "(SELECT contributions FROM open_circle WHERE circle_id = $1) > 0"
 
@@ -66,7 +66,7 @@ class RunningRelay:
     async def bring(
         self, circle: MappedCircle, kind: ItemKind, items: Sequence[bytes]
     ) -> None:
-        """Bring items as a device does."""
+        """Upload a circle's records to the relay, as a device does."""
         circle.add(kind, items)
         by_id = {name.id: content for name, content in circle.items[kind].items()}
 
@@ -80,7 +80,7 @@ class RunningRelay:
     async def fill(
         self, pool: np.ndarray, count: int, rng: np.random.Generator
     ) -> None:
-        """Bring so many contributions in circles of a thousand, and votes on them.
+        """Upload `count` posts in circles of a thousand, and votes on them.
 
         How many circles have a subject of the pool follows Zipf's law.
         """
@@ -116,7 +116,9 @@ class RunningRelay:
         *values: object,
         every: float = 0.2,
     ) -> None:
-        """Wait until something holds in the database; by default: work is done."""
+        """Wait until an SQL condition holds; by default, until the relay's jobs are
+        done.
+        """
         while not await self.sql.fetchval(f"SELECT {condition}", *values):  # noqa: ASYNC110  # another process
             await asyncio.sleep(every)
 
@@ -165,14 +167,14 @@ def _started(folder: Path, flags: Sequence[str]) -> Iterator[RunningRelay]:
 
 
 class RelayCost(msgspec.Struct, frozen=True):
-    """What a relay has spent: CPU time, traffic and connections."""
+    """A relay's resource use: CPU time, traffic and connections."""
 
     seconds: float
     kilobytes: float
     visits: float
 
     def since(self, before: "RelayCost") -> "RelayCost":
-        """Return what was spent after an earlier reading."""
+        """Return the resource use since an earlier reading."""
         return RelayCost(
             self.seconds - before.seconds,
             self.kilobytes - before.kilobytes,
@@ -181,21 +183,21 @@ class RelayCost(msgspec.Struct, frozen=True):
 
 
 class RelayMeter:
-    """Passes connections on to the relay, and counts what it has spent."""
+    """A TCP proxy in front of the relay that measures the relay's resource use."""
 
     def __init__(self, relay: RunningRelay) -> None:
         self._relay = relay
         self._bytes = self._visits = 0
 
     def reading(self) -> RelayCost:
-        """Return what it has spent so far."""
+        """Return the relay's resource use so far."""
         seconds = processor_seconds(self._relay.process)
         return RelayCost(seconds, self._bytes / 1000, self._visits)
 
     async def serve(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
-        """Pass one connection on."""
+        """Proxy one connection to the relay."""
         self._visits += 1
         port = int(str(self._relay.address).rpartition(":")[2])
         answers, requests = await asyncio.open_connection("127.0.0.1", port)
@@ -213,7 +215,7 @@ class RelayMeter:
 
 
 def _family(process: int) -> Iterator[int]:
-    """Yield a process and all below it."""
+    """Yield a process and all its descendants."""
     yield process
     with suppress(OSError):  # it has just ended
         for task in Path(f"/proc/{process}/task").iterdir():
@@ -222,7 +224,7 @@ def _family(process: int) -> Iterator[int]:
 
 
 def processor_seconds(process: int) -> float:
-    """Return what a relay has used, with its workers and its database."""
+    """Return the CPU time of a relay, including its workers and its database."""
     ticks = 0
     for each in _family(process):
         with suppress(OSError):
@@ -232,7 +234,7 @@ def processor_seconds(process: int) -> float:
 
 
 def peak_memory(process: int) -> float:
-    """Return the largest peak of memory among a process and all below it, in MB."""
+    """Return the largest peak memory among a process and its descendants, in MB."""
     peaks = [0]
     for each in _family(process):
         with suppress(OSError):

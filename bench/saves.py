@@ -77,7 +77,7 @@ def measure_saves(
         marks = [used(), *(save(here.name, count) for _ in range(_PARTS))]
         time.sleep(_TIDYING_SECONDS)
         end = used()
-        # This tells the cost of the text's length from that of its earlier saves.
+        # This separates the cost of the text's length from that of its earlier saves.
         anew = [save("New.md", 2), save("New.md", count)]
     yield Figure("All: CPU", 1, "s", end[0] - marks[0][0])
     yield Figure("All: written", 1, "MB", end[1] - marks[0][1])

@@ -161,13 +161,12 @@ def report(
 
 
 def reciprocal_rank(query: Query, found: Sequence[str]) -> float:
-    """Return 1 / the place of the right note among the first ten, or 0."""
+    """Return 1 / the rank of the right note among the first ten results, or 0."""
     keys = [key for key in found if key != query.source][:_DEPTH]
     return 1 / (keys.index(query.note) + 1) if query.note in keys else 0
 
 
 def say(line: str) -> None:
-    """Print a line."""
     sys.stdout.write(f"{line}\n")
 
 

@@ -97,7 +97,9 @@ class StudyCircle:
         )
 
     def comparisons(self) -> list[Comparison]:
-        """Return what the device of each person compares; a key is a post's number."""
+        """Return each person's comparison of own notes with others' posts; a note's key
+        is the number of its post.
+        """
         notes = [
             indexed_note(NodeKey(str(n)), each.offered.draft.title, each.judged.body)
             for n, each in enumerate(self._rows)
@@ -109,7 +111,7 @@ class StudyCircle:
         return [self._comparison(person, notes) for person in people]
 
     def vector(self, text: str) -> bytes:
-        """Return a vector that `comparisons` has made, or none."""
+        """Return the vector that `comparisons` computed for a text, or empty bytes."""
         return self.vectors.get(text, b"")
 
     def _comparison(self, person: int, notes: Sequence[IndexedNote]) -> Comparison:

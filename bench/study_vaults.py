@@ -35,14 +35,16 @@ _PROSE_BYTES: Final = 6_000
 
 
 class StudyPost(msgspec.Struct, frozen=True):
-    """A post, and what the oracles know of it."""
+    """A post, with the data by which `study_oracles` judges it."""
 
     offered: OfferedPost
     judged: JudgedNote
 
 
 def posts_of(person: int, vault: Path, *, is_book: bool) -> list[StudyPost]:
-    """Return what starts ticked, up to the quota: notes with prose, or headings."""
+    """Return the posts that the preview selects by default, up to the quota: notes with
+    prose or, for a book, headings.
+    """
     index, read = NoteIndex(), [*_notes(vault)]
     aliases = {note.key: names for note, names in read}
     keys = {note.path: note.key for note, _ in read}

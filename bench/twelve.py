@@ -135,7 +135,7 @@ class _Circle:
 
 
 def _run(persons: Sequence[DaemonProcess], said: Sequence[Sequence[str]]) -> bool:
-    """Return whether all results were equal, every time."""
+    """Run all scenarios; return whether the members' results were equal after each."""
     *early, late = persons
     founder = early[0]
     founded = founder.ask("POST", "/v1/circles", {"name": "bench"})

@@ -46,7 +46,7 @@ class Query(NamedTuple):
     text: str
     note: str
     source: str = ""
-    """The note that had a sentence. It is not counted as a result."""
+    """The note from which the query was taken. It is not counted as a result."""
     written: str = ""
 
 

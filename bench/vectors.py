@@ -114,7 +114,7 @@ def _fill(
 
 
 def _resonant_ms(reader: VectorSearch, key: str) -> float:
-    """Return the processor time in ms to find what resonates with a node."""
+    """Return the CPU time in ms to find the nodes that are similar to a node."""
     started = time.process_time()
     reader.resonant(key, limit=_NEAR, threshold=0.5)
     return (time.process_time() - started) * 1000

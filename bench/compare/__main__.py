@@ -40,9 +40,9 @@ class Case(NamedTuple):
     text: str
     unit: str
     ours: str
-    """Name of the values of Fractality."""
+    """The key of Fractality's measurements."""
     theirs: str
-    """Name of the values of Yjs."""
+    """The key of Yjs's measurements."""
 
 
 CASES: Final = (
@@ -88,7 +88,7 @@ def compare(turns: int, nodes: int = NODES, *, release: str | None = None) -> st
             return Path(mkdtemp(dir=root))
 
         contenders = columns.values()
-        with ThreadPoolExecutor() as threads:  # no time is taken meanwhile
+        with ThreadPoolExecutor() as threads:  # nothing is being timed yet
             pairs = [
                 *threads.map(lambda c: settled_pair(c, folder(), graph), contenders)
             ]
@@ -122,7 +122,9 @@ def _add(all_values: _Values, values: _Values) -> None:
 
 
 def _row(case: Case, columns: Sequence[Sequence[float]]) -> str:
-    """Return our figure, and of each other one its median and our ratio to it."""
+    """Return a table row: our figure, then each other contender's median and our ratio
+    to that median.
+    """
     ours, *others = columns
     cells = (
         f"{rounded(median(each))} (**{median(ours) / median(each):.2f}**)"

@@ -1,4 +1,4 @@
-// What one device does alone: import, awaited writes, start, and what it needs of the disk.
+// Measures a single device: import, awaited writes, start time and disk use.
 
 import { execFileSync } from "node:child_process";
 import { Level } from "level";

@@ -33,7 +33,8 @@ class Contender(NamedTuple):
 
     def daemon(self, home: Path) -> DaemonProcess:
         """Return the daemon of a home; it does not run yet."""
-        variables = {"FRACTALITY_MODEL": str(_MODEL)}  # a release has none of its own
+        # A release has no model of its own.
+        variables = {"FRACTALITY_MODEL": str(_MODEL)}
         return DaemonProcess(
             home, embeddings=self.embeddings, program=self.program, variables=variables
         )
@@ -51,11 +52,13 @@ class Pair(NamedTuple):
     laptop: DaemonProcess
     phone: DaemonProcess
     disk: float
-    """What the laptop needs at rest, in MiB."""
+    """The first device's disk use when idle, in MiB."""
 
 
 def settled_pair(contender: Contender, folder: Path, graph: Sequence[bytes]) -> Pair:
-    """Make two devices, and wait until they have nothing more to do."""
+    """Create two paired devices with the graph, and wait until sync, embedding and
+    maintenance have ended.
+    """
     with contender.first_device(folder / "laptop") as laptop:
         _import(laptop, graph)
         pair(laptop, folder / "phone")

@@ -1,4 +1,4 @@
-// What two devices do together, by the server of y-websocket, which stores in LevelDB.
+// Measures two devices that sync through a y-websocket server with a LevelDB store.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -57,7 +57,7 @@ function connect(document, url) {
   return new WebsocketProvider(url, NAME, document, options);
 }
 
-// Resolve once `holds` does, looking again at each change of one of the documents.
+// Resolve once `holds` returns true; check again at each change of a document.
 function until(provider, holds, ...others) {
   const documents = [provider, ...others].map(({ doc }) => doc);
   return new Promise((resolve) => {
@@ -75,7 +75,7 @@ function size(document) {
   return document.getMap("nodes").size + document.getMap("edges").size;
 }
 
-// For each edit the milliseconds until the other device is told of it.
+// For each edit the milliseconds until the other device receives it.
 async function liveEdits(here, there) {
   const begun = new Map();
   const taken = [];
@@ -98,7 +98,7 @@ async function liveEdits(here, there) {
   return taken;
 }
 
-// The seconds until both devices are equal and have stored what they wrote without a link.
+// The seconds until both devices are equal and have stored their offline edits.
 async function editsApart(laptop, phone, device) {
   for (const each of [laptop, phone]) {
     each.disconnect();

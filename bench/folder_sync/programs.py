@@ -66,7 +66,6 @@ class Fractality:
         self.processes: list[int] = []
 
     def start(self) -> None:
-        """Start the first device."""
         init = "--home", str(self._root / "laptop"), "--json", "init", "--key-file"
         subprocess.run((*self._program, *init), capture_output=True, check=True)
         self._run(self._root / "laptop")
@@ -77,7 +76,6 @@ class Fractality:
         self.daemons[-1].ask("POST", "/v1/notes-folders", asked)
 
     def join(self, folder: Path) -> None:
-        """Start the second device, and let it sync into an empty folder."""
         pair(self.daemons[0], self._root / "desk")
         self._run(self._root / "desk")
         wait_until(lambda: in_step(self.daemons), every=0.5)
@@ -138,7 +136,6 @@ class Syncthing:
         self._devices[-1].ask("POST", "/rest/config/folders", asked)
 
     def join(self, folder: Path) -> None:
-        """Start the second device, and let it sync into an empty folder."""
         self.start()
         first, second = self._devices
         for one, other in ((first, second), (second, first)):
@@ -148,7 +145,6 @@ class Syncthing:
         self.add(folder)
 
     def is_done(self) -> bool:
-        """Whether all devices report that they are in sync."""
         states = (e.ask("GET", "/rest/db/status?folder=notes") for e in self._devices)
         return all(
             each["state"] == "idle"

@@ -77,7 +77,9 @@ def beside_syncthing(
 
 
 def upgraded_table(folder: Path, word: str | None, release: str) -> str:
-    """Return what changes cost in homes that `release` has made and filled."""
+    """Return a table of the costs of changes in homes that `release` created and
+    filled.
+    """
     upgraded = partial(UpgradedFractality, program=[release])
     found = _logged(measure_folder(folder, upgraded, Pace(rest_seconds=5), word))
     lines = [f"| Homes of {fractality_version(release)} | CPU | written |"]

@@ -1,4 +1,4 @@
-"""Reads from /proc what a process and its children have used."""
+"""Reads the CPU, disk and memory use of a process and its children from /proc."""
 
 import os
 from collections.abc import Iterable
@@ -27,7 +27,7 @@ def cpu_seconds(process: int) -> float:
 
 
 def written_megabytes(process: int) -> float:
-    """Return what was written to a disk; a tmpfs does not count."""
+    """Return the megabytes written to disk; a tmpfs does not count."""
     return sum(_fields(process, "io", "write_bytes")) / 1e6
 
 

@@ -18,16 +18,16 @@ from bench.folder_sync.programs import SyncProgram
 from bench.report import Figure
 
 _IDLE_SHARE: Final = 0.05
-"""Devices that use less of a core are idle."""
+"""Devices that use less than this share of a core are idle."""
 
 
 class Pace(NamedTuple):
-    """How long the steps are that do not depend on the folder."""
+    """The durations of the steps that do not depend on the folder."""
 
     saves: int = 15
     rest_seconds: float = 20
     idle_seconds: int = 6
-    """After so long, idle devices have also done the work that they deferred."""
+    """The idle time after which devices have finished their deferred work."""
 
 
 class _Used(NamedTuple):
@@ -90,7 +90,9 @@ class _Run:
         return len(self._original)
 
     def change(self, step: str, act: Callable[[], int]) -> Iterator[Figure]:
-        """Yield what a change costs; `act` returns the number of its files."""
+        """Yield the costs of the change that `act` makes; it returns the number of
+        files.
+        """
         before, begun = self._used(), time.perf_counter()
         count = act()
         wanted = files.sizes(self._here)
