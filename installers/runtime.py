@@ -48,7 +48,9 @@ class Target(msgspec.Struct, frozen=True):
 LINUX: Final = Target("linux", "linux-64", "x86_64-manylinux_2_28", f"lib/{PYTHON}")
 WINDOWS: Final = Target("windows", "win-64", "x86_64-pc-windows-msvc", "Lib")
 _INTERPRETER: Final = LINUX.runtime / "bin" / PYTHON
-"""It also compiles for Windows: bytecode depends only on Python's minor version."""
+"""The Python that compiles bytecode, also for Windows: only its minor
+version matters.
+"""
 
 
 def build_runtimes() -> None:
@@ -62,7 +64,9 @@ def build_runtimes() -> None:
 
 
 def install_wheels(target: Target, folder: Path, *arguments: str | Path) -> None:
-    """Install wheels into a folder, without their commands, which name this machine."""
+    """Install wheels into a folder, without their scripts, which contain
+    build paths.
+    """
     run(
         *(*UV, "pip", "install", "--only-binary=:all:", "--link-mode=copy"),
         f"--python={_INTERPRETER}",

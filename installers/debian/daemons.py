@@ -18,7 +18,7 @@ import msgspec
 
 _PROGRAM: Final = "/usr/bin/fractality"
 _STATE: Final = Path("/run/fractality-upgrade.json")
-"""One version writes it, and the next one reads it."""
+"""The list of stopped daemons: the old version writes it, and the new one reads it."""
 _UNIT: Final = "fractality.service"
 _TIMEOUT_SECONDS: Final = 120
 _RUN_COMMAND: Final = re.compile(
