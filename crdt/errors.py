@@ -46,7 +46,7 @@ class ConflictError(RefusedError):
     def __init__(self, message: str, field: str | None = None) -> None:
         super().__init__(message)
         self.field = field
-        """Name of the field by which the person can allow it, if there is one."""
+        """The request field with which the user can override the refusal, if any."""
 
 
 class ReadOnlyError(RefusedError):

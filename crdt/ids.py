@@ -39,10 +39,11 @@ FIRST_DEVICE_CLIENT: Final = 31 << 48
 """Devices have the Yjs client ids from here to 2**53 - 1, the largest exact integer of
 JavaScript."""
 FIRST_FORMER_CLIENT: Final = 30 << 48
-"""From here on are the client ids of histories of former devices."""
+"""Start of the client ids for the histories of former devices."""
 FIRST_DERIVED_CLIENT: Final = 29 << 48
-"""From here on are client ids that follow from a change of a text. Editors are stored
-under smaller ones (`crdt.yjs.client_aliases`)."""
+"""Start of the client ids that are derived from a text change. Editors are stored under
+smaller ones (`crdt.yjs.client_aliases`).
+"""
 SHARD_COUNT: Final = 4096
 MAX_KEY_BYTES: Final = 255
 KEY_END: Final = "\U0010ffff" * (MAX_KEY_BYTES // 4 + 1)

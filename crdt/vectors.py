@@ -17,7 +17,7 @@ NO_HASH: Final = bytes(HASH_BYTES)
 """The hash of the previous envelope in a device's first envelope."""
 
 MARK_BYTES: Final = 16
-"""So many bytes of the hash of an envelope tell it from others."""
+"""Length of the hash prefix that identifies an envelope."""
 
 VersionVector: TypeAlias = Mapping[DeviceId, int]
 """The number of envelopes by device."""
@@ -115,7 +115,9 @@ def safe_on(
 def _has_change(
     change: LastEnvelope, vector: VersionVector, lacking: Set[DeviceId]
 ) -> bool:
-    """Whether a device holds a change. It lacks older envelopes of `lacking`."""
+    """Whether the device with `vector` has a node's last change. `lacking` names the
+    authors of older envelopes that it lacks.
+    """
     if change is None:
         return not lacking
     device, sequence = change

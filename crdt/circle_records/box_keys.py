@@ -1,11 +1,11 @@
-"""The keys of a box, in which members of a circle leave items for each other.
+"""The keys of a mailbox, in which members of a circle leave items for each other.
 
 Specification: docs/protocol/circle-box.md. Rules of this file:
 
-1. Everything follows from one secret. Who has it can find, read and fill the box. The
-   relay that keeps the box does not have it.
-2. Equal items have equal names and equal bytes. So several devices can bring the same
-   item, and it is stored once.
+1. All keys are derived from one secret, whose holders can find, read and fill the
+   mailbox. The relay does not have it.
+2. Equal items have equal names and bytes, so an item that several devices upload is
+   stored once.
 """
 
 import hmac
@@ -24,9 +24,9 @@ from crdt.keys.space_keys import EpochKey
 
 NAME_BYTES: Final = 16
 PADDED_BYTES: Final = 512
-"""The size of every item is a multiple of this, so that it tells little."""
+"""Items are padded to a multiple of this, so that their size reveals little."""
 SEAL_BYTES: Final = 16
-"""An encrypted item is so much longer."""
+"""Bytes that encryption adds to an item."""
 _LASTING_BIT: Final = 0x80
 _TAG_BYTES: Final = 4
 _END: Final = b"\x80"
@@ -34,14 +34,14 @@ _END: Final = b"\x80"
 
 
 class SealedItem(msgspec.Struct, frozen=True, array_like=True):
-    """An item as a relay keeps it."""
+    """An encrypted item, as a relay stores it."""
 
     name: bytes
     sealed: bytes
 
 
 class OpenedItem(msgspec.Struct, frozen=True):
-    """An item that was in a box."""
+    """A decrypted item from a mailbox."""
 
     kind: int
     content: bytes
@@ -57,12 +57,12 @@ class BoxKeys(Confidential, frozen=True):
 
     @classmethod
     def of_epoch(cls, circle: CircleId, epoch: EpochKey) -> Self:
-        """Return the keys of the box in which the members of an epoch meet."""
+        """Return the keys of the mailbox that a circle's members use in an epoch."""
         return cls._from(derive(epoch.secret, "circle box", context=circle))
 
     @classmethod
     def of_ticket(cls, circle: CircleId, secret_hash: bytes) -> Self:
-        """Return the keys of the box for requests of those who have a ticket.
+        """Return the keys of the mailbox for the join requests of an invitation.
 
         `secret_hash` is what the inviter stores in place of the ticket's secret.
         """
@@ -97,7 +97,7 @@ class BoxKeys(Confidential, frozen=True):
         return bytes([first]) + named[1:NAME_BYTES]
 
     def deferred(self, name: bytes) -> bytes:
-        """Return the name with a tag at its end, by which readers fetch it last."""
+        """Return an item name with a tag that makes readers fetch the item last."""
         start = name[:-_TAG_BYTES]
         return start + hmac.digest(self.name_key, start, sha256)[:_TAG_BYTES]
 
@@ -114,7 +114,7 @@ class BoxKeys(Confidential, frozen=True):
         return SealedItem(name, seal_repeatably(self.sealing_key, plain, name))
 
     def open(self, item: SealedItem) -> OpenedItem:
-        """Return what `seal` sealed, or raise `ForgedError` or `MalformedError`."""
+        """Decrypt an item, or raise `ForgedError` or `MalformedError`."""
         plain = open_repeatable(self.sealing_key, item.sealed, item.name)
         content = plain.rstrip(b"\0")
         if len(content) < 2 or content[-1:] != _END:
@@ -129,10 +129,9 @@ def is_lasting(name: bytes) -> bool:
 
 
 def xor_of(names: Iterable[bytes]) -> bytes:
-    """Return the digest of a set of names: equal sets have equal digests.
+    """Return the digest of a set of distinct names, which is their XOR.
 
-    Each name must be there once. A digest counts as the name of its set: by it one set
-    is added to another.
+    A digest may be passed as a name, which adds its whole set.
     """
     total = 0
     for name in names:

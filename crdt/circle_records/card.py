@@ -26,7 +26,7 @@ VERSION: Final = 1
 MAX_ADDRESS_BYTES: Final = 255
 MAX_ADDRESSES: Final = 8
 MAX_CARD_DEVICES: Final = 16
-"""For how many devices of a member cards are kept. The newest cards win."""
+"""Maximum number of cards per member. The newest are kept."""
 MAX_CARD_BYTES: Final = 2_332
 """Size of the largest possible card, with its signatures."""
 _SIGNATURES_BYTES: Final = 2 * SIGNATURE_BYTES

@@ -78,7 +78,7 @@ class SetSum(msgspec.Struct, frozen=True):
         )
 
     def difference(self, other: "SetSum") -> tuple[int, int]:
-        """Return what stays equal while two sets differ by the same items."""
+        """Return the differences of count and total; common items cancel out."""
         return self.count - other.count, (self.total - other.total) % _MODULUS
 
     @property

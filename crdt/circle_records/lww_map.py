@@ -1,4 +1,4 @@
-"""A last-writer-wins map of records, in which all members of a circle hold the same.
+"""A last-writer-wins map of records, which converges for all members of a circle.
 
 Specification: docs/protocol/circle-items.md. Rules of this file:
 
@@ -71,8 +71,9 @@ class LwwMap:
         self._slots: dict[AuthorKey, dict[bytes, LwwEntry]] = {}
         self._by_id: dict[bytes, LwwEntry] = {}
         self._oldest: dict[AuthorKey, tuple[int, bytes]] = {}
-        """The rank of an author's oldest record, if it was asked for since the last
-        change. Before a signature is checked, anybody can name any author."""
+        """Cached rank of each author's oldest record, valid until the next change.
+        Before a signature is checked, anybody can name any author.
+        """
         self._sum = SetSum()
         self._names: list[ItemName] = []
         self._are_names_stale = False
@@ -88,7 +89,6 @@ class LwwMap:
 
     @property
     def sum(self) -> SetSum:
-        """The sum over the ids of all records."""
         return self._sum
 
     def names(self) -> Sequence[ItemName]:
@@ -185,7 +185,7 @@ class LwwMap:
         leaving: list[LwwEntry],
         rejected: dict[bytes, RejectionReason],
     ) -> None:
-        """Add the changes by new records of one author to the three collections."""
+        """Add the effects of an author's new records to the three output arguments."""
         held = self._slots.get(author, {})
         kept = list({**held, **new}.values())
         if len(kept) > self._max_per_author:

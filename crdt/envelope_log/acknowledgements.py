@@ -38,9 +38,9 @@ class Acknowledgements:
         return dict(self._vectors)
 
     def receive(self, peer: DeviceId, vector: VersionVector, now_ms: int) -> bool:
-        """Note a peer's acknowledgement; return whether it has more than before.
+        """Record a peer's acknowledgement; return whether its version vector advanced.
 
-        Numbers never go down: a smaller number than before is ignored.
+        Sequences below the recorded ones are ignored.
         """
         before = self._vectors.get(peer, EMPTY_VECTOR)
         progress = {
@@ -55,7 +55,7 @@ class Acknowledgements:
         return bool(progress)
 
     def replace(self, peer: DeviceId, vector: VersionVector, now_ms: int) -> None:
-        """Note all that a relay has: it may have lost what it had before."""
+        """Overwrite a relay's version vector, which shrinks if it lost envelopes."""
         lost = dict.fromkeys(self._vectors.get(peer, EMPTY_VECTOR), 0)
         self._vectors[peer] = {**lost, **vector}
         self.note_contact(peer, now_ms)
@@ -66,7 +66,7 @@ class Acknowledgements:
         self.is_unsaved = True
 
     def write(self) -> None:
-        """Store all of it, in the caller's transaction."""
+        """Store the version vectors and contact times, in the caller's transaction."""
         number = self._chains.number
         self._connection.executemany(
             "INSERT OR REPLACE INTO acknowledged (peer, device, sequence)"

@@ -1,14 +1,14 @@
-"""Stores which envelope wrote what in each document, by client id and clock.
+"""Records which envelope wrote each part of a document, by client id and clock.
 
-An envelope may refer only to what its author had merged: its past.
-The documents also hold later changes. This table tells which those are. If a device
-turns out to have signed several histories, it also tells what is whose.
+An envelope may refer only to changes that its author had merged: its causal past. This
+table identifies the other changes in a document. If a device has signed several
+histories, it also attributes changes to them.
 
 Rules of this file:
-1. A row is written with its envelope, or comes with the checkpoint that has its
-   changes. It is kept, so that all devices have the same rows.
-2. A checkpoint does not say on what each envelope builds. So the last ones in it count
-   as if they built on all of it, and no device is accused by mistake.
+1. A row is written with its envelope, or with the checkpoint that has its changes. It
+   is kept, so that all devices have the same rows.
+2. A checkpoint omits the causal past of each envelope. Its last envelopes are assumed
+   to depend on all of it, so that no device is accused by mistake.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -26,9 +26,9 @@ from crdt.yjs.update import parse
 from crdt.yjs.varint import read_number
 
 Beginning: TypeAlias = tuple[int, int, int]
-"""(number of a document, client id, clock) from which on an envelope wrote."""
+"""(document number, client id, first clock that an envelope wrote)."""
 NO_DOCUMENT: Final = -1
-"""The document of an envelope that changes none."""
+"""The document number for an envelope that changes no document."""
 _LACKED: Final = f"""
     SELECT held.device, held.sequence AS last, coalesce(past.sequence, 0) AS known
     FROM (SELECT device, sequence FROM chain UNION ALL SELECT {OWN_DEVICE}, ?2) AS held
@@ -36,18 +36,20 @@ _LACKED: Final = f"""
     WHERE held.device != ?1 AND last > known
     AND held.device NOT IN (SELECT device FROM renamed)
 """
-"""The chains of which author `?1` lacked a part. No envelope names a split device."""
+"""SQL for the chains that author `?1` had not fully merged. It omits devices whose
+histories were split, as no envelope refers to them.
+"""
 
 
 def body_document(node: int) -> int:
-    """Return the number of a body among all documents, from that of its node."""
+    """Return the document number of a node's body."""
     return SHARD_COUNT + node
 
 
 def grown_clocks(
     document: int, before: Mapping[int, int], after: Mapping[int, int]
 ) -> list[Beginning]:
-    """Return where begins what a document has got, by client."""
+    """Return the first new clock of each client whose state vector entry grew."""
     return [
         (document, client, before.get(client, 0))
         for client, end in after.items()
@@ -61,10 +63,10 @@ def write_authorship(
     envelope: ChainHead,
     beginnings: Iterable[Beginning],
 ) -> None:
-    """Store where the changes of an envelope begin, in the caller's transaction.
+    """Store the first clocks of an envelope's changes, in the caller's transaction.
 
-    `device` is the local number of its author. Of a client in a document the first
-    beginning counts.
+    `device` is the author's local number. Only the first beginning for each document
+    and client counts.
     """
     rows = list(beginnings) or [(NO_DOCUMENT, 0, 0)]
     place = envelope.sequence, envelope.mark
@@ -76,9 +78,9 @@ def write_authorships(
     device: int,
     written: Iterable[tuple[int, bytes, int, int, int]],
 ) -> None:
-    """Store where the changes of several envelopes of a device begin.
+    """Store the first clocks of the changes in several envelopes of a device.
 
-    `written` are (sequence and mark of an envelope, and its beginning).
+    `written` has (sequence, hash prefix, document, client id, clock).
     """
     connection.executemany(
         "INSERT OR IGNORE INTO authorship (device, sequence, mark, document, client,"
@@ -88,14 +90,14 @@ def write_authorships(
 
 
 def forget_authorship(connection: apsw.Connection, device: int, sequence: int) -> None:
-    """Delete what a checkpoint said of an envelope, as the envelope itself has come."""
+    """Delete a checkpoint's authorship rows for an envelope that has now arrived."""
     connection.execute(
         "DELETE FROM authorship WHERE device = ? AND sequence = ?", (device, sequence)
     )
 
 
 def mark_of(connection: apsw.Connection, device: int, sequence: int) -> bytes | None:
-    """Return the mark of an envelope that is or was here, None if it is unknown."""
+    """Return the hash prefix of a stored or pruned envelope, None if unknown."""
     row = connection.execute(
         "SELECT mark FROM authorship WHERE device = ? AND sequence = ? LIMIT 1",
         (device, sequence),
@@ -106,10 +108,10 @@ def mark_of(connection: apsw.Connection, device: int, sequence: int) -> bytes | 
 def check_known(
     connection: apsw.Connection, author: int, document: int, needs: Mapping[int, int]
 ) -> None:
-    """Raise `UnfoundedError` if an author refers to what it had not merged.
+    """Raise `UnfoundedError` if an author refers to changes that it had not merged.
 
-    `needs` says, by client id, how many clocks of the document it refers to. The past
-    of the author's envelope is stored.
+    `needs` is the state vector that its update requires. The causal past of the
+    envelope must already be stored.
     """
     for client, end in needs.items():
         # All changes of a client are by one device. So the last one decides. Of a
@@ -137,7 +139,10 @@ def lacks_envelopes(connection: apsw.Connection, author: int, own_count: int) ->
 
 
 def lacks_unnoted(connection: apsw.Connection, author: int, own_count: int) -> bool:
-    """Do the same for envelopes without rows: a device that is alone writes none."""
+    """Whether an author had not merged an envelope that has no authorship rows.
+
+    A device without peers writes no such rows.
+    """
     query = (
         f"SELECT 1 FROM ({_LACKED}) AS lacked WHERE last - known > (SELECT"
         " count(DISTINCT sequence) FROM authorship"
@@ -164,7 +169,7 @@ def unknown_clocks(
 def beginnings(
     changes: Iterable[Change], number: Callable[[NodeKey], int]
 ) -> Iterator[Beginning]:
-    """Yield where changes begin that this device just made.
+    """Yield the first clocks of changes that this device just made.
 
     `number` returns the number of a node.
     """
@@ -177,7 +182,7 @@ def beginnings(
 def _first_clocks(
     change: Change, number: Callable[[NodeKey], int]
 ) -> Iterable[tuple[int, Mapping[int, int]]]:
-    """Return the document that a change concerns, and where each client begins."""
+    """Return a change's document number, with the first clock of each client."""
     match change:
         case ShardChange(shard=shard, update=update):
             return [(shard, _beginnings(update, SHARD))]

@@ -60,9 +60,9 @@ class ChainStore:
 
     @property
     def disputed(self) -> frozenset[DeviceId]:
-        """Devices that seem to have several histories: others hold different ones.
+        """Devices that are proven or suspected to have signed several histories.
 
-        What is no proof is forgotten at a restart; then it is noticed again.
+        Suspicions are forgotten at a restart, and then detected again.
         """
         return self._suspected | {fork.device for fork in self.forks}
 
@@ -73,7 +73,6 @@ class ChainStore:
         return self._suspected != before
 
     def device(self, number: int) -> DeviceId:
-        """Return the device with a local number."""
         return self._names[number]
 
     def number(self, device: DeviceId) -> int:
@@ -90,7 +89,7 @@ class ChainStore:
         return None if row is None else bytes(row[0])
 
     def mark(self, device: DeviceId, sequence: int) -> bytes | None:
-        """Return the mark of an envelope that is or was here, None if unknown."""
+        """Return the hash prefix of a stored or pruned envelope, None if unknown."""
         return mark_of(self._connection, self._numbers.get(device, -1), sequence)
 
     def write(
@@ -115,7 +114,7 @@ class ChainStore:
             )
 
     def write_past(self, author: DeviceId, past: Sequence[KnownHead]) -> None:
-        """Store on what the next envelope of an author builds, before it is merged."""
+        """Store the causal past of an author's next envelope, before it is merged."""
         if not past:
             return
         self._connection.executemany(
@@ -129,9 +128,9 @@ class ChainStore:
     def raise_pasts(
         self, authors: Iterable[DeviceId], heads: Mapping[DeviceId, ChainHead]
     ) -> None:
-        """Store that the last envelopes of these authors may build on all these heads.
+        """Extend the stored causal past of each author to include `heads`.
 
-        A checkpoint brought them, and does not say on what each envelope builds.
+        This is for checkpoints, which omit the causal past of each envelope.
         """
         self._connection.executemany(
             "INSERT INTO past (author, device, sequence) VALUES (?1, ?2, ?3)"
@@ -145,9 +144,9 @@ class ChainStore:
         )
 
     def write_brought(self, heads: Mapping[DeviceId, ChainHead]) -> None:
-        """Store on what a checkpoint builds of which parts may come.
+        """Store the chain heads that an incoming checkpoint covers.
 
-        Of each hash only the mark is needed.
+        Only the prefix of each hash is needed.
         """
         self._connection.executemany(
             "INSERT INTO brought (device, sequence, hash) VALUES (?1, ?2, ?3)"
@@ -169,10 +168,10 @@ class ChainStore:
         )
 
     def note_renamed(self, renamed: Mapping[int, int], sequence: int) -> None:
-        """Note that all changes of these devices (numbers) have other ids by now.
+        """Record that all changes of some devices now have new client ids.
 
-        `renamed` says how many statements about each device were followed.
-        They count as changes in this device's own envelope `sequence`.
+        `renamed` maps a device number to the count of applied statements about it. The
+        changes now count as part of this device's envelope `sequence`.
         """
         for device, count in renamed.items():
             for statement in _NOTE_RENAMED:
@@ -205,11 +204,11 @@ class ChainStore:
         )
 
     def advanced(self, heads: Mapping[DeviceId, ChainHead]) -> None:
-        """After a commit that changed only heads of known devices: take them."""
+        """Update memory after a commit that changed only heads of known devices."""
         self.heads = {**self.heads, **heads}
 
     def committed(self, heads: Mapping[DeviceId, ChainHead]) -> None:
-        """After a commit: take the new heads, devices and forks into memory."""
+        """Load the new heads, devices and forks into memory after a commit."""
         self.advanced(heads)
         self._names = {**device_ids(self._connection), OWN_DEVICE: self._own_device}
         self._numbers = {device: number for number, device in self._names.items()}
@@ -237,7 +236,9 @@ class ChainStore:
         return False
 
     def erase(self, through: Mapping[DeviceId, int]) -> bool:
-        """Do the same as `prune`, and empty the proofs of forks up to these numbers."""
+        """Prune a batch of envelopes and blank the fork proofs up to these sequences;
+        return whether more envelopes are left.
+        """
         self._connection.executemany(
             "UPDATE fork SET held = x'', other = x'' WHERE device = ?"
             " AND sequence <= ? + 1",
@@ -254,7 +255,7 @@ class ChainStore:
         return None if row is None else int(row[0])
 
     def delete_envelopes(self) -> None:
-        """Delete all envelopes, so that others get a checkpoint."""
+        """Delete all envelopes, so that other devices get a checkpoint instead."""
         self._connection.execute("DELETE FROM envelope")
 
     def stored_bytes(self) -> int:

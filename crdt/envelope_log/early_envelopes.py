@@ -1,10 +1,10 @@
-"""Keeps envelopes in memory that came before a part of their author's past.
+"""Buffers envelopes that arrived before a part of their causal past.
 
 This happens because a device receives from several others at once. Rules of this file:
 
-1. What waits is in no document, and this device does not claim to hold it. If it is
-   lost, other devices send it again.
-2. The envelopes of one device wait in the order of its chain, without a gap.
+1. A buffered envelope is neither merged nor acknowledged. If it is lost, other devices
+   send it again.
+2. The envelopes of one device are buffered in chain order, without a gap.
 """
 
 from collections import deque
@@ -26,23 +26,23 @@ from crdt.vectors import EMPTY_CHAIN, ChainHead
 
 MAX_WAITING_BYTES: Final = 16 * 1024 * 1024
 MAX_BYTES_OF_AUTHOR: Final = 4 * 1024 * 1024
-"""So one device cannot take all the room. Others send again what had none."""
+"""Keeps one device from filling the buffer. Envelopes beyond it are sent again."""
 
 
 class EarlyEnvelopes:
-    """The envelopes that wait, by author."""
+    """Envelopes that wait for their causal past, by author."""
 
     def __init__(
         self,
         waiting: Mapping[DeviceId, deque[EarlyEnvelope]] = {},
         sizes: Mapping[DeviceId, int] = {},
     ) -> None:
-        """Begin with those that wait already, and their sizes in bytes."""
+        """`sizes` has the bytes of each author's waiting envelopes."""
         self._waiting = {device: some.copy() for device, some in waiting.items()}
         self._sizes = dict(sizes)
 
     def copy(self) -> Self:
-        """Return the same envelopes. What is taken from there stays here."""
+        """Return an independent copy of the buffer."""
         return type(self)(self._waiting, self._sizes)
 
     @property
@@ -59,7 +59,7 @@ class EarlyEnvelopes:
                 yield author, *lacking
 
     def keep(self, early: EarlyEnvelope) -> bool:
-        """Let an envelope wait; return whether there was room for it."""
+        """Buffer an envelope; return whether it fitted."""
         size = len(early.encoded)
         of_author = self._sizes.get(early.device, 0) + size
         others = sum(self._sizes.values()) + size - of_author
@@ -70,15 +70,14 @@ class EarlyEnvelopes:
         return True
 
     def has_ready(self, heads: Mapping[DeviceId, ChainHead]) -> bool:
-        """Whether some envelope waits for nothing any more."""
+        """Whether the causal past of any buffered envelope has arrived."""
         return self._ready_author(heads) is not None
 
     def take_ready(self, validator: EnvelopeValidator) -> list[EnvelopeVerdict]:
-        """Remove and judge envelopes that wait for nothing, about 50 ms of work.
+        """Remove and validate envelopes whose causal past has arrived: 50 ms of work.
 
-        Devices that write at the same time wait for each other at nearly every
-        envelope. So an accepted one lets others go on at once, and none is opened
-        before it is its turn.
+        Concurrent writers depend on each other at nearly every envelope. So an accepted
+        envelope unblocks others at once, and none is decrypted early.
         """
         verdicts: list[EnvelopeVerdict] = []
         applying = 0
@@ -96,14 +95,14 @@ class EarlyEnvelopes:
                     AcceptedEnvelope() | RejectedEnvelope(cause=EnvelopeFault.DUPLICATE)
                 ):
                     self._take_first(author)
-                case _:  # what follows it has a gap now
+                case _:  # the author's later envelopes now follow a gap
                     self._take(author)
             if isinstance(verdict, AcceptedEnvelope):
                 applying += verdict.applying_us
         return verdicts
 
     def drop_removed(self, roster: Roster) -> None:
-        """Drop the envelopes of devices that were removed, behind their cuts."""
+        """Drop the envelopes of removed devices that come after their cuts."""
         for device, waiting in list(self._waiting.items()):
             member = roster.member(device)
             cut = None if member is None else member.accepted_through
@@ -111,13 +110,13 @@ class EarlyEnvelopes:
                 self._take(device)
 
     def _ready_author(self, heads: Mapping[DeviceId, ChainHead]) -> DeviceId | None:
-        """Return a device whose first envelope waits for nothing, None without one."""
+        """Return a device whose first buffered envelope is unblocked, or None."""
         for author, waiting in self._waiting.items():
             first = waiting[0]
             device, sequence = first.lacking or (author, 0)
             if heads.get(device, EMPTY_CHAIN).sequence >= sequence:
                 return author
-            # A checkpoint can have brought what waits.
+            # A checkpoint may have covered the buffered envelope.
             if heads.get(author, EMPTY_CHAIN).sequence >= first.head.sequence:
                 return author
         return None

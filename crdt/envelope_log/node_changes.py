@@ -68,7 +68,7 @@ class NodeChanges:
         )
 
     def prunable(self, through: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
-        """Return those of these (device number, sequence) that `prune` can work on."""
+        """Return the (device number, sequence) limits that have rows to prune."""
         return [
             place
             for place in through

@@ -28,7 +28,7 @@ MAX_WAIT_MS: Final = 50
 ALONE_WAIT_MS: Final = 1000
 """How long updates wait while there is no other device that could want them."""
 MAX_BATCH_US: Final = 50_000
-"""As `applying_us` estimates it: nobody notices a write that waits so long."""
+"""Limit of a batch's `applying_us`. A write that waits this long is not noticed."""
 
 AnyChange = TypeVar("AnyChange", bound=Change | ImportedEnergy)
 

@@ -13,7 +13,7 @@ from crdt.vectors import ChainHead
 
 
 class ChainPlace(Enum):
-    """The place of a received envelope in the chain that is held of its device."""
+    """The position of a received envelope relative to its device's stored chain."""
 
     NEXT = auto()
     """It continues the chain."""

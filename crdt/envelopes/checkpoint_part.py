@@ -153,7 +153,7 @@ Content: TypeAlias = (
 
 
 class PartPlace(msgspec.Struct, frozen=True):
-    """The place of a part, which is not encrypted."""
+    """The unencrypted header that locates a part in its checkpoint."""
 
     space: SpaceId
     giver: DeviceId

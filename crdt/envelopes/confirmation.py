@@ -1,4 +1,4 @@
-"""Confirmations: what a device holds and shows, for devices that it does not meet.
+"""Confirmations: a device's signed sync state, for peers that it never connects to.
 
 Specification: docs/protocol/sync.md. A folder carries one as part of a manifest. For a
 relay it is sealed and signed here, so that the relay can neither read nor make one.
@@ -29,10 +29,10 @@ _NO_FORMAT: Final = "A confirmation does not follow its format; it was ignored."
 
 
 class Confirmation(msgspec.Struct, frozen=True, array_like=True):
-    """What one device held durably at one moment, and which graph it showed."""
+    """A device's durable version vector, roster and graph digest at one moment."""
 
     time_ms: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
-    """By its own clock."""
+    """By the confirming device's clock."""
     held: dict[
         Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)],
         Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)],
@@ -44,7 +44,7 @@ class Confirmation(msgspec.Struct, frozen=True, array_like=True):
     """`digest_tag` of its graph by the key of `epoch`; None if changes are unsealed."""
 
     def says_same(self, other: "Confirmation | None") -> bool:
-        """Whether another one differs at most in its time."""
+        """Whether two confirmations are equal apart from their times."""
         return other is not None and other == msgspec.structs.replace(
             self, time_ms=other.time_ms
         )

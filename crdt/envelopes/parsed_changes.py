@@ -43,7 +43,7 @@ class ParsedShardChange(msgspec.Struct, frozen=True):
         return self.parsed.touched if self.parsed is not None else ()
 
     def fits(self, state: Mapping[int, int]) -> bool:
-        """Whether a shard with this state vector has all to which it refers."""
+        """Whether a shard with this state vector has all the update's dependencies."""
         if self.creations is not None:
             return state.get(self.creations.client, 0) >= self.creations.clock
         return self.parsed is not None and self.parsed.fits(state)

@@ -118,7 +118,7 @@ class KnownHead(
 
 
 class Payload(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """What an envelope says: changes, and what their author knew when making them."""
+    """An envelope's content: changes, and their causal past."""
 
     past: Annotated[tuple[KnownHead, ...], msgspec.Meta(max_length=MAX_KNOWN_HEADS)]
     """The heads that advanced since the author's envelope before, sorted by device."""
@@ -195,7 +195,7 @@ def unpack(padded: bytes) -> bytes:
 
 
 def check_changes(changes: Sequence[Change | ImportedEnergy]) -> None:
-    """Raise `InvalidError` for an invalid node key, or if there is too much to do."""
+    """Raise `InvalidError` for an invalid node key, or changes too costly to apply."""
     for change in changes:
         _check_keys(change)
     if len(changes) > 1 and sum(map(applying_us, changes)) > MAX_APPLYING_US:

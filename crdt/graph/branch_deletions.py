@@ -1,4 +1,4 @@
-"""The entry by which a node says that it was deleted as a part of a branch.
+"""The shard entry that marks a node as deleted with a branch of a mind map.
 
 A plain deletion leaves the children of a node visible on purpose. After the deletion of
 a branch, a visible child shows that another device still needs the node. Specification:
@@ -26,14 +26,18 @@ _decode: Final = msgspec.json.Decoder(tuple[int, int, str]).decode
 
 
 def branch_entry(node: Node, deletion: str, edges: Iterable[EdgeId]) -> Entries:
-    """Return the entry of a deleted node; `edges` lead to children that go with it."""
+    """Return the entry that marks a node as deleted with a branch. `edges` lead to the
+    children that are deleted with it.
+    """
     tags = " ".join(map(_tag, islice(edges, _MAX_TAGS)))
     value = msgspec.json.encode((node.updated_ms, node.version, tags))
     return {_PREFIX + deletion: value.decode()}
 
 
 def branch_deletions(node: Node, entries: Entries) -> dict[str, str]:
-    """Return the tags of edges by suffix, for the deletions of this version."""
+    """Map the suffix of each branch deletion of the node's current version to the tags
+    of the child edges that it covered.
+    """
     found: dict[str, str] = {}
     for suffix, value in entries.items():
         if suffix.startswith(_PREFIX) and is_shallow(value):
@@ -45,20 +49,20 @@ def branch_deletions(node: Node, entries: Entries) -> dict[str, str]:
 
 
 def map_deletions(node: Node, entries: Entries) -> set[str]:
-    """Return the suffixes of those deletions that took a whole map."""
+    """Return the entry suffixes of a node's deletions that covered a whole mind map."""
     found = branch_deletions(node, entries)
     return {each for each in found if each.startswith(_PREFIX + WHOLE_MAP)}
 
 
 def has_branch_entry(suffixes: Iterable[str]) -> bool:
-    """Whether one of the suffixes of a node is that of such an entry."""
+    """Whether any of a node's entry suffixes marks a branch deletion."""
     return any(suffix.startswith(_PREFIX) for suffix in suffixes)
 
 
 def is_deletion_pending(
     deletions: dict[str, str], edge: EdgeId, child_entries: Entries
 ) -> bool:
-    """Whether a child went with its parent, in an envelope that is still to come."""
+    """Whether a child was deleted with its parent, in an envelope yet to arrive."""
     return any(
         _tag(edge) in tags and suffix not in child_entries
         for suffix, tags in deletions.items()

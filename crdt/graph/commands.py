@@ -52,7 +52,7 @@ class CreateNode(PutNode, frozen=True, tag="create_node"):
 
 
 class PutExpected(PutNode, frozen=True, tag="put_expected"):
-    """Replace a node that is as expected. This command never comes from JSON."""
+    """Replace a node if its precondition holds. This command never comes from JSON."""
 
     expected: Sequence[str] = ()
     """Tags of which the node (`node_tag`) or its text (`text_tag`) must have one.
@@ -111,7 +111,7 @@ class KeepSubtopics(Command, frozen=True, tag="keep_subtopics"):
 
     key: str
     of_root: bool = True
-    """Whether this also holds for a central topic."""
+    """Whether the branch of a central topic is kept, too."""
 
 
 class RestoreNode(Command, frozen=True, tag="restore_node"):
@@ -182,9 +182,9 @@ class Pulse(Command, frozen=True, tag="pulse"):
 class PutBody(Command, frozen=True, tag="put_body"):
     """Replace the body (long text) of a node. An empty text removes it.
 
-    What others wrote since the writer read the text is kept: with `base`, the tag of
-    that text (`text_tag`), or with `source`, a name for the file or folder from which
-    the text comes. Then it is compared with the last text from there.
+    Concurrent edits are preserved if `base` is the `text_tag` of the text that the
+    writer read, or if `source` names a file or folder, whose last text is then the
+    merge base.
     """
 
     key: str
@@ -192,7 +192,7 @@ class PutBody(Command, frozen=True, tag="put_body"):
     base: str = ""
     source: str = ""
     keeps_time: bool = False
-    """Whether a first body does not count as a change: an import brings the time."""
+    """Whether a first body keeps the node's modification time, as for imports."""
 
 
 class CreateBody(PutBody, frozen=True, tag="create_body"):
@@ -200,7 +200,7 @@ class CreateBody(PutBody, frozen=True, tag="create_body"):
 
 
 class SmallEdits(Protocol):
-    """Edits of a text, whose meaning the daemon knows. They must be encodable."""
+    """Encodable text edits, which the daemon implements."""
 
     def applied(self, text: str) -> str:
         """Return a text after the edits, or raise a `RefusedError`."""
@@ -232,7 +232,7 @@ class ImportNode(Command, frozen=True, tag="import_node", kw_only=True):
     version: int = 1
     accumulators: dict[str, float] = {}
     is_item: bool = False
-    """Whether the key is only good within its file, as that of a `PutNode` there."""
+    """Whether the key is local to the imported file, and not from an exported graph."""
 
 
 class ImportWithOrigin(ImportNode, frozen=True, tag="import_with_origin", kw_only=True):
@@ -242,7 +242,7 @@ class ImportWithOrigin(ImportNode, frozen=True, tag="import_with_origin", kw_onl
     """
 
     own: dict[str, Any]
-    """Metadata of the program, see `crdt.graph.origin`."""
+    """Reserved metadata, see `crdt.graph.origin`."""
 
 
 class ImportEdge(Command, frozen=True, tag="import_edge", kw_only=True):
@@ -280,7 +280,7 @@ class EditBody(Command, frozen=True, tag="edit_body", kw_only=True):
 
 
 class MergeBody(Command, frozen=True, tag="merge_body", kw_only=True):
-    """Make in the body of a node the changes that turned `read` into `text`.
+    """Apply the difference between `read` and `text` to a node's current body.
 
     This command never comes from JSON.
     """
@@ -291,7 +291,7 @@ class MergeBody(Command, frozen=True, tag="merge_body", kw_only=True):
 
 
 class PutUnlisted(Command, frozen=True, tag="put_unlisted", kw_only=True):
-    """Set metadata of an unlisted node, or those of the program in any node.
+    """Set the metadata of an unlisted node, or reserved metadata of any node.
 
     This command never comes from JSON.
     """
@@ -308,7 +308,7 @@ class Undo(Command, frozen=True, tag="undo", kw_only=True):
 
     step: int
     selective: bool = False
-    """Whether later steps may lie above it. Their changes stay."""
+    """Whether the step need not be the last. Changes of later steps are preserved."""
 
 
 class RestoreVersion(Command, frozen=True, tag="restore_version", kw_only=True):
@@ -326,7 +326,7 @@ class ResolveConflict(Command, frozen=True, tag="resolve_conflict", kw_only=True
 
     key: str
     id: str | None
-    """None for all that are recorded in the node, but not its copies."""
+    """None selects all conflicts recorded in the node, but not its conflict copies."""
     keep: Literal["first", "second", "both"]
 
 
@@ -339,7 +339,7 @@ class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
 
     key: str
     moved_ms: int = 0
-    """Tells the moves of a note apart: it may come back to a node that it had."""
+    """Distinguishes the moves of a note, which may return to its earlier node."""
     records: Sequence[dict[str, Any]] = ()
     """See `crdt.merging.conflict_records`."""
     disputed: Sequence[str] | None = None
@@ -347,7 +347,7 @@ class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
 
 
 class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
-    """Say from which item of a source a node comes.
+    """Record the source and item that a node comes from.
 
     This command never comes from JSON.
     """
@@ -357,7 +357,7 @@ class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
 
 
 class SetProgramLinks(Command, frozen=True, tag="set_program_links"):
-    """Say which links of a node the programs of one scope have written.
+    """Record which links of a node the programs of one scope have written.
 
     This command never comes from JSON.
     """
@@ -367,7 +367,7 @@ class SetProgramLinks(Command, frozen=True, tag="set_program_links"):
 
 
 class Revive(Command, frozen=True, tag="revive"):
-    """Bring back a node that has become another one, for an edit that follows it there.
+    """Restore a renamed or merged node, so that an edit can be forwarded from it.
 
     This command never comes from JSON.
     """
@@ -383,12 +383,12 @@ class TrashMoved(Command, frozen=True, tag="trash_moved"):
 
     key: str
     space: str
-    """The id of that space; empty in a shared one, whose members must not learn it."""
+    """The target space's id; empty in a shared space, to hide it from members."""
     with_topics: bool = False
 
 
 class SetAside(Command, frozen=True, tag="set_aside"):
-    """Move a node that only stood for links to the trash, until it is linked again.
+    """Move an unused placeholder or tag to the trash, until it is linked again.
 
     This command never comes from JSON.
     """
@@ -397,7 +397,7 @@ class SetAside(Command, frozen=True, tag="set_aside"):
 
 
 class DeriveEdges(Command, frozen=True, tag="derive_edges", kw_only=True):
-    """Make the derived edges of a node those of its text, see `crdt.graph.derived`.
+    """Update a node's derived edges to match its text, see `crdt.graph.derived`.
 
     This command never comes from JSON.
     """
@@ -407,14 +407,15 @@ class DeriveEdges(Command, frozen=True, tag="derive_edges", kw_only=True):
     missing: Sequence[AddNode] = ()
     """Nodes that are made if an edge needs them."""
     beyond: Sequence[PutEdge] = ()
-    """Edges between these nodes, which are made with the first one."""
+    """Edges between `missing` nodes, each created with its source node."""
     new: Collection[LinkPlace] = ()
-    """Edges that are made also if somebody has deleted them."""
+    """Edges to create even if they were deleted before."""
     gone: Collection[LinkPlace] = ()
-    """Edges that go also without the mark: the text has lost their links."""
+    """Edges to delete even if not marked as derived: their links left the text."""
     may_mark: bool = False
-    """Whether edges without the mark get it if they are as a link gives them. This
-    needs the text of the node: its file also shows edges that were set on purpose."""
+    """Whether to mark existing edges as derived if they match a link. This needs the
+    node's text, as its file also lists explicit edges.
+    """
 
 
 class DeriveLabel(Command, frozen=True, tag="derive_label", kw_only=True):
@@ -450,21 +451,20 @@ class ItemCommand(Command, frozen=True, kw_only=True):
 
 
 class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
-    """Change a node by what changed in an item since it was read last."""
+    """Apply to a node the changes in its item since the item was last read."""
 
     node: PutNode | ImportNode
     text: str
     origin: Origin | None = None
     """None for a node of an export: it belongs to the graph, not to the file."""
     content: bytes = b""
-    """A digest of all that the item says, if it is known."""
+    """A digest of the item's whole content, if known."""
     written: ImportNode | None = None
-    """What an export said of the node. It counts as what the item said before, if this
-    was never read."""
+    """The node as it was exported. It is the merge base if the item was never read."""
     written_text: str = ""
-    """The tag of the text that the node had then."""
+    """The `text_tag` of the node's body at the time of the export."""
     own: dict[str, Any] = {}
-    """Metadata of the program that the node gets if the item makes or changes it."""
+    """Reserved metadata to set if the item creates or changes the node."""
     base_front: str | None = None
     """The front matter that a note was edited from, if its node has changed since."""
     is_stale: bool = False
@@ -474,14 +474,14 @@ class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
 
 
 class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
-    """Change the edges of an item's node by what changed in the item."""
+    """Apply the changes in an item's links to the edges of its node."""
 
     key: str
     links: Sequence[PutEdge | ImportEdge]
     missing: Sequence[AddNode] = ()
     """Nodes that are made if a new edge needs them."""
     beyond: Sequence[PutEdge] = ()
-    """Edges between these nodes, which are made with the first one."""
+    """Edges between `missing` nodes, each created with its source node."""
     written: Sequence[ImportEdge] = ()
     """The edges that an export gave, see `TakeItem.written`."""
     is_note: bool = False
@@ -489,9 +489,9 @@ class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
 
 
 class SaidItem(ItemCommand, frozen=True, tag="said_item", kw_only=True):
-    """Note what an item said until now, if the daemon itself had written it.
+    """Record the merge base of an item that the daemon itself wrote.
 
-    Without `take` it is as if the item was never read.
+    Without `take`, the item counts as never read.
     """
 
     take: TakeItem | None = None
@@ -503,18 +503,18 @@ class DropItem(ItemCommand, frozen=True, tag="drop_item", kw_only=True):
 
 
 class MoveItem(ItemCommand, frozen=True, tag="move_item", kw_only=True):
-    """Let the node of an item belong to the item `to`: it has another name now."""
+    """Reassign the node of a renamed item to the item `to`."""
 
     to: str
 
 
 def text_tag(text: str) -> str:
-    """Return the tag by which a writer says which text it read."""
+    """Return the hash that identifies a text in preconditions and as a merge base."""
     return hashlib.sha256(text.encode()).hexdigest()[:_TAG_CHARACTERS]
 
 
 def node_tag(node: Node) -> str:
-    """Return the tag by which a writer says which state of a node it read."""
+    """Return the hash that identifies a node's state in preconditions."""
     fields = node.label, node.type, node.network, node.metadata
     state = node.updated_ms, node.version, *fields
     return text_tag(msgspec.json.encode(state, order="sorted").decode())
@@ -560,9 +560,9 @@ PlainCommand: TypeAlias = (
     | DeriveEdges
     | Once
 )
-"""All that knows nothing of items."""
+"""The commands that do not concern items of a source."""
 
 SourceCommand: TypeAlias = TakeItem | TakeLinks | SaidItem | DropItem | MoveItem
 
 Executable: TypeAlias = PlainCommand | SourceCommand | DeriveLabel | DeriveTime
-"""All that the replica can carry out. Only `AnyCommand` may come from outside."""
+"""All commands that the replica executes. Only `AnyCommand` may come from outside."""

@@ -8,14 +8,14 @@ from crdt.graph.origin import CONFLICT, PROGRAM, item_in
 from crdt.graph.records import OTHER_VERSION, Node
 
 DISPUTED: Final = f"{PROGRAM}disputed"
-"""Of a copy that was made for some properties only: their names."""
+"""Metadata name: the conflicting properties, if a copy was made only for them."""
 KEPT_COPY: Final = f"{PROGRAM}kept"
 """Set if a person wants to keep the copy of an attachment."""
 CAUSE: Final = f"{PROGRAM}cause"
-"""Of a node that stands for the copy of one of the editor's files: its `CopyCause`."""
+"""Metadata name: the `CopyCause` of a conflict copy of one of the editor's files."""
 CopyCause: TypeAlias = Literal["edits", "stale_save", "changed_back", "first_sync"]
 ADOPTED_COPY: Final = f"{PROGRAM}adopted"
-"""Of a copy that came from another space: the time of that move."""
+"""Metadata name: when a conflict copy was moved here from another space."""
 MAY_CONFLICT: Final = (
     f"""(instr(metadata, '"{CONFLICT}') > 0 OR instr(key, ' (other version ') > 0)"""
 )
@@ -25,7 +25,7 @@ _MARKED: Final = re.compile(r"(.*) \(other version [0-9a-f]{6}\)([^/]*)")
 
 
 def copy_mark(content_hash: str) -> str:
-    """Return what the name of a copy has more than that of its original."""
+    """Return the suffix that a conflict copy adds to its original's name."""
     return f" (other version {content_hash[:_MARK_DIGITS]})"
 
 
@@ -42,13 +42,13 @@ def original_name(name: str) -> str | None:
 
 
 def cause_of(node: Node) -> CopyCause | None:
-    """Return why one of the editor's files has a copy, None for any other node."""
+    """Return the cause of a conflict copy of an editor's file; None for other nodes."""
     causes: tuple[CopyCause, ...] = get_args(CopyCause)
     return next((each for each in causes if each == node.metadata.get(CAUSE)), None)
 
 
 def is_conflict_copy(node: Node) -> bool:
-    """Whether a node is a copy about which nobody has decided."""
+    """Whether a node is an unresolved conflict copy."""
     if node.type != "file":
         return node.type == OTHER_VERSION
     is_marked = original_name(item_in(node.metadata) or "") is not None

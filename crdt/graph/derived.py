@@ -1,4 +1,4 @@
-"""Tells edges that follow from a text from those that somebody set on purpose.
+"""Distinguishes edges that are derived from a text from explicit edges.
 
 A derived edge has a mark in its metadata. `PutEdge` replaces the metadata and
 `DeleteEdge` removes the mark, so an edge without it is as a person wanted it, present
@@ -17,15 +17,15 @@ DERIVED: Final[Metadata] = {DERIVED_MARK: True}
 
 
 def is_derived(edge: Edge) -> bool:
-    """Whether an edge follows from the text of the node at which it begins."""
+    """Whether an edge is derived from the text of its source node."""
     return DERIVED_MARK in edge.metadata
 
 
 def without_mark(metadata: Metadata) -> Metadata:
-    """Return the metadata of an edge that a person gave it."""
+    """Return an edge's metadata without the marker of derived edges."""
     return without_claims(as_deliberate(metadata))
 
 
 def as_deliberate(metadata: Metadata) -> Metadata:
-    """Return the metadata of an edge that no longer follows from a text."""
+    """Return the metadata that turn a derived edge into an explicit one."""
     return {name: value for name, value in metadata.items() if name != DERIVED_MARK}

@@ -61,5 +61,5 @@ def _element(key: bytes, kind: bytes, fields: tuple[object, ...]) -> int:
 
 @lru_cache(maxsize=16)
 def _keyed(key: bytes, kind: bytes) -> "hashlib.blake2b":
-    """Return a hash that has begun with the key."""
+    """Return a BLAKE2b state that is initialised with the key."""
     return hashlib.blake2b(key=key, person=kind, digest_size=DIGEST_BYTES)

@@ -1,4 +1,4 @@
-"""Names the fields of the land's node that describe the editor's files."""
+"""Names the fields of the shared state node that describe the editor's files."""
 
 import hashlib
 from typing import Final
@@ -6,9 +6,9 @@ from typing import Final
 from crdt.graph.origin import PROGRAM
 
 EDITOR_FIELD: Final = f"{PROGRAM}editor/"
-"""Before the `editor_name` of a file."""
+"""Field prefix, followed by a file's `editor_name`."""
 
 
 def editor_name(source: str, item: str) -> str:
-    """Return what stands for a file in the name of its field."""
+    """Return the hash that identifies a file in its field name."""
     return hashlib.sha256(f"{source}\n{item}".encode()).hexdigest()[:32]

@@ -1,6 +1,6 @@
-"""The folders that a person has made, and that may have no file yet.
+"""The folders that a person has created, and that may have no file yet.
 
-Like pins, they are fields in the metadata of the land's node, so all devices show them.
+Like pins, they are fields of the shared state node, so all devices show them.
 """
 
 from typing import Final
@@ -10,11 +10,11 @@ from crdt.ids import key_hash
 
 MAX_EMPTY_FOLDERS: Final = 500
 _FOLDER: Final = "folder."
-"""Before the hash of a path. The value is the path, which begins with its source."""
+"""Field prefix, followed by a path's hash. The value is the path, with its source."""
 
 
 def decode_empty_folders(metadata: Metadata) -> list[str]:
-    """Return the paths that metadata hold, but no nonsense that a device wrote."""
+    """Return the folder paths in the shared state, ignoring invalid values."""
     return sorted(
         path
         for name, path in metadata.items()

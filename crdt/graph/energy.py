@@ -69,7 +69,7 @@ class Share(msgspec.Struct, frozen=True, order=True):
 Landmarks: TypeAlias = tuple[float, tuple[Share, ...]]
 """The energy of a node: its landmark for `HALF_LIFE`, and all other shares, sorted."""
 Accumulator: TypeAlias = tuple[int, float, bool]
-"""(half-life, landmark, whether the device that says so was removed)."""
+"""(half-life, landmark, whether the reporting device was removed)."""
 NO_ENERGY: Final[Landmarks] = (EMPTY_LANDMARK, ())
 KEY_PREFIX: Final = "network/"
 SETTINGS_TYPE: Final = "network"
@@ -120,7 +120,7 @@ def total_landmarks(
 
 
 def is_possible(landmark: float, now_ms: int, half_life: int) -> bool:
-    """Whether a device can have given so much by `now_ms`, as far as clocks agree."""
+    """Whether pulses can have reached `landmark` by `now_ms`, given clock skew."""
     return _time_of(landmark, 2 * MAX_PULSE, half_life) <= now_ms
 
 

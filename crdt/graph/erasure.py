@@ -39,7 +39,7 @@ from crdt.ids import NodeKey
 
 ERASED_LABEL: Final = "(erased)"
 MARKER: Final = "x."
-"""The suffixes of markers begin with it."""
+"""Prefix of the entry suffixes of erasure markers."""
 NO_SCRUB: Final = "none"
 PLAIN_MARKER: Final = f'[0,0,"{NO_SCRUB}"]'
 """The value of a marker that only says that its shard has had an erasure."""
@@ -52,15 +52,15 @@ def erased_entries(
 ) -> Entries:
     """Return all entries of a node after its erasure: a blank node in the trash.
 
-    `written` is how many characters were ever written into its body. A node that has
-    `expired` in the trash still says which one it became: nobody can edit it any more.
+    `written` counts the characters ever written into its body. A node that `expired` in
+    the trash keeps the pointer to its successor, as it can no longer be edited.
     """
     metadata: Metadata = {}
     label, origin, heir = ERASED_LABEL, origin_of(node), became(node)
     if expired and heir is not None:
         metadata = as_become(metadata, heir)
     if moved_to(node) is not None:
-        metadata[MOVED] = True  # so its file is no old copy, if it comes back
+        metadata[MOVED] = True  # so a returning file is not taken for a stale copy
     if not expired and origin is not None:
         # A concurrent edit brings the note back, and then it needs its file.
         label = origin.item.rpartition("/")[2].removesuffix(".md")[:255] or label
@@ -84,7 +84,7 @@ def erased_entries(
 
 
 def present_entries(node: Node, held: Entries, client: int) -> Entries:
-    """Return the entries of a visible node without any value that it does not show."""
+    """Return a visible node's entries with all superseded values erased."""
     # A conflict record can hold lines that the note has lost.
     shown = {n: each for n, each in node.metadata.items() if not n.startswith(CONFLICT)}
     node = msgspec.structs.replace(node, metadata=shown)
@@ -100,7 +100,7 @@ def present_entries(node: Node, held: Entries, client: int) -> Entries:
 
 
 def without_first_values(key: NodeKey, held: Entries, client: int) -> Entries:
-    """Return entries that give the same node, without the values that it has lost.
+    """Return equivalent entries for a node, without its superseded values.
 
     This is no erasure: it has no marker, and every device keeps its history.
     """
@@ -139,7 +139,7 @@ def present_edge_entries(place: EdgePlace, held: Entries) -> Entries:
 
 
 def marked_kind(entries: Mapping[str, str], suffix: str) -> str:
-    """Return what a marker says that was erased; empty if it is invalid."""
+    """Return the kind of erasure that a marker records; empty if it is invalid."""
     try:
         return _decode_marker(entries.get(suffix, ""))[2]
     except (msgspec.DecodeError, UnicodeError):

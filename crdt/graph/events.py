@@ -8,11 +8,11 @@ from fractality_client.events import LOCAL as LOCAL
 from fractality_client.events import Event as Event
 
 NODE_EVENTS: Final = frozenset({"node.changed", "node.deleted"})
-"""The store knows the last of these for each node."""
+"""Event types of which the store records the latest for each node."""
 STATUS_EVENTS: Final = frozenset(
     {"peer.online", "peer.offline", "sync.state", "sync.progress", "embedding.progress"}
 )
-"""These describe a running daemon, and mean nothing once it has stopped."""
+"""Event types that describe a running daemon, and mean nothing once it has stopped."""
 
 
 def with_origin(event: Event, origin: str) -> Event:

@@ -1,8 +1,8 @@
-"""Says in the metadata of a node who may read its file, and whether it can be run.
+"""Stores a file's read and execute permissions in the metadata of its node.
 
 A *shared mode* is the part of a file's mode that all devices share: whether its group
-and others may read it, and whether its owner may execute it. Devices that know nothing
-of this keep these metadata, as they do all of the program.
+and others may read it, and whether its owner may execute it. Older devices preserve
+these fields, like all reserved metadata.
 """
 
 import stat
@@ -12,12 +12,12 @@ from crdt.graph.origin import PROGRAM
 from crdt.graph.records import Metadata
 
 READABLE: Final = stat.S_IRGRP | stat.S_IROTH
-"""The shared mode of a file whose node says nothing."""
+"""The default shared mode."""
 SHARED: Final = READABLE | stat.S_IXUSR
 _PRIVATE: Final = f"{PROGRAM}private"
 """The bits of `READABLE` that the file lacks."""
 _EXECUTABLE: Final = f"{PROGRAM}executable"
-"""A name of its own, so that two changes on devices that are apart both count."""
+"""A separate field, so that concurrent changes of both permissions merge."""
 
 
 def shared_mode(metadata: Metadata) -> int:

@@ -1,11 +1,11 @@
-"""The entries by which a node says which one took it over, in a rename or a merge.
+"""Handovers: shard entries that point from a renamed or merged node to its successor.
 
 Specification: docs/protocol/shard.md. Rules of this file:
 
-1. A key can be used again. Each use that ends with a handover is a *generation*.
-2. A handover has an entry of its own, which stays. So all devices find the same way
-   from an old key to its node, and see where two of them have gone different ways.
-3. Of several handovers of one generation, the latest counts.
+1. A key can be reused. Each use that ends with a handover is a *generation*.
+2. Each handover has its own permanent entry. So all devices resolve an old key to the
+   same node, and detect concurrent handovers that diverge.
+3. Of several handovers of one generation, the latest wins.
 """
 
 import hashlib
@@ -20,10 +20,10 @@ from crdt.graph.schema import MAX_VERSION, TOMBSTONE, Entries
 from crdt.ids import NodeKey, is_key
 
 HANDOVER: Final = "h."
-"""The suffixes of these entries begin with it."""
+"""Prefix of the entry suffixes of handovers."""
 _BEGUN: Final = "g."
 REJOINED: Final = "j"
-"""The suffix of the entry of a node into which another way of its key was merged."""
+"""Entry suffix that marks a node into which a diverged handover was merged."""
 MOST_STATES: Final = 16
 _MOST_STEPS: Final = 100
 """A longer chain of renames is not followed: a hostile device can make it."""
@@ -31,15 +31,15 @@ _Count = Annotated[int, msgspec.Meta(ge=0, lt=MAX_VERSION)]
 
 
 class NodeHandover(msgspec.Struct, frozen=True, array_like=True):
-    """Says that one generation of a key lives on in one of the key `to`."""
+    """A rename or merge: one generation of a key continues under the key `to`."""
 
     generation: _Count
     to: NodeKey
     to_generation: _Count
     client: int
-    """The Yjs client id of the device that did it."""
+    """The Yjs client id of the device that renamed or merged the node."""
     states: Sequence[str] = ()
-    """Tags of what the node held then and before, the latest first."""
+    """Tags of the node's states up to the handover, the latest first."""
 
 
 class _Entry(NamedTuple):
@@ -49,7 +49,7 @@ class _Entry(NamedTuple):
 
 
 class KeyUse(NamedTuple):
-    """One generation of a key."""
+    """One generation of a key: its use by a node until a rename or merge."""
 
     key: NodeKey
     generation: int
@@ -62,18 +62,18 @@ _Decoded = TypeVar("_Decoded")
 
 
 def generation_entry(node: Node, generation: int) -> Entries:
-    """Return the entry for a node that has just come back from the trash."""
+    """Return the entry that records the key generation of a just restored node."""
     value = msgspec.json.encode((node.updated_ms, node.version, generation))
     return {f"{_BEGUN}{generation}.{node.version}": value.decode()}
 
 
 def rejoined_entry(node: Node) -> Entries:
-    """Return the entry which says that edits may reach a node by several ways."""
+    """Return the entry that marks a node as the end of several chains of renames."""
     return {REJOINED: msgspec.json.encode((node.updated_ms, node.version)).decode()}
 
 
 def handover_entry(node: Node, handover: NodeHandover) -> Entries:
-    """Return the entry for a node that has just been handed over."""
+    """Return the entry that points from a renamed or merged node to its successor."""
     way = msgspec.json.encode(
         (handover.generation, handover.to, handover.to_generation)
     )
@@ -82,13 +82,13 @@ def handover_entry(node: Node, handover: NodeHandover) -> Entries:
 
 
 class Handovers(msgspec.Struct, frozen=True):
-    """Follows keys through their handovers."""
+    """Follows keys through their renames and merges."""
 
     entries: Callable[[NodeKey], Mapping[str, str]]
     node: Callable[[NodeKey], Node | None]
 
     def of(self, key: NodeKey) -> list[NodeHandover]:
-        """Return all handovers of a key, the latest first."""
+        """Return all renames and merges of a key, the latest first."""
         return handovers_in(self.entries(key))
 
     def use(self, key: NodeKey) -> KeyUse:
@@ -101,13 +101,13 @@ class Handovers(msgspec.Struct, frozen=True):
         return end if end and end.key == key else stated
 
     def next_use(self, key: NodeKey) -> KeyUse:
-        """Return the generation of a node that gets a key which is free."""
+        """Return the generation that a new node would get under a free key."""
         return KeyUse(key, max((e.generation + 1 for e in self.of(key)), default=0))
 
     def end(self, use: KeyUse) -> KeyUse | None:
-        """Return what a generation of a key has become, None if the way is too long.
+        """Follow renames and merges to the last successor; None if there are too many.
 
-        Devices that are apart can make a circle. Then its first key lives on.
+        Concurrent renames can form a cycle, which resolves to its smallest key.
         """
         way: dict[KeyUse, None] = {}
         for _ in range(_MOST_STEPS):
@@ -126,7 +126,7 @@ class Handovers(msgspec.Struct, frozen=True):
         for _, _, each in found:
             if each.generation == use.generation:
                 return KeyUse(each.to, each.to_generation)
-        # Devices up to 0.5.0 write no such entry, and only name the other node.
+        # Devices up to 0.5.0 write no handover entry, and only name the successor.
         node = self.node(use.key)
         if node is None or any(each.version >= node.version for each in found):
             return None
@@ -138,12 +138,12 @@ class Handovers(msgspec.Struct, frozen=True):
 
 
 def handovers_in(entries: Mapping[str, str]) -> list[NodeHandover]:
-    """Return the handovers in the entries of a node, the latest first."""
+    """Return the renames and merges in a node's entries, the latest first."""
     return [each.handover for each in _read(entries)]
 
 
 def is_handed_over(entries: Mapping[str, str]) -> bool:
-    """Whether a node was handed over, and nobody who knew that has restored it."""
+    """Whether a node was renamed or merged away, and not knowingly restored since."""
     generation = _generation(entries)
     return any(each.generation == generation for each in handovers_in(entries))
 
@@ -185,6 +185,6 @@ def _read(entries: Mapping[str, str]) -> list[_Entry]:
 
 
 def _order(entry: _Entry) -> tuple[object, ...]:
-    """Return what orders handovers in the same way on all devices."""
+    """Return a sort key that orders handovers equally on all devices."""
     each = entry.handover
     return entry.version, entry.time_ms, each.to, each.to_generation, each.generation

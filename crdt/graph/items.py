@@ -1,9 +1,7 @@
-"""Finds what an item of a source changes in its node.
+"""Merges the changes of a source's item into its node.
 
-A source is a folder or file that gives nodes, and an item is a part of it that gives
-one node. Rule: three states are compared: what the item said when it was last read,
-what it says now, and what the node has. Only what changed in the item changes the node,
-so what was changed here stays.
+Rule: the merge is three-way, between the item as last read, the item now, and the node.
+Only fields that changed in the item are applied, so local edits are preserved.
 """
 
 from collections.abc import Mapping, Sequence
@@ -18,7 +16,7 @@ LinkPlace: TypeAlias = tuple[str, str]
 
 
 class ItemFields(msgspec.Struct, frozen=True, array_like=True):
-    """What an item says of its node, beside its text and its links."""
+    """The node fields of an item, apart from its text and links."""
 
     label: str
     type: str
@@ -27,12 +25,12 @@ class ItemFields(msgspec.Struct, frozen=True, array_like=True):
 
 
 class ItemLink(msgspec.Struct, frozen=True, array_like=True):
-    """An edge that an item gives."""
+    """An edge that an item defines."""
 
     weight: float
     metadata: Metadata
     is_shared: bool = False
-    """Whether there was such an edge before: then it does not go with the item's."""
+    """Whether the edge existed before, so that it outlives the item's link."""
 
 
 class LinkChanges(msgspec.Struct, frozen=True):
@@ -45,9 +43,9 @@ class LinkChanges(msgspec.Struct, frozen=True):
 def merged_fields(
     before: ItemFields, now: ItemFields, present: ItemFields
 ) -> ItemFields:
-    """Return the fields of a node after the changes of its item.
+    """Return the three-way merge of an item's fields into its node.
 
-    `before` is what the item said last, `now` what it says, `present` what is here.
+    `before` is the item as last read, `now` its new state, and `present` the node.
     """
     return ItemFields(
         present.label if before.label == now.label else now.label,

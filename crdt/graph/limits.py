@@ -42,9 +42,9 @@ _encode = msgspec.json.Encoder().encode
 
 
 def check_asked(command: Command) -> None:
-    """Check what a person or program asks for, but nobody should want.
+    """Apply the stricter checks for direct requests by a person or program.
 
-    Files and other devices may bring it all the same: nothing that exists is lost.
+    Files and other devices are exempt, so that no existing data is lost.
     """
     match command:
         case PutNode(label=label) | AddNode(label=label) | PatchNode(label=str(label)):
@@ -99,16 +99,15 @@ def check_name(field: str, name: str) -> None:
 
 
 def is_metadata_name(name: str) -> bool:
-    """Whether a name of metadata is one short line, and free for persons."""
+    """Whether a metadata name is one short line, and not reserved."""
     is_short = len(name.encode(errors="replace")) <= MAX_KEY_BYTES
     is_free = bool(name) and not is_program_name(name)
     return is_free and is_short and not has_control_characters(name)
 
 
 def check_metadata(metadata: dict[str, Any]) -> None:
-    """Check metadata: a JSON object of at most 64 KiB whose names are short lines.
-
-    None of them may be a name of the program.
+    """Check metadata: a JSON object of at most 64 KiB whose names are short lines, and
+    not reserved.
     """
     if not metadata:
         return

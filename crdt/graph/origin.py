@@ -1,9 +1,9 @@
-"""Says from which file a node comes, in metadata that belong to the program.
+"""Records a node's origin and other internal state in reserved metadata.
 
 Rules of this file:
-1. Names of metadata that begin with `PROGRAM` belong to the program. Nobody else sets
-   or sees them, and they stay when all metadata of a node are replaced.
-2. What another device wrote there may be anything. An invalid origin counts as none.
+1. Metadata names that begin with `PROGRAM` are reserved. Users neither set nor see
+   them, and they survive when all metadata of a node are replaced.
+2. Values from other devices are untrusted. An invalid origin counts as none.
 """
 
 import hashlib
@@ -19,34 +19,36 @@ from crdt.ids import NodeKey, check_key
 PROGRAM: Final = ".fractality/"
 ORIGIN: Final = ".fractality/origin"
 CONFLICT: Final = ".fractality/conflict/"
-"""Before the id of a conflict record, see `crdt.merging.conflict_records`."""
+"""Prefix of a conflict record's id, see `crdt.merging.conflict_records`."""
 MOVED: Final = ".fractality/moved"
 """[space, time of the deletion] of a node that was moved. It stays after a restore."""
 _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
-"""Of a node in the trash whose content another one has: the key of that one."""
+"""The key of the successor of a renamed or merged node in the trash."""
 _ERASED: Final = ".fractality/erased"
-"""Of the blank node that an erasure leaves in the trash."""
+"""Marks the blank node that an erasure leaves in the trash."""
 _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
 _FORMER: Final = ".fractality/former"
-"""The `item_tag` of the last items that a node had before this one."""
+"""The `item_tag` of each of a node's recent previous paths."""
 _MADE: Final = ".fractality/made/"
-"""Before the mark of a folder in which the file was new, and a count: the `item_tag` of
-the key and that of the item which it has there. With the key, a node that gets all of
-another one does not get its makers."""
+"""Prefix of the fields that record where a file was created; a notes folder's mark and
+a counter follow. The value is the `item_tag` of the key and of the path there. The key
+keeps a node's successor from inheriting these records.
+"""
 _APART: Final = f"{_MADE}apart"
 _REPLACED: Final = ".fractality/replaced"
-"""The first digits of the SHA-256 of former files of a note, the last one first. By
-them a device that has no past knows an old copy."""
+"""SHA-256 prefixes of a note's earlier files, the latest first. They let a device
+without history recognise a stale copy.
+"""
 _BIRTHS: Final = 8
 _MOST_FORMER: Final = 16
 _FIRST_REPLACED: Final = 8
 _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
 NOT_SET_ASIDE: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
-"""The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
+"""SQL condition that excludes unused placeholders and tags in the trash."""
 SAVED_MS: Final = f"json_extract(metadata, '$.\"{_TIME}\"[1]')"
 """The SQL for `saved_ms`."""
 NOT_ERASED: Final = f"instr(coalesce(metadata, ''), '\"{_ERASED}\":') = 0"
@@ -54,7 +56,7 @@ UNMARKED: Final = (
     f"{NOT_SET_ASIDE} AND {NOT_ERASED}"
     f" AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
 )
-"""The same for nodes that were neither erased nor have become other ones."""
+"""SQL condition for nodes that were not set aside, erased, renamed or merged away."""
 _MADE_FOR_LINKS: Final = ("placeholder", "tag")
 
 
@@ -72,19 +74,19 @@ class Origin(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 def is_program_name(name: str) -> bool:
-    """Whether a name of metadata belongs to the program."""
+    """Whether a metadata name is reserved for internal use."""
     return name.startswith(PROGRAM)
 
 
 def shown_metadata(metadata: Metadata) -> Metadata:
-    """Return the metadata without those of the program."""
+    """Return the metadata without the reserved fields."""
     return {
         name: each for name, each in metadata.items() if not name.startswith(PROGRAM)
     }
 
 
 def program_metadata(metadata: Metadata) -> Metadata:
-    """Return only the metadata of the program."""
+    """Return only the reserved fields of the metadata."""
     return {name: each for name, each in metadata.items() if is_program_name(name)}
 
 
@@ -116,7 +118,7 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
         rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
     made = _makers(metadata)
     keys = {tag[:_DIGITS] for tag in made.values()}
-    if len(made) == 1:  # else they have met under one name, and stay one
+    if len(made) == 1:  # otherwise the files merged under one name
         rest |= dict.fromkeys(made, keys.pop() + item_tag(origin.item))
     elif len(keys) == 1 and len({*made.values()}) > 1:
         rest[_APART] = keys.pop()
@@ -140,10 +142,10 @@ def path_in(metadata: Metadata) -> str:
 
 
 def as_moved_back(metadata: Metadata, present: Metadata) -> Metadata:
-    """Return earlier metadata, with the `present` item among the former ones.
+    """Return the metadata for an undo, with the `present` path as a former one.
 
-    Else a notes folder would take the undo for a name that lost against another one.
-    For the same reason, the earlier file of an attachment succeeds the present one.
+    Otherwise a notes folder would mistake the undo for a rename that lost a conflict.
+    Likewise, an attachment's restored file is marked as succeeding the present one.
     """
     match metadata.get("file"), present.get("file"):
         case {"hash": old}, {"hash": new, "version": {}} if old != new:
@@ -159,7 +161,7 @@ def as_moved_back(metadata: Metadata, present: Metadata) -> Metadata:
 
 
 def item_tag(item: str) -> str:
-    """Return a short name for an item."""
+    """Return a short hash of an item's path or id."""
     return hashlib.sha256(item.encode(errors="replace")).hexdigest()[:_DIGITS]
 
 
@@ -174,7 +176,10 @@ def _tags(metadata: Metadata, name: str) -> list[str]:
 
 
 def as_made(before: Metadata, folder: str, key: NodeKey, item: str) -> Metadata:
-    """Return what says that a file is new in a folder, for a node that had `before`."""
+    """Return the metadata that record a file as newly created in a notes folder.
+
+    Earlier creation records in `before` are cleared.
+    """
     made, start = _makers(before), f"{_MADE}{folder}/"
     # Another device may be clearing the last name of this folder just now.
     last = next((n for n in range(_BIRTHS) if f"{start}{n}" in made), -1)
@@ -189,15 +194,14 @@ def is_made_in(node: Node, folder: str = "") -> bool:
 
 
 def is_mixture(node: Node) -> bool:
-    """Whether a node stands for files that had only their first name in common.
-
-    They were made apart, and had different names when the devices met.
+    """Whether a node conflates files that were created separately under one name, and
+    had different names by the time the devices synced.
     """
     return len(_makers(node.metadata)) > 1 and len({*_own_makers(node).values()}) > 1
 
 
 def has_more_makers(before: Metadata, after: Metadata) -> bool:
-    """Whether a change says that the file of a node was new in another folder."""
+    """Whether `after` adds a record that a notes folder created the node's file."""
     return bool(_makers(after).keys() - _makers(before).keys() - {_APART})
 
 
@@ -215,14 +219,15 @@ def _makers(metadata: Metadata) -> dict[str, str]:
 
 
 def as_dated(digest: bytes, time_ms: int) -> Metadata:
-    """Return what says since when a file has the bytes with this SHA-256."""
+    """Return the metadata that record when a file got the content with this SHA-256."""
     return {_TIME: [digest.hex()[:_DIGITS], time_ms]}
 
 
 def as_replaced(before: Metadata, digest: bytes, *, has_lasted: bool) -> Metadata:
-    """Return what says that the file of a node had the bytes with this SHA-256.
+    """Return the metadata that add a SHA-256 to the earlier versions of a node's file.
 
-    Editors save every few seconds. So later versions count only if they have lasted.
+    Editors save every few seconds, so after the first few versions only those that
+    lasted are recorded.
     """
     tags, tag = _tags(before, _REPLACED), digest.hex()[:_DIGITS]
     if tag in tags or not (has_lasted or len(tags) < _FIRST_REPLACED):
@@ -231,13 +236,13 @@ def as_replaced(before: Metadata, digest: bytes, *, has_lasted: bool) -> Metadat
 
 
 def was_replaced(node: Node, digest: bytes | None = None) -> bool:
-    """Whether the file of a node once had the bytes with this SHA-256, or any other."""
+    """Whether a node's file once had this SHA-256; for None, any earlier version."""
     tags = _tags(node.metadata, _REPLACED)
     return bool(tags) if digest is None else digest.hex()[:_DIGITS] in tags
 
 
 def file_time(node: Node, digest: bytes) -> int:
-    """Return the time for a file of a node whose bytes have this SHA-256."""
+    """Return a file's modification time: as recorded for its SHA-256, or the node's."""
     match node.metadata.get(_TIME):
         case [str(tag), int(time_ms)] if tag == digest.hex()[:_DIGITS]:
             return time_ms
@@ -260,7 +265,7 @@ def is_unused(node: Node) -> bool:
 
 
 def is_marked(node: Node) -> bool:
-    """Whether a node in the trash says that no person has deleted it."""
+    """Whether a node is in the trash for a reason other than a plain deletion."""
     return node.deleted_ms is not None and as_used(node.metadata) != node.metadata
 
 
@@ -275,16 +280,16 @@ def as_unused(metadata: Metadata) -> Metadata:
 
 
 def as_used(metadata: Metadata) -> Metadata:
-    """Return the metadata without those that say why a node is in the trash.
+    """Return the metadata without the fields that record why a node is in the trash.
 
-    An edit can have brought it back. Then it still has them.
+    A node that an edit has revived still has those fields.
     """
     reasons = _UNUSED, _BECAME, _ERASED
     return {name: value for name, value in metadata.items() if name not in reasons}
 
 
 def as_become(metadata: Metadata, key: NodeKey) -> Metadata:
-    """Return the metadata of a node that goes to the trash as another one has all."""
+    """Return the metadata that mark a node as renamed or merged into `key`."""
     return {**as_used(metadata), _BECAME: key}
 
 
@@ -294,7 +299,7 @@ def as_erased(metadata: Metadata) -> Metadata:
 
 
 def is_erased(node: Node) -> bool:
-    """Whether a node is what an erasure left."""
+    """Whether a node is the blank remainder of an erasure."""
     return node.deleted_ms is not None and _ERASED in node.metadata
 
 
@@ -304,7 +309,7 @@ def has_outlived_erasure(node: Node) -> bool:
 
 
 def moved_to(node: Node) -> str | None:
-    """Return the space that got a node in the trash, None if it was just deleted."""
+    """Return the space to which a trashed node moved, None if it was only deleted."""
     match node.metadata.get(MOVED):
         case [str(space), int(time_ms)] if time_ms == node.deleted_ms and not is_erased(
             node
@@ -320,12 +325,12 @@ def was_moved(node: Node) -> bool:
 
 
 def is_revived(node: Node) -> bool:
-    """Whether an edit has brought back a node that had become another one."""
+    """Whether an edit has brought back a node that was renamed or merged away."""
     return node.deleted_ms is None and _BECAME in node.metadata
 
 
 def became(node: Node) -> NodeKey | None:
-    """Return which node has all that one in the trash had, None if none is named."""
+    """Return the key into which a trashed node was renamed or merged, or None."""
     key = node.metadata.get(_BECAME)
     if node.deleted_ms is None or not isinstance(key, str) or key == node.key:
         return None

@@ -1,7 +1,7 @@
-"""The nodes that a person has pinned, and the template for the note of a day.
+"""The nodes that a person has pinned, and the template for daily notes.
 
-They stand in the metadata of the land's node: so they reach all devices, and no note is
-changed for them. Each pin is a field, so that pins of several devices are all kept.
+They are fields of the shared state node, so they sync without changing any note. Each
+pin has its own field, so that concurrent pins are all kept.
 """
 
 import re
@@ -16,13 +16,13 @@ from crdt.ids import key_hash
 
 MAX_PINS: Final = 100
 _PIN: Final = "pin."
-"""Before the hash of a key. The value is when it was pinned, in ms."""
+"""Field prefix, followed by a key's hash. The value is the time of pinning in ms."""
 _TEMPLATE: Final = "template"
 _HASH: Final = re.compile(r"[0-9a-f]{16}")
 
 
 class Pins(msgspec.Struct, frozen=True):
-    """Nodes by the `key_hash` of their keys. They may be gone."""
+    """The pinned nodes and the template, by `key_hash`. The nodes may not exist."""
 
     pinned: Sequence[int]
     """The oldest pin first."""
@@ -32,7 +32,7 @@ class Pins(msgspec.Struct, frozen=True):
 
 
 def decode_pins(metadata: Metadata) -> Pins:
-    """Return the pins that metadata hold, but no nonsense that a device wrote."""
+    """Return the pins in the shared state, ignoring invalid values."""
     timed = sorted(
         (time_ms, hashed)
         for name, time_ms in metadata.items()
@@ -45,12 +45,12 @@ def decode_pins(metadata: Metadata) -> Pins:
 
 
 def encode_pin(hashed: int, time_ms: int | None) -> Metadata:
-    """Return the metadata that pin a node at a time, or with None no longer."""
+    """Return the metadata that pin a node at a time; None unpins it."""
     return {f"{_PIN}{hashed:016x}": time_ms}
 
 
 def encode_template(key: str | None) -> Metadata:
-    """Return the metadata that make a node the template, or with None no node."""
+    """Return the metadata that set the template for daily notes; None clears it."""
     return {_TEMPLATE: None if key is None else f"{key_hash(key):016x}"}
 
 

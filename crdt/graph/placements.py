@@ -21,7 +21,7 @@ import msgspec
 from crdt.graph.records import Metadata
 
 CLAIM: Final = "fractality.placement."
-"""The names of claims begin with it."""
+"""Prefix of the metadata names of placement claims."""
 ATTACHED: Final = "attached"
 """Set on the edge to a node that was there before it came into a mind map."""
 MAX_STAMP: Final = 2**53 - 1
@@ -30,7 +30,7 @@ _ID_BYTES: Final = 6
 
 
 class PlacementClaim(msgspec.Struct, frozen=True, array_like=True):
-    """Says that an edge holds a placement of its target."""
+    """A `child` edge's claim to one of its target's positions in a tree."""
 
     placement: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_-]{8}\Z")]
     stamp: Annotated[int, msgspec.Meta(ge=0, le=MAX_STAMP)]
@@ -42,7 +42,7 @@ class PlacementClaim(msgspec.Struct, frozen=True, array_like=True):
 
 
 def short_id(*parts: object) -> str:
-    """Return an id of 8 characters that follows from some values."""
+    """Return a deterministic id of 8 characters for the arguments."""
     digest = hashlib.sha256(msgspec.json.encode(parts)).digest()
     return urlsafe_b64encode(digest[:_ID_BYTES]).decode()
 
@@ -70,19 +70,18 @@ def with_claims(metadata: Metadata, claims: Iterable[PlacementClaim]) -> Metadat
 
 
 def _name(claim: PlacementClaim) -> str:
-    """Return a new name for each move; for other claims, one for each device."""
+    """Return a claim's metadata name: unique per move, and otherwise per device."""
     if claim.stamp:
         return CLAIM + short_id(claim)
     return CLAIM + claim.placement + claim.nonce[:DEVICE_CHARACTERS]
 
 
 def without_claims(metadata: Metadata) -> Metadata:
-    """Return the metadata of an edge without its claims."""
     return {name: each for name, each in metadata.items() if not name.startswith(CLAIM)}
 
 
 def naming_claims(placements: Iterable[str], nonce: str = "") -> list[PlacementClaim]:
-    """Return claims that only name placements."""
+    """Return claims with stamp 0, which identify placements and lose to any move."""
     return [
         PlacementClaim(each, 0, is_move=False, nonce=nonce)
         for each in sorted(placements)
@@ -90,5 +89,5 @@ def naming_claims(placements: Iterable[str], nonce: str = "") -> list[PlacementC
 
 
 def next_stamp(stamps: Iterable[int], at_least: int = 1) -> int:
-    """Return a stamp above all of these."""
+    """Return a timestamp above all `stamps`, and not below `at_least`."""
     return min(max(max(stamps, default=0) + 1, at_least), MAX_STAMP)

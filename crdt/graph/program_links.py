@@ -1,4 +1,4 @@
-"""Says which links and tags in a node were written by programs with a scope.
+"""Records which links and tags in a node were written by programs with a scope.
 
 Any device may derive the edges of a text, also much later. So the node itself says
 which of its links must not lead out of a scope. It has only digests of their names.
@@ -20,20 +20,20 @@ MAX_NAMES: Final = 500
 
 
 class ProgramLinks(msgspec.Struct, frozen=True):
-    """What the programs of one scope have written into one node."""
+    """The links and tags that the programs of one scope have written into a node."""
 
     scope: NodeScope
     names: tuple[str, ...] | None
-    """The `name_digest` of each. None if they are too many: then all links count."""
+    """The `name_digest` of each link. None if there are too many: then all count."""
 
 
 def name_digest(name: str) -> str:
-    """Return what stands for the name of a link or tag."""
+    """Return a short hash of the name of a link or tag."""
     return hashlib.sha256(name.encode(errors="replace")).hexdigest()[:_DIGITS]
 
 
 def program_links(metadata: Metadata) -> Iterator[ProgramLinks]:
-    """Yield the valid entries in the metadata of a node."""
+    """Yield each valid record of program-written links in a node's metadata."""
     for name, value in metadata.items():
         if name.startswith(_PREFIX):
             try:
@@ -43,7 +43,7 @@ def program_links(metadata: Metadata) -> Iterator[ProgramLinks]:
 
 
 def with_program_links(metadata: Metadata, links: ProgramLinks) -> Metadata:
-    """Return metadata with another entry for one scope; without names it has none."""
+    """Return metadata with one scope's record replaced, or removed if it is empty."""
     own = _PREFIX + name_digest(msgspec.json.encode(links.scope).decode())
     rest = {name: value for name, value in metadata.items() if name != own}
     if links.names == ():

@@ -20,15 +20,16 @@ TOPIC_TYPE: Final = "topic"
 """The type of the nodes that are made in a mind map."""
 DEFAULT_NETWORK = "default"
 OTHER_VERSION = "other-version"
-"""The type of a node with what could not be merged into another one."""
+"""The node type of conflict copies."""
 DEFAULT_EDGE_TYPE = "child"
 MINOR_TYPES: Final = ("placeholder", "file", "tag")
 """The types of nodes that come with notes, and in which nobody writes."""
 SHARED_STATE_KEY: Final = NodeKey(".fractality/land")
-"""The key of the node with the plan of the land, and with the pins."""
+"""The key of the shared state node."""
 UNLISTED: Final = {SHARED_STATE_KEY: "land.changed"}
-"""Nodes in which the program keeps data for all devices of the person, and the events
-that tell of their changes. No list, search, export, count or history has them."""
+"""Hidden nodes that sync internal state, each with its change event. They appear in no
+list, search, export, count or history.
+"""
 MAX_NESTING: Final = 64
 _STRING: Final = re.compile(r'"(?:[^"\\]|\\.)*"?', re.DOTALL)
 _BRACKET: Final = re.compile(r"[\[\]{}]")
@@ -37,7 +38,7 @@ _pack: Final = msgspec.msgpack.Encoder(order="deterministic").encode
 
 
 class Node(msgspec.Struct, frozen=True):
-    """One thought: the merged result of all edits so far."""
+    """A node of the graph: the merged result of all edits so far."""
 
     key: NodeKey
     label: str
@@ -71,7 +72,7 @@ class Edge(msgspec.Struct, frozen=True):
 
 
 def pack_record(value: object) -> bytes:
-    """Return something with metadata as short bytes; equal values give equal bytes.
+    """Encode a value with metadata compactly; equal values give equal bytes.
 
     They are MessagePack, or JSON if there is an integer of more than 64 bits, which
     MessagePack does not have. Only JSON of a list begins with a bracket.
@@ -88,7 +89,7 @@ def is_same(left: object, right: object) -> bool:
 
 
 def is_same_node(left: Node, right: Node) -> bool:
-    """Whether two states of a node show the same, whenever they were made."""
+    """Whether two states of a node have equal content, ignoring their times."""
     return (
         left.label == right.label
         and left.type == right.type
@@ -99,7 +100,7 @@ def is_same_node(left: Node, right: Node) -> bool:
 
 
 def is_same_edge(left: Edge, right: Edge) -> bool:
-    """Whether two states of an edge show the same, whenever they were made."""
+    """Whether two states of an edge have equal content, ignoring their times."""
     return (
         left.weight == right.weight
         and left.is_deleted == right.is_deleted

@@ -1,4 +1,4 @@
-"""Says which files an attachment has replaced, by their hashes and versions."""
+"""Tracks which files an attachment has replaced, by their hashes and versions."""
 
 from collections.abc import Collection, Mapping
 from typing import Any, Final
@@ -8,23 +8,23 @@ _DIGITS: Final = 16
 
 
 def is_known(file: str, before: Collection[str]) -> bool:
-    """Whether a file is among those that a node had before."""
+    """Whether a file hash matches one of an attachment's earlier hash prefixes."""
     return file[:_DIGITS] in before
 
 
 def with_replaced(replaced: str, before: Collection[str]) -> tuple[str, ...]:
-    """Return what a node had before when its file is replaced."""
+    """Return an attachment's earlier hash prefixes, with that of `replaced` first."""
     others = (each for each in before if each != replaced[:_DIGITS])
     return (replaced[:_DIGITS], *others)[:_MAX_BEFORE]
 
 
 def first_version(file: str) -> dict[str, int]:
-    """Return the version vector of a description that has none."""
+    """Return the implicit version vector of an attachment that has only a file hash."""
     return {file[:_DIGITS]: 0}
 
 
 def joined_versions(*descriptions: Mapping[str, Any]) -> dict[str, int]:
-    """Return the version vector that descends from those of some descriptions."""
+    """Return the pointwise maximum of the version vectors of file descriptions."""
     joined: dict[str, int] = {}
     for each in descriptions:
         version = each.get("version") or first_version(str(each.get("hash")))
@@ -37,7 +37,7 @@ def joined_versions(*descriptions: Mapping[str, Any]) -> dict[str, int]:
 def as_successor(
     file: Mapping[str, Any], replaced: Mapping[str, Any], writer: str, now_ms: int = 0
 ) -> dict[str, Any]:
-    """Return a description that says that it replaces another one on purpose.
+    """Return the description `file`, marked as deliberately superseding `replaced`.
 
     `writer` names the counter that is raised, at least to `now_ms`. A conflict copy
     keeps its `base`.

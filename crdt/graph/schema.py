@@ -60,7 +60,7 @@ MAX_VERSION: Final = 2**53
 """Versions stay below it, because JavaScript cannot represent all larger integers."""
 
 _LAST_VERSION: Final = MAX_VERSION - 1
-"""After it, a later change cannot be told from an earlier one."""
+"""At this version, later changes can no longer be ordered."""
 
 Entries: TypeAlias = dict[str, str]
 """Values of one node or edge by suffix: the part of the map key after its prefix."""
@@ -93,7 +93,7 @@ class _Tombstone(msgspec.Struct, array_like=True, frozen=True):
     version: int
     value: Any
     fields: str = ""
-    """A hash of what could be edited; empty if nothing is known of it."""
+    """A hash of the editable fields at the time of deletion; empty if unknown."""
     written: int = 0
     """How many characters had ever been written into the body, and how many edges had
     begun at the node."""
@@ -103,9 +103,9 @@ class EdgeTimes(msgspec.Struct, frozen=True):
     """When an edge was made and deleted, by the clocks of the devices that did it."""
 
     made_ms: int
-    """When it was made last."""
+    """When the edge was last created or restored."""
     revived_ms: int | None
-    """The same, if that was after a deletion."""
+    """When the edge was restored after a deletion, or None."""
     deleted_ms: frozenset[int]
 
 
@@ -156,7 +156,7 @@ def _base_suffix(client_id: int) -> str:
 
 
 def is_later(value: str, held: str) -> bool:
-    """Whether a change of a field was made after another one of the same field."""
+    """Whether the entry `value` is a later change of a field than the entry `held`."""
     change, other = _overlay(value), _overlay(held)
     if change is None:
         return False  # a base is never changed
@@ -330,8 +330,8 @@ def _deleted_ms(
 ) -> int | None:
     """Return when a node or edge with these fields was deleted, None if it was not.
 
-    A deletion counts only for what its author knew. So it is outlived by an edit that
-    somebody made at the same time. `written` and `edges` count what a node has beside.
+    A deletion covers only the state that its author knew, so a concurrent edit wins.
+    `written` and `edges` count the characters and edges that a node ever had.
     """
     found = [
         suffix
@@ -361,7 +361,7 @@ def _deleted_ms(
 def _tombstone(time_ms: int, version: int, fields: object, written: int = 0) -> Entries:
     """Return the entry that deletes a node or edge with these fields."""
     state = _hash(fields)
-    # So two deletions that do not know of each other both count.
+    # This lets two concurrent deletions both count.
     is_last = version == _LAST_VERSION
     identity = "" if is_last else _hash((version, state, written))
     value = (time_ms, version, True, state, written)
@@ -404,7 +404,7 @@ def fold_edge(
 
 
 def edge_times(edge: Edge, entries: Mapping[str, str]) -> EdgeTimes:
-    """Return the times in the overlays of an edge."""
+    """Return when an edge was created, restored and deleted, from its entries."""
     tombstones = [
         overlay
         for suffix, value in entries.items()
@@ -419,7 +419,7 @@ def edge_times(edge: Edge, entries: Mapping[str, str]) -> EdgeTimes:
 
 
 def _changed_edge(base: Edge, entries: Mapping[str, str]) -> Edge:
-    """Return an edge after its changes."""
+    """Return an edge with its overlay entries applied."""
     overlays = {
         suffix: overlay
         for suffix, value in entries.items()
@@ -495,7 +495,7 @@ def _metadata_changes(
 
 
 def _removal(name: str, value: object) -> str:
-    """Return the suffix of the entry which says that a name has lost this value."""
+    """Return the entry suffix that records the removal of a metadata value."""
     return f"{_REMOVAL}{_hash(value)}.{name}"
 
 

@@ -31,7 +31,7 @@ class NodeScope(msgspec.Struct, frozen=True):
 
     @property
     def limits_kinds(self) -> bool:
-        """Whether it leaves out types or networks, and so can hide any file."""
+        """Whether the scope restricts types or networks, and so can hide any file."""
         return bool(self.types or self.networks)
 
     @property
@@ -41,23 +41,23 @@ class NodeScope(msgspec.Struct, frozen=True):
         return DEFAULT_NETWORK if is_allowed else self.networks[0]
 
     def has(self, node: Node) -> bool:
-        """Whether it includes a node."""
+        """Whether the scope includes a node."""
         return self.includes(node.type, node.network, node.metadata)
 
     def includes(self, node_type: str, network: str, metadata: Metadata) -> bool:
-        """Whether it includes a node with these fields."""
+        """Whether the scope includes a node with these fields."""
         return self.admits(node_type, network) and (
             not self.folders or self.covers(path_in(metadata).rpartition("/")[0])
         )
 
     def admits(self, node_type: str, network: str) -> bool:
-        """Whether it allows this type and network, whatever the folder."""
+        """Whether the scope allows this type and network, whatever the folder."""
         return (not self.types or node_type in self.types) and (
             not self.networks or network in self.networks
         )
 
     def covers(self, folder: str) -> bool:
-        """Whether it allows this folder, whatever the type and network."""
+        """Whether the scope allows this folder, whatever the type and network."""
         return not self.folders or any(
             f"{folder}/".startswith(f"{each}/") for each in self.folders
         )
@@ -68,7 +68,7 @@ class NodeScope(msgspec.Struct, frozen=True):
             raise self.refusal()
 
     def refusal(self) -> OutOfScopeError:
-        """Return the error for a write outside; it names nothing but the scope."""
+        """Return the error for a write outside the scope; it reveals only the scope."""
         limits = {
             "types": self.types,
             "networks": self.networks,

@@ -35,12 +35,11 @@ def sibling_rank(metadata: Metadata, created_ms: int, child: str) -> SiblingRank
 
 
 def edge_rank(edge: Edge) -> SiblingRank:
-    """Return the `sibling_rank` of an edge."""
     return sibling_rank(edge.metadata, edge.created_ms, edge.target)
 
 
 def with_ordered_children(edges: Sequence[Edge]) -> Iterator[Edge]:
-    """Yield the edges from one node; only `child` edges change their places."""
+    """Yield one node's outgoing edges, with the `child` edges in sibling order."""
     children = (edge for edge in edges if edge.type == DEFAULT_EDGE_TYPE)
     ordered = iter(sorted(children, key=edge_rank))
     return (next(ordered) if e.type == DEFAULT_EDGE_TYPE else e for e in edges)

@@ -1,11 +1,11 @@
-"""Holds the place of each node of a graph, as columns by node number.
+"""Holds the position of each node in the graph view, as columns by node number.
 
 Rules of this file:
-1. A place follows from the vector of the node and from the beacons. So no new node
-   moves another one, and equal vectors give equal places on all devices.
-2. Attachments have no place by meaning: their names say little, and they can be most
-   of the nodes. They stand beside their notes.
-3. One thread uses a table.
+1. A position depends only on the node's vector and the beacons. So a new node moves no
+   other, and equal vectors have equal positions on all devices.
+2. Attachments are placed beside their notes, not by meaning: their names say little,
+   and they can be most of the nodes.
+3. Only one thread uses a table.
 """
 
 from collections.abc import Mapping, Sequence
@@ -32,7 +32,7 @@ _Numbers: TypeAlias = Sequence[int] | npt.NDArray[np.intp]
 
 
 class LandTable:
-    """The places of all nodes."""
+    """The positions of all nodes in the graph view."""
 
     def __init__(self) -> None:
         self._places = np.zeros((1, 2), np.uint16)
@@ -46,13 +46,12 @@ class LandTable:
         self._region_ids = np.zeros(1, np.uint8)
 
     def set_beacons(self, vectors: bytes, places: Sequence[Spot]) -> None:
-        """Replace the beacons, and forget all places."""
+        """Replace the layout's landmark nodes, and clear all positions."""
         self._beacons = unit_vectors(vectors, len(places))
         self._beacon_places = np.array(places, np.float32).reshape(-1, 2)
         self._ways[:] = _NOWHERE
 
     def set_regions(self, regions: Sequence[LandRegion]) -> None:
-        """Replace the regions."""
         middles = [each.middle for each in regions]
         self._middles = np.array(middles, np.float32).reshape(-1, 2)
         self._region_ids = np.array([each.id for each in regions] or [0], np.uint8)
@@ -74,10 +73,9 @@ class LandTable:
             self._set(numbers, self.between(vectors, len(numbers)), _BY_MEANING)
 
     def remember(self, numbers: Sequence[int], checks: bytes) -> bytes:
-        """Return the places of nodes for `recall`, ten bytes for each.
+        """Serialise the positions of nodes for `recall`, in ten bytes each.
 
-        `checks` has two bytes for each node that tell its vector from earlier ones; the
-        numbers ascend.
+        `numbers` must ascend. `checks` has a two-byte checksum for each node's vector.
         """
         rows = np.array(numbers, "<u4")
         places = self._places[rows].astype("<u2")
@@ -86,7 +84,7 @@ class LandTable:
     def recall(
         self, numbers: Sequence[int], checks: bytes, remembered: bytes
     ) -> list[int]:
-        """Put nodes where they stood; return those that have other vectors now."""
+        """Restore saved positions; return the nodes with new or changed vectors."""
         rows = np.array(numbers, np.int64)
         count = len(remembered) // _REMEMBERED_BYTES
         known = np.frombuffer(remembered, "<u4", count)
@@ -101,23 +99,23 @@ class LandTable:
         return others
 
     def between(self, vectors: bytes, count: int) -> npt.NDArray[np.uint16]:
-        """Return the place of each of `count` concatenated vectors."""
+        """Return the position of each of `count` concatenated vectors."""
         units = unit_vectors(vectors, count)
         return _rounded(place_between(units, self._beacons, self._beacon_places))
 
     def fix(self, numbers: Sequence[int], places: Sequence[Spot]) -> None:
-        """Put beacons where they stand."""
+        """Set the fixed positions of the layout's landmark nodes."""
         if len(numbers):
             self._set(numbers, np.array(places, np.uint16), _BY_MEANING)
 
     def put_beside(
         self, numbers: npt.NDArray[np.intp], places: npt.NDArray[np.uint16]
     ) -> None:
-        """Put nodes without vectors at places that follow from their links."""
+        """Set the link-based positions of nodes without vectors."""
         self._set(numbers, places, _BY_LINKS)
 
     def places(self, numbers: Sequence[int]) -> list[Spot | None]:
-        """Return where nodes stand, None for those that have no place."""
+        """Return the position of each node, None if it has none."""
         rows = self._rows(numbers)
         places, ways = self._places[rows].tolist(), self._ways[rows].tolist()
         return [
@@ -125,12 +123,12 @@ class LandTable:
         ]
 
     def without_place(self, numbers: npt.NDArray[np.intp]) -> npt.NDArray[np.intp]:
-        """Return those of some nodes that have no place yet."""
+        """Return the given nodes that have no position yet."""
         found: npt.NDArray[np.intp] = numbers[self._ways[numbers] == _NOWHERE]
         return found
 
     def without_meaning(self, index: GraphIndex) -> npt.NDArray[np.intp]:
-        """Return the numbers of visible nodes whose places need no vector."""
+        """Return the numbers of visible nodes that are not placed by a vector."""
         states = np.frombuffer(bytes(index.states), np.uint8)[: len(self._ways)]
         is_other = self._ways[: len(states)] != _BY_MEANING
         return np.flatnonzero((states == VISIBLE) & is_other)
@@ -150,7 +148,7 @@ class LandTable:
         return found
 
     def count_ways(self, index: GraphIndex, left_out: Sequence[int]) -> tuple[int, int]:
-        """Return how many nodes stand by meaning and by links, without some types."""
+        """Count the nodes placed by meaning and by links, except `left_out` types."""
         numbers = self._shown(index)
         ways = self._ways[numbers[~np.isin(self._types[numbers], left_out)]]
         by_meaning = int(np.count_nonzero(ways == _BY_MEANING))
@@ -210,7 +208,7 @@ class LandTable:
         return dict(zip(placed, ids, strict=True))
 
     def _shown(self, index: GraphIndex) -> npt.NDArray[np.intp]:
-        """Return the numbers of all visible nodes that have a place."""
+        """Return the numbers of all visible nodes that have a position."""
         states = np.frombuffer(bytes(index.states), np.uint8)[: len(self._ways)]
         is_placed = self._ways[: len(states)] != _NOWHERE
         return np.flatnonzero((states == VISIBLE) & is_placed)
@@ -224,7 +222,7 @@ class LandTable:
         self._regions[rows] = self._nearest_regions(places)
 
     def _rows(self, numbers: _Numbers) -> npt.NDArray[np.intp]:
-        """Return numbers as an array, with room for nodes that were just made."""
+        """Return node numbers as an array, and grow the table to include them."""
         rows = np.array(numbers, np.intp)
         if len(rows):
             self.grow(int(rows.max()) + 1)

@@ -1,8 +1,7 @@
-"""Lays out thoughts on a plane so that those of similar meaning stand together.
+"""Lays out nodes on a plane so that those of similar meaning are close.
 
-This is exact t-SNE (van der Maaten, Hinton, "Visualizing Data using t-SNE", 2008): each
-thought is drawn to its neighbours in meaning and pushed away from all others. It takes
-some seconds for a thousand thoughts, and leaves the interpreter to other threads.
+This is exact t-SNE (van der Maaten, Hinton, "Visualizing Data using t-SNE", 2008). It
+takes some seconds for a thousand nodes, and lets other threads run meanwhile.
 """
 
 from typing import Final, TypeAlias
@@ -11,12 +10,12 @@ import numpy as np
 import numpy.typing as npt
 
 Plane: TypeAlias = npt.NDArray[np.float32]
-"""One row of two coordinates per thought."""
+"""One row of two coordinates per node."""
 _PERPLEXITY: Final = 30.0
-"""About how many neighbours draw a thought."""
+"""Roughly the number of neighbours that attract a node."""
 _ROUNDS: Final = 300
 _EARLY_ROUNDS: Final = 100
-"""In these the neighbours draw more strongly, so that groups find together."""
+"""Rounds of early exaggeration: attraction is stronger, so that clusters form."""
 _EARLY: Final = 12.0
 _FIRST_SPREAD: Final = 1e-2
 _USUAL_SPREAD: Final = 0.39
@@ -25,10 +24,9 @@ _LEAST: Final = np.float32(1e-12)
 
 
 def lay_out(units: npt.NDArray[np.float32], start: Plane | None = None) -> Plane:
-    """Return a place for each of some unit vectors, one per row.
+    """Return a position for each row of unit vectors.
 
-    `start` has the places where they stand now, if they have any, in any unit. Then
-    most stay near them.
+    `start` has their current positions, if any, at any scale. Most then stay nearby.
     """
     count = len(units)
     near = _neighbourhood(np.maximum(2 - 2 * (units @ units.T), 0))
@@ -43,7 +41,7 @@ def lay_out(units: npt.NDArray[np.float32], start: Plane | None = None) -> Plane
     early = _EARLY if start is None else 1.0
     for number in range(_ROUNDS):
         is_early = number < _EARLY_ROUNDS
-        slope = _slope(places, near, np.float32(early if is_early else 1))
+        slope = _gradient(places, near, np.float32(early if is_early else 1))
         is_turning = np.sign(slope) == np.sign(step)
         gains = np.maximum(np.where(is_turning, gains * 0.8, gains + 0.2), 0.01)
         step = np.float32(0.5 if is_early else 0.8) * step - rate * gains * slope
@@ -52,8 +50,8 @@ def lay_out(units: npt.NDArray[np.float32], start: Plane | None = None) -> Plane
     return places
 
 
-def _slope(places: Plane, near: Plane, pull: np.float32) -> Plane:
-    """Return the direction in which the layout gets worse, for each thought.
+def _gradient(places: Plane, near: Plane, pull: np.float32) -> Plane:
+    """Return the gradient of the t-SNE cost for each node.
 
     There is no product of matrices here: the library would start threads for it, and on
     a busy machine they wait for each other.
@@ -75,10 +73,10 @@ def _slope(places: Plane, near: Plane, pull: np.float32) -> Plane:
 
 
 def _neighbourhood(apart: Plane) -> Plane:
-    """Return how strongly each two thoughts belong together, 1 in all.
+    """Return the pairwise affinities of nodes, which sum to 1.
 
-    `apart` has their squared distances. Each thought gets a width of its own, so that
-    it has as many neighbours as the others.
+    `apart` has their squared distances. Each node gets its own bandwidth, so that all
+    have the same perplexity.
     """
     count = len(apart)
     wanted = np.log(min(_PERPLEXITY, max((count - 1) / 3, 1)))
@@ -100,7 +98,7 @@ def _neighbourhood(apart: Plane) -> Plane:
 
 
 def _principal(units: npt.NDArray[np.float32]) -> Plane:
-    """Return the two components in which the vectors differ most, deviation 1."""
+    """Return the first two principal components, scaled to standard deviation 1."""
     centred = units - units.mean(axis=0)
     _, axes = np.linalg.eigh(centred.T @ centred)
     places = centred @ axes[:, :-3:-1]

@@ -1,8 +1,8 @@
-"""Finds places for thoughts without a vector: beside the thought to which each belongs.
+"""Places each node without a vector beside its *owner* in the graph view.
 
-A thought belongs to the older thought with which it was linked first. So a later link
-moves nothing, and devices that hold the same graph find the same places. A thought
-without links is an island: its place follows from the hash of its key.
+The owner is the older node with which it was linked first. So a later link moves
+nothing, and devices with the same graph find the same positions. A node without links
+is placed by the hash of its key.
 """
 
 import math
@@ -19,7 +19,7 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 
 _ISLANDS_REACH: Final = 26_000
 _BESIDE: Final = (500, 2_000)
-"""How far a thought stands from the one to which it belongs: at least, and at most."""
+"""Minimum and maximum distance of a node from the linked node that positions it."""
 _FEW: Final = 0.2
 """Up to this share of the rows of a table are looked up; else all are read."""
 _NOWHERE: Final = -1
@@ -35,20 +35,20 @@ def places_by_links(
     known: Callable[[Sequence[int]], Sequence[Spot | None]],
     are_files: npt.NDArray[np.bool_] | None = None,
 ) -> npt.NDArray[np.uint16]:
-    """Return places, of shape (n, 2), for some nodes that have no vector.
+    """Return positions, of shape (n, 2), for the `asked` nodes, which have no vector.
 
-    `known` returns the places of others, None for those that are nowhere. Those
-    that `are_files` count as the youngest, so that no note belongs to an attachment.
+    `known` returns the positions of other nodes, or None. Attachments count as the
+    newest nodes, so that no note is placed by one.
     """
     hashes = index.keys.hashes()
     order = hashes[asked], _times(created, "node", asked)
     by_age = asked[np.lexsort(order if are_files is None else (*order, are_files))]
-    # A thought with a vector counts as older, for it has its place already.
+    # A node with a vector counts as older, as it already has a position.
     ranks = np.full(len(hashes), -1)
     ranks[by_age] = np.arange(len(by_age))
     owners = _owners(index, ranks, hashes, created)[by_age]
     places = np.full((2, len(by_age)), _NOWHERE)
-    is_late = ranks[owners] >= 0  # the place of the owner is found here, too
+    is_late = ranks[owners] >= 0  # the owner is also placed by this call
     is_other = (owners > 0) & ~is_late
     if is_other.any():
         spots = known(owners[is_other].tolist())
@@ -73,10 +73,10 @@ def _owners(
     hashes: npt.NDArray[np.uint64],
     created: Created,
 ) -> npt.NDArray[np.int64]:
-    """Return for each number the other end of the first link to an older thought.
+    """Return, by node number, the other end of its first link to an older node.
 
-    It is 0 for a node without one, or that nobody asks for. `ranks` has the positions
-    of nodes in the order of age, -1 if nobody asks for them; `hashes` those of keys.
+    It is 0 if there is none. `ranks` orders the nodes by age, with -1 for nodes to
+    skip, which also get 0. `hashes` has the hashes of their keys.
     """
     edges = index.edges
     # Copies, as the owner's thread may add edges meanwhile, or remove hidden ones. The
@@ -118,12 +118,12 @@ def _times(
 def _steps(
     hashes: npt.NDArray[np.uint64], is_beside: npt.NDArray[np.bool_]
 ) -> npt.NDArray[np.float64]:
-    """Return how far thoughts stand, in both directions, from where they begin.
+    """Return each node's (x, y) offset, derived from the hash of its key.
 
-    This is near the owner, or anywhere on the land, by the hash of a key.
+    It is small for a node beside a linked one, and otherwise spans the graph view.
     """
     angles = (hashes >> 32) / 2**32 * math.tau
-    # Many around one thought are a hill that ends softly, not a ring.
+    # Many nodes around one owner thin out gradually, instead of forming a ring.
     least, most = _BESIDE
     shares = np.minimum(hashes & 0xFFFF, (hashes >> 16) & 0xFFFF) / 2**16
     islands = _ISLANDS_REACH * np.sqrt((hashes & 0xFFFFFFFF) / 2**32)

@@ -1,4 +1,4 @@
-"""Finds the place of a thought between the beacons that are near to it in meaning."""
+"""Interpolates a node's position from the most similar beacons (landmark nodes)."""
 
 from typing import Final
 
@@ -17,15 +17,15 @@ _AT_ONCE: Final = 1_024
 def place_between(
     units: npt.NDArray[np.float32], beacons: npt.NDArray[np.float32], places: Plane
 ) -> Plane:
-    """Return the place of each unit vector in `units`, one per row.
+    """Return the interpolated position of each row of `units`.
 
-    `beacons` has the unit vectors of the beacons, and `places` where they stand.
+    `beacons` has the unit vectors of the landmark nodes, and `places` their positions.
     """
     found = np.empty((len(units), 2), np.float32)
     for first in range(0, len(units), _AT_ONCE):
         weights = units[first : first + _AT_ONCE] @ beacons.T
         np.maximum(weights, _LEAST, out=weights)
-        # Only ratios count, and small numbers to this power would be nothing.
+        # Only ratios matter, and small numbers would underflow at this power.
         weights /= weights.max(axis=1, keepdims=True)
         for _ in range(_SQUARINGS):
             np.multiply(weights, weights, out=weights)

@@ -1,4 +1,4 @@
-"""The plan of the land, which the devices of a person share: where beacons stand."""
+"""The layout that a person's devices share: regions, and landmark positions."""
 
 import base64
 import struct
@@ -10,7 +10,7 @@ import msgspec
 from crdt.graph.records import Metadata
 
 Spot: TypeAlias = tuple[int, int]
-"""A point of the land: x and y from 0 to `LAST`, in the same unit."""
+"""A point in the graph view: x and y from 0 to `LAST`, in the same unit."""
 LAST: Final = 65_535
 MIDDLE: Final = 32_768
 MAX_BEACONS: Final = 1_000
@@ -20,14 +20,14 @@ MAX_NAME: Final = 64
 _BEACON: Final = struct.Struct("<QHH")
 _PLAN: Final = "plan"
 _NAME: Final = "name."
-"""Names of metadata: the plan, and before the id of a region its given name."""
+"""Metadata names: the plan, and the prefix for a region's user-given name."""
 _FEW: Final = msgspec.Meta(max_length=MAX_REGIONS)
 _Id: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=255)]
 _Coordinate: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=LAST)]
 
 
 class Beacon(msgspec.Struct, frozen=True):
-    """A thought that has a fixed place, by which others find theirs."""
+    """A landmark node with a fixed position, from which others are interpolated."""
 
     key_hash: int
     """The hash by which `crdt.ids.key_hash` names the key of the node."""
@@ -35,19 +35,19 @@ class Beacon(msgspec.Struct, frozen=True):
 
 
 class LandRegion(msgspec.Struct, frozen=True):
-    """A part of the land: all thoughts that are nearer to its middle than to others."""
+    """A region of the graph view: the nodes for which its centre is the nearest."""
 
     id: int
-    """1 to 255; it stays when the land is laid out anew."""
+    """1 to 255; stable across new layouts."""
     name: str
     middle: Spot
 
 
 class LandPlan(msgspec.Struct, frozen=True):
-    """A layout of the land, made by one device for all devices of the person."""
+    """A layout of the graph view, made by one device for all devices of the person."""
 
     thoughts: int
-    """How many thoughts had a vector then."""
+    """How many nodes had a vector when the plan was made."""
     beacons: Sequence[Beacon]
     regions: Sequence[LandRegion]
 
@@ -56,7 +56,7 @@ NO_PLAN: Final = LandPlan(0, (), ())
 
 
 class _PlanForm(msgspec.Struct, frozen=True):
-    """A plan as it stands in the metadata of its node."""
+    """A layout plan as it is stored in the shared state node."""
 
     thoughts: Annotated[int, msgspec.Meta(ge=1)]
     beacons: str
@@ -65,10 +65,9 @@ class _PlanForm(msgspec.Struct, frozen=True):
 
 
 def encode_plan(plan: LandPlan) -> Metadata:
-    """Return the metadata that hold a plan, about 16 kB for a thousand beacons.
+    """Return the metadata that hold a layout plan: 16 kB for a thousand beacons.
 
-    It is one value, so of two plans that were made at the same time one holds as a
-    whole, on all devices the same.
+    It is a single value, so one of two concurrent plans wins whole on all devices.
     """
     packed = b"".join(_BEACON.pack(each.key_hash, *each.place) for each in plan.beacons)
     regions = [(each.id, *each.middle, each.name) for each in plan.regions]
@@ -77,7 +76,7 @@ def encode_plan(plan: LandPlan) -> Metadata:
 
 
 def decode_plan(metadata: Metadata) -> LandPlan:
-    """Return the plan that metadata hold; `NO_PLAN` if any device wrote nonsense."""
+    """Return the layout plan in the shared state; `NO_PLAN` if it is invalid."""
     try:
         form = msgspec.convert(metadata.get(_PLAN), _PlanForm)
         packed = base64.b64decode(form.beacons, validate=True)
@@ -96,7 +95,7 @@ def decode_plan(metadata: Metadata) -> LandPlan:
 
 
 def encode_name(region: int, name: str | None) -> Metadata:
-    """Return the metadata by which a person names a region, None for no longer."""
+    """Return the metadata that set a region's user-given name; None removes it."""
     return {f"{_NAME}{region}": name}
 
 

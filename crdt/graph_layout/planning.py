@@ -1,4 +1,4 @@
-"""Makes a plan of the land: chooses beacons, lays them out, and finds regions."""
+"""Plans the graph view: chooses landmark nodes, lays them out, and finds regions."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -21,46 +21,46 @@ from crdt.graph_layout.plan import (
 )
 
 _BY_ENERGY: Final = 4
-"""One beacon in so many is there for its energy, the others cover the land evenly."""
+"""One in this many beacons is chosen by energy; the rest are an even sample."""
 _HALF_WIDTH: Final = 30_000.0
 _OUTLIERS: Final = 99.5
-"""So many of a hundred thoughts lie within the half width."""
+"""Percentage of nodes that lie within the half width of the layout."""
 _LEAST_NAMED: Final = 24
-"""With fewer thoughts there are only islands, and no regions."""
+"""Minimum number of nodes for a layout with regions."""
 _THOUGHTS_A_REGION: Final = 12
 _MOST_REGIONS: Final = 16
 _ROUNDS: Final = 30
 
 
 class Laid(msgspec.Struct, frozen=True):
-    """A new plan, and which of the thoughts that were given belong to each region."""
+    """A new layout plan, with the input nodes of each region."""
 
     plan: LandPlan
     members: Sequence[Sequence[int]]
-    """Positions, for each region."""
+    """For each region, indices into the input nodes."""
 
 
 class Unplanned(msgspec.Struct, frozen=True):
-    """Some thoughts that are to be laid out, the same position in each field."""
+    """The nodes to lay out, as parallel sequences."""
 
     vectors: bytes
     energies: Sequence[float]
     key_hashes: Sequence[int]
     places: Sequence[Spot]
-    """Where they stand now; empty at the first layout."""
+    """Current positions; empty at the first layout."""
 
 
 def draw_plan(thoughts: Unplanned, total: int, former: Sequence[LandRegion]) -> Laid:
-    """Return a new plan for a land of `total` thoughts, of which some are given.
+    """Return a new layout plan from a sample of a graph's `total` nodes.
 
-    If they have places, the layout begins there, and `former` regions keep their ids.
+    It starts from their current positions, if any, and `former` regions keep their ids.
     """
     units = unit_vectors(thoughts.vectors, len(thoughts.energies))
     chosen = _beacons(np.array(thoughts.energies), MAX_BEACONS)
     before = None
     if thoughts.places:
         before = np.array(thoughts.places, np.float32)[chosen]
-    laid = _on_land(lay_out(units[chosen], before), is_first=before is None)
+    laid = _fit_to_view(lay_out(units[chosen], before), is_first=before is None)
     everywhere = place_between(units, units[chosen], laid)
     everywhere[chosen] = laid
     beacons = [
@@ -69,7 +69,7 @@ def draw_plan(thoughts: Unplanned, total: int, former: Sequence[LandRegion]) -> 
     ]
     starts = [each.middle for each in former]
     if starts and thoughts.places:
-        # A region follows its thoughts, which spread if attachments took room before.
+        # A region follows its nodes, which spread if attachments took up space before.
         stood = np.array(thoughts.places, np.float32)
         nearest = _apart(stood, np.array(starts, np.float32)).argmin(axis=0)
         starts = [(x, y) for x, y in _spots(everywhere[nearest])]
@@ -91,7 +91,7 @@ def _spots(places: Plane) -> list[list[int]]:
 
 
 def _beacons(energies: npt.NDArray[np.float64], most: int) -> npt.NDArray[np.intp]:
-    """Return the positions of the beacons: the most energetic, then an even sample."""
+    """Return the indices of landmark nodes: the most energetic, then an even sample."""
     count = len(energies)
     if count <= most:
         return np.arange(count)
@@ -102,10 +102,10 @@ def _beacons(energies: npt.NDArray[np.float64], most: int) -> npt.NDArray[np.int
     return np.sort(np.concatenate((lively, drawn)))
 
 
-def _on_land(places: Plane, *, is_first: bool) -> Plane:
-    """Return a layout in the units of the land, its middle in the middle of it."""
+def _fit_to_view(places: Plane, *, is_first: bool) -> Plane:
+    """Return a layout centred and scaled to the graph view's coordinates."""
     if is_first and len(places) > 1:
-        # The longer side lies level, as screens do.
+        # The longer axis is horizontal, like a screen's.
         centred = places - places.mean(axis=0)
         places = centred @ np.linalg.eigh(centred.T @ centred)[1][:, ::-1]
     middle = (places.max(axis=0) + places.min(axis=0)) / 2
@@ -118,10 +118,10 @@ def _on_land(places: Plane, *, is_first: bool) -> Plane:
 def _regions(
     places: Plane, former: Sequence[Spot]
 ) -> tuple[Plane, npt.NDArray[np.intp]]:
-    """Return the middles of the regions, and to which one each place belongs.
+    """Return the centres of the regions, and the region of each position.
 
-    These are groups on the map (k-means). It begins with the middles of `former`, and
-    each further one begins where no other is near.
+    This is k-means. It starts from the `former` centres, and puts each further centre
+    far from the others.
     """
     if len(places) < _LEAST_NAMED:
         return np.zeros((0, 2), np.float32), np.zeros(len(places), np.intp)
@@ -136,7 +136,7 @@ def _regions(
         for at in range(len(middles)):
             if (belongs == at).any():
                 middles[at] = places[belongs == at].mean(axis=0)
-    # A name stands on land: at the thought that is nearest to the middle.
+    # Put a region's name at the node nearest to its centre, not in empty space.
     middles = places[_apart(places, middles).argmin(axis=0)]
     return middles, _apart(places, middles).argmin(axis=1)
 
@@ -147,7 +147,7 @@ def _apart(places: Plane, middles: Plane) -> Plane:
 
 
 def _ids(former: Sequence[LandRegion], count: int) -> list[int]:
-    """Return the ids of so many regions: first the former ones, then new ones."""
+    """Return `count` region ids: first the former ones, then new ones."""
     known = [each.id for each in former][:count]
     free = (number for number in range(1, LAST) if number not in known)
     return known + [next(free) for _ in range(count - len(known))]

@@ -80,7 +80,7 @@ class Adjacency:
     def add_all(
         self, sources: Sequence[int], targets: Sequence[int], types: Sequence[int]
     ) -> range:
-        """Do the same as `add` for many edges; return their numbers."""
+        """Add many edges, still hidden; return their numbers."""
         numbers = range(len(self) + 1, len(self) + 1 + len(sources))
         self.targets.extend(targets)
         self.types.extend(types)
@@ -173,7 +173,7 @@ class Adjacency:
         self._folded = end - 1
 
     def columns(self) -> dict[str, memoryview]:
-        """Fold everything, then return the columns that `restore` needs."""
+        """Merge all recent edges into the columns, and return those for `restore`."""
         while self.fold_some(everything=True):
             pass
         outgoing, incoming = self._sides
@@ -211,7 +211,7 @@ class Adjacency:
 def _with_edges(
     side: _Side, ends: "array[int]", first_number: int
 ) -> Generator[None, None, _Side]:
-    """Return the columns of a side with further edges; yield after each step."""
+    """Return the edge index `side` with more edges added; yield after each step."""
     # Node and edge number are one integer: sorting it is ten times as fast as argsort.
     pairs = np.array(ends, np.uint64) << np.uint64(32)
     pairs |= np.arange(first_number, first_number + len(ends), dtype=np.uint64)

@@ -17,9 +17,9 @@ from crdt.index.quantised_vectors import Vectors
 
 MAX_CLUSTERS: Final = 24
 CENTRAL_NODES: Final = 3
-"""A cluster is called by the labels of so many nodes."""
+"""Number of nodes whose labels name a cluster."""
 _SAMPLE: Final = 4_000
-"""Vectors from which the centres are found, at most about so many."""
+"""Approximate maximum number of vectors from which the centres are computed."""
 _ATTEMPTS: Final = 4
 _CANDIDATES: Final = 12
 """Vectors that are drawn for each first centre; the best one is taken."""
@@ -70,7 +70,7 @@ def _units(vectors: Vectors) -> Units:
 
 
 def _centres(units: Units, count: int) -> Units:
-    """Return so many centres, from the best of some attempts."""
+    """Return `count` k-means centres, from the best of several runs."""
     random = np.random.default_rng(0)
     best, least = units[:count], np.inf
     for _ in range(_ATTEMPTS):

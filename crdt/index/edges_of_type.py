@@ -8,7 +8,7 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 
 
 class EdgesOfType:
-    """The edges of one type, as they lead from nodes above to nodes below."""
+    """The edges of one type, oriented from parents to children."""
 
     def __init__(
         self,
@@ -18,7 +18,7 @@ class EdgesOfType:
         leads_up: bool,
         among: ArrayLike | None = None,
     ) -> None:
-        """With `leads_up`, the target of an edge is the node above.
+        """With `leads_up`, the target of an edge is the parent.
 
         With `among`, only edges between the nodes with these numbers count.
         """
@@ -40,20 +40,20 @@ class EdgesOfType:
         self._counts = np.bincount(self._above)
 
     def tops(self) -> list[int]:
-        """Return the nodes that have others below them, and none above."""
+        """Return the nodes that have children but no parent."""
         return self.without_above(np.flatnonzero(self._counts))
 
     def without_above(self, nodes: ArrayLike) -> list[int]:
-        """Return those of some nodes that have none above them, in the same order."""
+        """Return the given nodes that have no parent, in the same order."""
         given = np.asarray(nodes, np.intp)
         found: list[int] = given[~np.isin(given, self._below, kind="table")].tolist()
         return found
 
     def below(self, node: int) -> list[int]:
-        """Return the nodes right below one."""
+        """Return the children of a node."""
         found: list[int] = self._below[self._above == node].tolist()
         return found
 
     def count(self, node: int) -> int:
-        """Return how many nodes are right below one."""
+        """Return how many children a node has."""
         return int(self._counts[node]) if node < len(self._counts) else 0

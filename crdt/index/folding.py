@@ -13,14 +13,14 @@ STEP: Final = 1 << 17
 """Entries that one step copies, in a millisecond or two."""
 _LEAST_RECENT: Final = 16_384
 _MOST_RECENT: Final = 65_536
-"""A fold sorts so many in one step."""
+"""Maximum number of recent entries that a fold sorts in one step."""
 _RECENT_FRACTION: Final = 16
 
 _Value = TypeVar("_Value", bound=np.generic)
 
 
 class Folding:
-    """Runs the folds of one table, one after the other."""
+    """Runs one table's merges of recent entries into sorted columns, one at a time."""
 
     def __init__(self) -> None:
         self._steps: Iterator[None] | None = None
@@ -33,10 +33,10 @@ class Folding:
         recent: int,
         everything: bool,
     ) -> bool:
-        """Do a step if one is due; return whether it was.
+        """Do one merge step if it is due; return whether it was.
 
-        `fold` yields after each step for so many of the recent entries. Unless
-        `everything` is asked for, few of them are left where they are.
+        `fold(n)` merges n recent entries, and yields after each step. Unless
+        `everything` is set, a merge starts only when enough entries have accumulated.
         """
         if self._steps is None:
             enough = min(max(_LEAST_RECENT, folded // _RECENT_FRACTION), _MOST_RECENT)

@@ -25,7 +25,7 @@ GHOST: Final = 0
 VISIBLE: Final = 1
 TRASHED: Final = 2
 UNLISTED_STATE: Final = 3
-"""The program keeps something there, see `crdt.graph.records.UNLISTED`."""
+"""The state of hidden internal nodes, see `crdt.graph.records.UNLISTED`."""
 
 
 class GraphIndex:
@@ -45,13 +45,13 @@ class GraphIndex:
         self._edge_type_numbers: dict[str, int] = {"": 0}
 
     def add_node(self, key: NodeKey) -> int:
-        """Return the number of a new ghost."""
+        """Add a key whose node is not yet visible (a ghost); return its number."""
         self.states.append(GHOST)
         self.landmarks.append(energy.EMPTY_LANDMARK)
         return self.keys.add(key)
 
     def add_nodes(self, keys: Sequence[NodeKey]) -> range:
-        """Do the same as `add_node` for many keys; return their numbers."""
+        """Add many keys whose nodes are not yet visible; return their numbers."""
         self.states.extend(bytes(len(keys)))  # GHOST is 0
         self.landmarks.extend([energy.EMPTY_LANDMARK] * len(keys))
         return self.keys.add_all(keys)
@@ -161,11 +161,9 @@ class GraphIndex:
         return self.landmarks[node], self.shares.get(node, ())
 
     def set_landmarks(self, node: int, landmarks: energy.Landmarks) -> None:
-        """Set the energy of a node."""
         self.set_all_landmarks({node: landmarks})
 
     def set_all_landmarks(self, landmarks: Mapping[int, energy.Landmarks]) -> None:
-        """Set the energies of many nodes."""
         column, others = self.landmarks, self.shares
         for node, (landmark, shares) in landmarks.items():
             column[node] = landmark
@@ -201,11 +199,11 @@ class GraphIndex:
                     break
 
     def fold_some(self) -> bool:
-        """Do a step towards `columns`; return False if that has nothing to fold."""
+        """Do one step of sorting recent entries into columns; False if none is left."""
         return any(each.fold_some(everything=True) for each in (self.keys, self.edges))
 
     def columns(self) -> dict[str, memoryview]:
-        """Return what `restore` needs, as bytes by name."""
+        """Return the index as named byte columns, for `restore`."""
         return {
             **self.keys.columns(),
             **self.edges.columns(),

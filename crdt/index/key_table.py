@@ -72,7 +72,7 @@ class KeyTable:
         return 0
 
     def find_all(self, keys: Iterable[str]) -> dict[str, int]:
-        """Return the numbers of those of many keys that are known."""
+        """Return the number of each key, omitting unknown keys."""
         return {key: number for key in keys if (number := self.number(key))}
 
     def numbers(self, wanted: int) -> list[int]:
@@ -89,7 +89,7 @@ class KeyTable:
 
     def hashes(self) -> "npt.NDArray[np.uint64]":
         """Return the `key_hash` of each key, at the place of its number."""
-        # In this order: what is folded meanwhile is there twice, and not missing.
+        # In this order, a concurrent fold duplicates entries instead of hiding them.
         first, recent = self._recent_hashes
         fresh = np.array(recent[:], np.uint64)
         hashes, numbers = map(np.asarray, self._sorted)
@@ -119,7 +119,7 @@ class KeyTable:
         return number
 
     def add_all(self, keys: Sequence[NodeKey]) -> range:
-        """Do the same as `add` for many keys; return their numbers."""
+        """Add many unknown keys; return their numbers."""
         first = len(self) + 1
         for key in keys:
             self.add(key)
@@ -154,7 +154,7 @@ class KeyTable:
         self._recent = dict(islice(self._recent.items(), count, None))
 
     def columns(self) -> dict[str, memoryview]:
-        """Fold everything, then return the columns that `restore` needs."""
+        """Merge all recent keys into the columns, and return those for `restore`."""
         while self.fold_some(everything=True):
             pass
         hashes, numbers = self._sorted

@@ -27,7 +27,6 @@ class PassageIndex:
 
     @property
     def count(self) -> int:
-        """Number of passages."""
         return self._signs.count
 
     def put(self, numbers: Sequence[int], vectors: bytes) -> None:

@@ -46,7 +46,6 @@ class SignIndex:
         self.count = int(self._is_held.sum())
 
     def remove(self, numbers: Iterable[int]) -> None:
-        """Remove the vectors of nodes."""
         rows = np.fromiter(numbers, np.int64)
         self._is_held[rows[rows < len(self._is_held)]] = False
         self.count = int(self._is_held.sum())

@@ -26,7 +26,7 @@ TrendKind: TypeAlias = Literal["rising", "falling", "burst"]
 
 FALSE_SHARE: Final = 0.01
 EARLIER_WINDOWS: Final = 4
-"""The window is compared with up to so many windows before it."""
+"""Maximum number of earlier windows with which a window is compared."""
 WINDOW_PIECES: Final = 24
 _HOUR_MS: Final = 3_600_000
 _MINUTE_MS: Final = 60_000

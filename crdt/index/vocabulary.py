@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Final, TypeAlias
 
 _MAX_PENDING: Final = 1_000_000
-"""Characters of new texts. Beyond them, reading the index again is cheaper."""
+"""Limit for the characters of pending texts. Above it, reloading is cheaper."""
 
 SpelledWord: TypeAlias = tuple[str, str]
 """A term, and how it is written: with its accents, or else as the term."""
@@ -20,7 +20,7 @@ class _Lists:
 
     def __init__(self) -> None:
         self.terms: dict[int, str] = {}
-        """By their length."""
+        """Space-separated terms, by term length."""
         self.spellings: dict[int, str] = {}
         """As `term=spelling`, by the length of the term."""
         self.read_until: str | None = ""
@@ -42,7 +42,9 @@ class _Lists:
 
 
 class Vocabulary:
-    """The owner's thread calls `note` and `clear`; readers update it one at a time."""
+    """The indexed words. The owner thread calls `note` and `clear`; readers update it
+    one at a time.
+    """
 
     def __init__(self) -> None:
         self._lists = _Lists()
@@ -100,7 +102,6 @@ class Vocabulary:
         )
 
     def of_length(self, length: int) -> list[str]:
-        """Return the terms with so many characters."""
         return self._lists.terms.get(length, "").split()
 
     def starting_with(self, pattern: str, lengths: range) -> Iterator[SpelledWord]:

@@ -25,21 +25,21 @@ _INFO: Final = b"fractality/1 space backup\0"
 
 
 class SpaceBackupKey(Confidential, frozen=True, array_like=True):
-    """What opens one backup."""
+    """The key material that opens one backup of a shared space."""
 
     key: Bytes32
     sponsor: Identity | None
-    """The device that wrote it, for its person's phrase. A space's needs none."""
+    """The writing device, if sealed to its person's phrase; None for a space's."""
 
 
 def seal_backup_key(key: SpaceBackupKey, recovery_key: bytes, secret: bytes) -> bytes:
-    """Seal it to the phrase that has this recovery key and person secret."""
+    """Encrypt a backup key for the phrase with this recovery key and person secret."""
     inner = seal_repeatably(_inner_key(secret), msgspec.msgpack.encode(key), b"")
     return seal_to(recovery_key, _INFO, inner)
 
 
 def open_backup_key(sealed: bytes, person: PersonKeys) -> SpaceBackupKey | None:
-    """Return it; None if it is for another phrase, or damaged."""
+    """Decrypt a backup key; None if it is for another recovery phrase, or damaged."""
     try:
         inner = open_sealed(person.recovery_seed, _INFO, sealed)
         plain = open_repeatable(_inner_key(person.secret), inner, b"")

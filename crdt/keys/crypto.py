@@ -34,7 +34,7 @@ _NONCE: Final = bytes(12)
 KEY_BYTES: Final = 32
 SIGNATURE_BYTES: Final = 64
 SEAL_BYTES: Final = 32 + 16
-"""What `seal_to` adds to a message: a one-time public key of the sender, and a tag."""
+"""Bytes that `seal_to` adds: the sender's one-time public key, and a tag."""
 SEALED_KEY_BYTES: Final = SEAL_BYTES + KEY_BYTES
 """Size of a key sealed to a device."""
 WRAPPED_KEY_BYTES: Final = KEY_BYTES + 16
@@ -83,7 +83,7 @@ def open_repeatable(key: bytes, sealed: bytes, associated_data: bytes) -> bytes:
 
 
 class Domain(Enum):
-    """The purpose of a signature. The zero byte keeps one from starting another."""
+    """The purpose of a signature. The zero byte keeps the values prefix-free."""
 
     ENVELOPE = b"fractality/1 envelope\0"
     ENROLMENT = b"fractality/1 enrolment\0"

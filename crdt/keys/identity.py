@@ -76,17 +76,14 @@ class Identity(
 
     @property
     def person(self) -> PersonId:
-        """Id of the person."""
         return person_id(self.person_public_key)
 
     @property
     def device(self) -> DeviceId:
-        """Id of the device."""
         return device_id(self.public_key)
 
     @property
     def client_id(self) -> int:
-        """The Yjs client id under which this device writes."""
         return client_id(self.device)
 
     @property
@@ -185,7 +182,6 @@ def verify_enrolment(enrolment: Enrolment) -> None:
 
 
 def encode_identity(identity: Identity) -> bytes:
-    """Return the record for the encrypted store."""
     return msgspec.msgpack.encode(identity)
 
 

@@ -40,7 +40,7 @@ def new_phrase(entropy: bytes) -> str:
 
 
 def marked_as_shared(entropy: bytes) -> bytes:
-    """Return entropy whose last bytes tell that its phrase is a shared space's."""
+    """Return entropy whose last bytes mark its phrase as that of a shared space."""
     random = entropy[:-_MARK_BYTES]
     return random + derive(random, "shared space mark")[:_MARK_BYTES]
 
@@ -60,7 +60,7 @@ def words_in(text: str) -> list[str]:
 
 
 def is_all_typed(text: str) -> bool:
-    """Whether no further line of a phrase is to be waited for."""
+    """Whether a typed recovery phrase is complete, so no more lines are expected."""
     if f"{WORD_COUNT} words" in text:  # the sentence above the numbered words
         return bool(_numbered_words(text.lower()))
     return len(words_in(text)) >= WORD_COUNT
@@ -73,7 +73,7 @@ def _numbered_words(text: str) -> list[str]:
 
 
 def whole_word(typed: str) -> str | None:
-    """Return the word of the list that was typed, wholly or four letters at least."""
+    """Return the BIP 39 word that was typed in full or to four letters, or None."""
     word = _by_beginning().get(typed[:_IDENTIFYING_LETTERS])
     return word if word is not None and word.startswith(typed) else None
 

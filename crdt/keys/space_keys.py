@@ -39,7 +39,6 @@ class SpaceKeys(Confidential, frozen=True, array_like=True, forbid_unknown_field
 
     @property
     def space(self) -> SpaceId:
-        """Id of the space."""
         return SpaceId(self.space_id)
 
     @property
@@ -86,7 +85,6 @@ def space_keys(
 
 
 def encode_space_keys(keys: SpaceKeys) -> bytes:
-    """Return the record for the encrypted store."""
     return msgspec.msgpack.encode(keys)
 
 

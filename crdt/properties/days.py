@@ -46,16 +46,16 @@ _ORDINALS: Final = {1: "st", 2: "nd", 3: "rd", 21: "st", 22: "nd", 23: "rd", 31:
 
 
 def read_day(text: str) -> date | None:
-    """Return the day that is all of `text`, a weekday before it aside; or None."""
+    """Parse `text` as a date, with an optional leading weekday; None if it is none."""
     text = text.strip()
     found = _begin(text)
     return found[0] if found is not None and found[1] == len(text) else None
 
 
 def read_time(text: str) -> int | None:
-    """Return the moment from 1970 to 9999 that `text` begins with, or None.
+    """Parse the time at the start of `text` into Unix milliseconds, or return None.
 
-    It is in Unix milliseconds, and `text` may be so, too.
+    The years 1970 to 9999 are valid. `text` may itself be in Unix milliseconds.
     """
     text = text.strip().removeprefix("[[")
     if match := _UNIX.fullmatch(text):

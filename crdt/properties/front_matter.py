@@ -122,7 +122,7 @@ def encode(fields: dict[str, Any]) -> str:
 
 
 def _as_text(value: str) -> str | list[str]:
-    """Return what stands behind the name of a field: a text, or the items of a list."""
+    """Read an invalid YAML value leniently, as a text or a list of texts."""
     lines = [line.strip() for line in value.splitlines() if line.strip()]
     items = [line[2:].strip() for line in lines if line.startswith("- ")]
     return items or " ".join(lines)

@@ -40,7 +40,9 @@ def with_fields(
 
 
 def shown_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
-    """Return the properties for metadata; `before` are those that the note had."""
+    """Return the front matter fields for a node's metadata. Nested values are included
+    only if the note had that property `before`.
+    """
     # The note may have properties that no node can have.
     fields = {
         name: value for name, value in before.items() if not is_metadata_name(name)
@@ -53,7 +55,7 @@ def shown_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
 
 
 def _is_flat(value: object) -> bool:
-    """Whether a value is a single one, or a list of such."""
+    """Whether a value is a scalar, or a list of scalars."""
     values = value if isinstance(value, list) else [value]
     return not any(isinstance(each, dict | list) for each in values) and (
         plain_values.is_plain(value)

@@ -14,7 +14,7 @@ from crdt.properties import yaml_fields
 
 _WORD: Final = re.compile(r"(\S+)(\s*)")
 _HEAD: Final = re.compile(r"[|>].*\s+|[\"']?")
-"""What stands before the first word of a text."""
+"""Matches the block header or the quote that opens a YAML scalar."""
 _LATER_LINE: Final = re.compile(r"\r?\n *(?=\S)")
 
 

@@ -18,7 +18,7 @@ from crdt.properties.yaml_places import YamlPlace, root_place
 _LINE_START: Final = re.compile(r"^(?=.)", re.MULTILINE)
 _DASH: Final = re.compile(r" *- +")
 _BLANKS: Final = re.compile(r"[ \t]*(?=\r?\n)|")
-"""Those at the end of a line."""
+"""Matches trailing blanks."""
 
 
 class _Splice(NamedTuple):
@@ -31,7 +31,7 @@ class _Member(NamedTuple):
     """An item or a field that a list or mapping shall have."""
 
     former: int | None
-    """The position of the one that it replaces or is."""
+    """The index of the old member that this one equals or replaces."""
     old: Any
     new: Any
     name: str | None = None
@@ -40,7 +40,7 @@ class _Member(NamedTuple):
 def edited(
     text: str, before: dict[str, Any], fields: dict[str, Any], *, keeps_styles: bool
 ) -> str:
-    """Return the lines `text`, which say `before`, with other fields.
+    """Return the YAML `text`, whose fields are `before`, edited to have `fields`.
 
     Without `keeps_styles`, the value of a changed field is written anew.
     """
@@ -56,7 +56,7 @@ class _YamlEditor:
         self._line_end = "\r\n" if text.endswith("\r\n") else "\n"
 
     def applied(self, splices: Iterable[_Splice], start: int, end: int) -> str:
-        """Return a part of the text with changes."""
+        """Return a range of the text with the splices applied."""
         parts: list[str] = []
         for each in sorted(splices, key=lambda each: each[:2]):
             parts += self._text[start : each.start], each.text
@@ -68,7 +68,7 @@ class _YamlEditor:
         return _LINE_START.sub(" " * indent, text).replace("\n", self._line_end)
 
     def collection(self, place: YamlPlace, old: Any, new: Any) -> list[_Splice]:
-        """Return what gives a list or mapping other members."""
+        """Return the splices that turn a list or mapping from `old` into `new`."""
         members = [*(_fields(old, new) if isinstance(old, dict) else _items(old, new))]
         if place.is_flow:
             return [_Splice(place.start, place.end, self._flow(place, members))]
@@ -77,7 +77,7 @@ class _YamlEditor:
     def _in_place(
         self, place: YamlPlace, old: Any, new: Any, *, in_flow: bool = False
     ) -> list[_Splice] | None:
-        """Return what changes a value, None if the new one needs other lines."""
+        """Return the splices that change a value, None if it needs a full rewrite."""
         if is_same(old, new):
             return []
         kinds: dict[type, str] = {list: "list", dict: "mapping"}
@@ -120,7 +120,7 @@ class _YamlEditor:
         return "".join((opening, *parts, text[values[-1].end : place.end]))
 
     def _block(self, place: YamlPlace, members: list[_Member]) -> Iterator[_Splice]:
-        """Yield what changes members on lines of their own; comments between stay."""
+        """Yield the splices that edit a block collection, preserving its comments."""
         text, values = self._text, place.values
         heads = [each.start for each in place.names] or [
             text.rfind("-", 0, each.start) for each in values
@@ -161,7 +161,7 @@ class _YamlEditor:
     def _field(
         self, name: YamlPlace, value: YamlPlace, new: Any, indent: int
     ) -> Iterator[_Splice]:
-        """Yield what gives a field a value of another kind. Its comment stays."""
+        """Yield the splices that rewrite a field's value, preserving its comment."""
         head, _, below = property_text("x", new).removeprefix("x:").partition("\n")
         if not isinstance(new, list | dict):
             head, below = "" if new is None else f" {styled(new)}", ""

@@ -23,7 +23,8 @@ def decode(front: str) -> dict[str, Any]:
         for event in yaml.parse(front, Loader=LOADER):
             builder.add(event)
     except yaml.MarkedYAMLError as error:
-        # What is never closed is named by its begin, all else by the place itself.
+        # Report an unclosed bracket or quote at its start, other errors where they
+        # occur.
         is_open = re.search("flow|quoted", error.context or "")
         mark = error.context_mark if is_open else error.problem_mark
         last = front.rstrip().count("\n")

@@ -10,11 +10,11 @@ import yaml
 from crdt.properties.yaml_fields import LOADER
 
 _LINE_END: Final = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
-"""All that YAML counts as one."""
+"""All line breaks of YAML."""
 
 
 class YamlPlace(msgspec.Struct, frozen=True):
-    """The characters of a value, without the blanks and comments after it."""
+    """The text span of a YAML value, without trailing blanks and comments."""
 
     start: int
     end: int
@@ -27,7 +27,7 @@ class YamlPlace(msgspec.Struct, frozen=True):
 
 
 def root_place(text: str) -> YamlPlace | None:
-    """Return the place of all fields, None without any. `decode` must accept `text`."""
+    """Return the root mapping's span, None if empty. `decode` must accept `text`."""
     events = yaml.parse(text, Loader=LOADER)
     first = next((each for each in events if isinstance(each, yaml.NodeEvent)), None)
     return None if first is None else _PlaceReader(text, events).read(first)
@@ -39,7 +39,7 @@ class _PlaceReader:
         self._lines = [0, *(each.end() for each in _LINE_END.finditer(text))]
 
     def read(self, event: yaml.Event) -> YamlPlace:
-        """Return the place of the value that an event begins."""
+        """Return the span of the value that a parser event starts."""
         start, end = self._span(event)
         if not isinstance(event, yaml.CollectionStartEvent):
             end = start + len(self._text[start:end].rstrip(" \t\r\n"))

@@ -71,7 +71,7 @@ class PositionTooOldError(RefusedError):
 
 
 class FeedEntry(msgspec.Struct, frozen=True):
-    """What has become of a node."""
+    """A node's entry in the feed of changes."""
 
     key: str
     kind: Literal["changed", "deleted", "erased"]
@@ -84,24 +84,24 @@ class FeedPage(msgspec.Struct, frozen=True):
 
     entries: list[FeedEntry]
     position: str
-    """After the last of them."""
+    """The feed position after the last entry."""
     has_more: bool
 
 
 class _FeedPosition(msgspec.Struct, frozen=True):
     timeline: int
     after: int
-    """The sequence up to which the follower is told."""
+    """The last sequence that the client has received."""
     start: int
-    """The last sequence when it began. It knows no node that was gone by then."""
+    """The sequence at the client's first request; it knows no node deleted before."""
     last: int
-    """The last sequence when it asked, which the store must not have lost."""
+    """The last sequence at its latest request, which the store must not have lost."""
 
 
 def read_changes(
     connection: apsw.Connection, since: str | None, program: str, limit: int
 ) -> FeedPage:
-    """Return what follows a position, or all nodes without one. Use one snapshot.
+    """Return the changes after a feed position, or all nodes. Use one snapshot.
 
     `program` is the id of the program that reads, else empty. Raises `InvalidError` or
     `PositionTooOldError`.
@@ -157,7 +157,7 @@ def read_node_events(
 def has_left_scope(
     connection: apsw.Connection, program: str, key: str, event: int
 ) -> bool:
-    """Whether a node has last left the scope of a program by this event."""
+    """Whether `event` is the one by which a node last left a program's scope."""
     query = (
         "SELECT 1 FROM scope_exit WHERE program = ? AND sequence = ?"
         " AND node = (SELECT id FROM main.node WHERE key = ?)"

@@ -30,7 +30,7 @@ COPY_ID: Final = "copy"
 
 
 class OpenConflict(msgspec.Struct, frozen=True):
-    """A conflict about which nobody has decided."""
+    """An unresolved conflict."""
 
     node: Node
     """The note with the record, or the copy."""
@@ -39,7 +39,7 @@ class OpenConflict(msgspec.Struct, frozen=True):
     sides: tuple[str, str] | None
     """None for the copy of a whole text or file."""
     shown: str = ""
-    """What the note has in that place."""
+    """The note's current text at the conflict."""
     line: int | None = None
     """In the text, from 1."""
     original: Node | None = None
@@ -84,7 +84,7 @@ def _conflicts(
 
 
 def copies_with_originals(connection: apsw.Connection) -> list[tuple[Node, Node]]:
-    """Return the conflict copies whose originals still exist, each with that."""
+    """Pair each conflict copy with its original, if that still exists."""
     rows = connection.execute(
         f"SELECT {NODE_COLUMNS} FROM node WHERE {MAY_CONFLICT} AND key >= ''"
         f" AND +state = {VISIBLE} ORDER BY key"
@@ -94,7 +94,7 @@ def copies_with_originals(connection: apsw.Connection) -> list[tuple[Node, Node]
 
 
 def moved_with_conflicts(connection: apsw.Connection) -> list[Node]:
-    """Return the notes with records, and the copies, that this device moved away."""
+    """Return the conflicted notes and copies this device moved to another space."""
     rows = connection.execute(
         f"SELECT {NODE_COLUMNS} FROM node WHERE {MAY_CONFLICT} AND key >= ''"
         f" AND +state = {TRASHED} AND +changed_by = {OWN_DEVICE}"
@@ -103,7 +103,7 @@ def moved_with_conflicts(connection: apsw.Connection) -> list[Node]:
 
 
 def original_of(connection: apsw.Connection, copy: Node) -> Node | None:
-    """Return the visible node of which one is a conflict copy."""
+    """Return the visible original of a conflict copy, or None."""
     origin = origin_of(copy)
     by_key = _visible(connection, original_name(copy.key) or "")
     if origin is None:
@@ -117,7 +117,7 @@ def original_of(connection: apsw.Connection, copy: Node) -> Node | None:
 
 
 def disputed_names(copy: Node) -> list[str]:
-    """Return the properties for which a copy was made; none if it is about all."""
+    """Return a conflict copy's disputed properties; none for a whole-note copy."""
     names = copy.metadata.get(DISPUTED)
     return [e for e in names if isinstance(e, str)] if isinstance(names, list) else []
 

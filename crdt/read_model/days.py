@@ -1,4 +1,4 @@
-"""Finds daily notes: thoughts that are called as a day, such as `2026-12-26`."""
+"""Finds daily notes, whose name is a date such as `2026-12-26`."""
 
 from typing import Final
 
@@ -22,7 +22,7 @@ def read_last_note(connection: apsw.Connection) -> Node | None:
 
 
 def read_likely_template(connection: apsw.Connection) -> Node | None:
-    """Return a thought whose key says that it is the template of daily notes."""
+    """Return a node whose key suggests that it is the template for daily notes."""
     return _latest(connection, "has_body AND '/' || key LIKE ?", "%/templates/daily%")
 
 

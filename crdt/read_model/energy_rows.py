@@ -1,8 +1,8 @@
-"""Stores the energies of nodes, and which device says so.
+"""Stores the energies of nodes, with the device that reported each.
 
-Rule: a row says what `device` gave a node, under one half-life, according to `author`.
-These are the same device, except for energy that `author` imported from a file. So
-whatever a device claims can be left out once it is removed.
+Rule: a row has the energy that `device` added to a node under one half-life, as
+reported by `author`. The two differ only for energy imported from a file. So a device's
+claims can be ignored once it is removed.
 """
 
 from typing import Any, Final, TypeAlias
@@ -13,7 +13,7 @@ from crdt.graph import energy
 from crdt.graph.energy import Accumulator
 
 EnergyPlace: TypeAlias = tuple[int, int, int, int]
-"""(node, device that gave the energy, half-life, device that says so), by number."""
+"""(node, pulsing device, half-life, reporting device), by number."""
 _ROWS: Final = (
     "SELECT device, half_life, landmark, author,"
     " author AND (SELECT is_former FROM device WHERE id = author)"

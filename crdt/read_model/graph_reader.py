@@ -63,14 +63,14 @@ class GraphReader(HistoryReader, SearchReader):
     """Reads one graph; each method sees one committed state."""
 
     def figures(self, keys: Iterable[str], now_ms: int) -> list[NodeFigures]:
-        """Return the figures of nodes, which can be in the trash, in order."""
+        """Return the energy and last change of each node, including trashed ones."""
         with store_errors():
             return read_figures(self._connection, self._index, keys, now_ms)
 
     def missing_nodes(
         self, held: VersionVector, own: DeviceId, limit: int
     ) -> list[tuple[int, Node]]:
-        """Return at most `limit` nodes whose last change the holder of `held` lacks.
+        """Return up to `limit` nodes whose last change is not covered by `held`.
 
         Each comes with its number, the latest change first. `own` is this device.
         """
@@ -113,7 +113,7 @@ class GraphReader(HistoryReader, SearchReader):
     def recent_nodes(
         self, query: RecentQuery, *, limit: int, after: TimePlace | None = None
     ) -> list[tuple[TimePlace, Node]]:
-        """Return nodes with their places, the latest first, after the place `after`."""
+        """Return (cursor, node) pairs after the cursor `after`, the latest first."""
         with store_errors():
             return read_recent(
                 self._connection, query, after, limit, has_indexes=self._has_indexes
@@ -129,7 +129,7 @@ class GraphReader(HistoryReader, SearchReader):
             )
 
     def branches(self, place: tree.TreePlace) -> list[tree.TreeBranch]:
-        """Return what is right below a place of the tree, in the order of names."""
+        """Return the direct children of a folder or node in a tree, sorted by name."""
         with store_errors():
             return tree.read_branches(self._connection, self._index, place)
 
@@ -145,7 +145,7 @@ class GraphReader(HistoryReader, SearchReader):
         return found  # noqa: RET504  # mypy assumes that a transaction hides errors
 
     def own_topics(self, key: str) -> list[Node]:
-        """Return the topics that go with a visible node, or raise `NotFoundError`."""
+        """Return the mind map topics exclusive to a node, or raise `NotFoundError`."""
         number = self._index.keys.number(self.node(key).key)
         with store_errors():
             graph = StoredGraph(self._connection, self._index)
@@ -162,7 +162,6 @@ class GraphReader(HistoryReader, SearchReader):
         return decode_pins(self.shared_state())
 
     def shared_state(self) -> Metadata:
-        """Return the metadata of the shared state node."""
         with store_errors():
             node = read_node(
                 self._connection, self._index.keys.number(SHARED_STATE_KEY)
@@ -248,7 +247,7 @@ class GraphReader(HistoryReader, SearchReader):
     def edges_between(
         self, key: str, others: Iterable[NodeKey]
     ) -> dict[NodeKey, list[Edge]]:
-        """Return the visible edges, either way, between a node and others, by these."""
+        """Map each of `others` to its visible edges from or to the node `key`."""
         wanted = {self._index.keys.number(other): other for other in others}
         found: dict[NodeKey, list[Edge]] = {}
         for number, other in self._index.links(self._visible(key)):
@@ -379,7 +378,7 @@ class GraphReader(HistoryReader, SearchReader):
     def stream(
         self, key: str, *, since_ms: int, until_ms: int, bucket: Bucket, limit: int
     ) -> list[Point]:
-        """Return the history of a visible node, oldest first."""
+        """Return the energy history of a visible node, oldest first."""
         number = self._visible(key)
         with store_errors():
             return read_history(

@@ -56,7 +56,6 @@ class GraphSnapshot:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Close the snapshot."""
         self._connection.close()
 
     def nodes(self) -> Iterator[tuple[Node, Accumulators]]:
@@ -112,7 +111,7 @@ class GraphSnapshot:
             yield from map(to_node, self._connection.execute(select))
 
     def land(self) -> Metadata:
-        """Return the metadata of the node with the plan of the land and the pins."""
+        """Return the metadata of the shared state node."""
         with store_errors():
             node = read_node(
                 self._connection, self._index.keys.number(SHARED_STATE_KEY)

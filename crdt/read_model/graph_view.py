@@ -77,7 +77,7 @@ def visible_node(graph: GraphView, key: str) -> Node | None:
 
 
 def if_visible(node: Node | None) -> Node | None:
-    """Return a node, None if it is in the trash or unlisted."""
+    """Return `node`, or None if it is in the trash or unlisted."""
     return node if node_state(node) == VISIBLE else None
 
 

@@ -29,7 +29,7 @@ from crdt.store.sqlite_errors import store_errors
 from fractality_client.messages import Message
 
 SHOWN_CHANGES: Final = 20
-"""So many nodes are named before an undo."""
+"""Number of nodes that the preview of an undo lists."""
 
 
 class HistoryReader(NodeReader):
@@ -78,7 +78,7 @@ class HistoryReader(NodeReader):
             return plan_erasure(self._connection, self._index, request)
 
     def trash_start_ms(self) -> int | None:
-        """Return the time before which no node counts as deleted."""
+        """Return the earliest time from which the trash's retention is counted."""
         with store_errors():
             return trash_start_ms(self._connection)
 

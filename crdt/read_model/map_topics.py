@@ -1,4 +1,4 @@
-"""Says which nodes are only parts of a mind map, and so go wherever it goes."""
+"""Finds the topics that belong only to one mind map, and go wherever it goes."""
 
 from collections.abc import Iterable, Iterator
 
@@ -46,7 +46,9 @@ def is_imported(node: Node) -> bool:
 
 
 def _is_topic(node: Node, edge: Edge) -> bool:
-    """`child` is the default type of edges, so it alone does not make a mind map."""
+    """Whether a child is a mind map topic. A `child` edge alone does not prove that, as
+    it is the default type.
+    """
     is_of_outline = ORDER in edge.metadata and is_imported(node)
     is_attached = edge.metadata.get(ATTACHED) is True
     return (node.type == TOPIC_TYPE or is_of_outline) and not is_attached

@@ -31,12 +31,12 @@ class MapTopic(msgspec.Struct, frozen=True):
     parent: NodeKey | None
     depth: int
     rank: SiblingRank | None
-    """Of the edge from its parent."""
+    """The sort key of the edge from its parent."""
     is_attached: bool
 
     @property
     def is_note(self) -> bool:
-        """Whether deleting it from the map removes only its edge."""
+        """Whether deleting the topic from the map removes only its edge."""
         return self.is_attached or has_file(self.node)
 
 

@@ -1,4 +1,4 @@
-"""Reads what lists show of nodes beside their fields: one query for a whole page."""
+"""Reads the energy and last change of nodes for lists, in one query per page."""
 
 import json
 from collections.abc import Iterable
@@ -26,7 +26,7 @@ class NodeFigures(msgspec.Struct, frozen=True):
 
     atp: float
     author: DeviceId | Literal["local"] | None = None
-    """The device that made it, None if not known."""
+    """The device that made the last change, None if unknown."""
     envelope: tuple[DeviceId | None, int] | None = None
     """(device, sequence) of the envelope that has it. The device is None for this
     device; the sequence is 0 while the change is not sealed. None if no envelope is
@@ -36,7 +36,7 @@ class NodeFigures(msgspec.Struct, frozen=True):
 def read_figures(
     connection: apsw.Connection, index: GraphIndex, keys: Iterable[str], now_ms: int
 ) -> list[NodeFigures]:
-    """Return the figures of nodes, which can be in the trash, in order."""
+    """Return the energy and last change of each node, including trashed ones."""
     numbers = [index.keys.number(key) for key in keys]
     rows: Iterable[Any] = connection.execute(_LAST_CHANGES, (json.dumps(numbers),))
     changes = {
@@ -55,9 +55,9 @@ def read_figures(
 def numbers_of_missing(
     connection: apsw.Connection, held: VersionVector, own: DeviceId, limit: int
 ) -> list[int]:
-    """Return visible nodes whose last change the holder of `held` lacks.
+    """Return up to `limit` visible nodes whose last change is not covered by `held`.
 
-    These are at most `limit`; `own` is this device.
+    `own` is this device.
     """
     numbers: list[int] = []
     for number, device in {OWN_DEVICE: own, **device_ids(connection)}.items():

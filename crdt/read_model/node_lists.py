@@ -18,7 +18,7 @@ from crdt.read_model.rows import NODE_COLUMNS, to_node
 
 TimeOrder: TypeAlias = Literal["updated", "created"]
 TimePlace: TypeAlias = tuple[int, int]
-"""A place in a list: (time in ms, number of the node)."""
+"""A cursor in a list by time: (time in ms, node number)."""
 _ORDERS: Final[dict[TimeOrder, tuple[str, str]]] = {
     "updated": ("updated_ms", "node_by_change"),
     "created": ("created_ms", "node_by_creation"),
@@ -34,20 +34,20 @@ class RecentQuery(msgspec.Struct, frozen=True):
     order: TimeOrder
     since_ms: int
     until_ms: int
-    """The first moment that is too late."""
+    """The exclusive end of the period."""
     prefix: str = ""
-    """Of the key."""
+    """A key prefix."""
     node_type: str | None = None
     network: str | None = None
     in_trash: bool = False
     deleted_since_ms: int = 0
-    """Of a node in the trash: when this device heard of it at the earliest."""
+    """Lower bound for the time at which this device learned of a node's deletion."""
     is_written: bool = False
     """Whether to leave out nodes of `MINOR_TYPES`."""
 
 
 class ChosenNodes(NodeScope, frozen=True):
-    """A scope that has only some of its nodes, such as those with a tag."""
+    """A scope that is limited to listed nodes, such as those with a tag."""
 
     numbers: Sequence[int] = ()
     is_inverted: bool = False
@@ -55,11 +55,11 @@ class ChosenNodes(NodeScope, frozen=True):
 
 
 class ChangedNodes(NodeScope, frozen=True):
-    """A scope that has only the nodes whose last change was in a time."""
+    """A scope that is limited to nodes whose last change lies in a period."""
 
     since_ms: int = 0
     until_ms: int = 0
-    """The first moment that is too late."""
+    """The exclusive end of the period."""
 
 
 class NodesInFolder(NodeScope, frozen=True):
@@ -112,9 +112,9 @@ def read_by_key(
     updated_since_ms: int | None,
     deleted_since_ms: int | None,
 ) -> list[Node]:
-    """Return nodes in key order. `keys` has the key before them, and their prefix.
+    """Return nodes in key order. `keys` is (key to start after, key prefix).
 
-    With `deleted_since_ms`, they are those in the trash.
+    With `deleted_since_ms`, it lists the trash.
     """
     after, prefix = keys
     conditions, names = scope_conditions([scope])
@@ -207,7 +207,7 @@ def read_recent(
     *,
     has_indexes: bool = True,
 ) -> list[tuple[TimePlace, Node]]:
-    """Return nodes with their places, beginning after the place `after`.
+    """Return (cursor, node) pairs by time, starting after the cursor `after`.
 
     Without `has_indexes`, `node` is a view, and SQLite chooses the index itself.
     """
@@ -246,7 +246,7 @@ def read_recent(
 
 
 def _is_rare(connection: apsw.Connection, column: str, wanted: str, usual: str) -> bool:
-    """Whether sorting all these nodes is faster than looking for them by time."""
+    """Whether so few nodes have a column value that sorting beats the time index."""
     rows = connection.execute(
         f"SELECT count(*) FROM (SELECT 1 FROM node INDEXED BY node_by_{column} WHERE"
         f" {column} = ? AND {column} != '{usual}' AND state = {VISIBLE} LIMIT ?)",

@@ -50,7 +50,7 @@ class NodeReader(StoreReader):
     def numbered(
         self, keys: Sequence[str], numbers: Sequence[int], hashes: Sequence[int] = ()
     ) -> list[tuple[int, Node]]:
-        """Return those of some nodes that are visible, each with its number."""
+        """Look up visible nodes by key, number or hash; return (number, node)."""
         wanted = [*(self._index.keys.number(key) for key in keys), *numbers]
         wanted += [n for each in hashes for n in self._index.keys.numbers(each)]
         found: list[tuple[int, Node]] = []
@@ -59,7 +59,7 @@ class NodeReader(StoreReader):
         return found
 
     def _shown(self, network: str | None) -> Callable[[int], bool] | None:
-        """Return which nodes a walk may use, by number; None for all."""
+        """Return a filter on node numbers for traversals; None allows all."""
         return None if network is None else network_filter(self._connection, network)
 
     def _visible(self, key: str) -> int:

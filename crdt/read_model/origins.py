@@ -26,7 +26,7 @@ PATH: Final = f"iif({_HAS_ORIGIN}, {_SOURCE} || '/' || {_ITEM}, NULL)"
 IN_FOLDER: Final = (
     f"(instr({_ITEM}, ?) = 1 OR instr({_SOURCE} || '/' || {_ITEM}, ?) = 1)"
 )
-"""The condition of SQL for nodes below a folder. It takes `folder/` twice."""
+"""SQL condition for nodes below a folder. It takes `folder/` twice."""
 
 
 def read_paths(connection: apsw.Connection) -> list[tuple[int, str]]:
@@ -136,7 +136,7 @@ def item_keys(connection: apsw.Connection, source: str) -> dict[str, NodeKey]:
 
 
 def item_key(connection: apsw.Connection, source: str, item: str) -> NodeKey | None:
-    """Return what `item_keys` has for one item."""
+    """Return the key of an item's node; a trashed one if it has no other."""
     key = connection.execute(
         f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND {_ITEM} = ?"
         " AND +state > 0 ORDER BY +state, +key LIMIT 1",
@@ -203,7 +203,7 @@ def read_backdated(
 
 
 def newest_without_file(connection: apsw.Connection, limit: int) -> list[int]:
-    """Return written nodes that `read_files` leaves out, the latest change first."""
+    """Return the notes that have no file, the most recently changed first."""
     rows = connection.execute(
         "SELECT id FROM node WHERE state = 1 AND +type NOT IN (?, ?, ?)"
         f" AND ({_HAS_ORIGIN} AND {_ITEM} LIKE '%.md') IS NOT TRUE"

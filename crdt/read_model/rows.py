@@ -247,7 +247,7 @@ def _update_statement(indexed: Iterable[str]) -> str:
 def empty_nodes(
     connection: apsw.Connection, keys: Mapping[int, NodeKey], stamps: FeedStamps
 ) -> None:
-    """Turn nodes into ghosts, which keep only their key and their place in the feed."""
+    """Clear node rows, except for their key and their position in the feed."""
     rows = [(number,) for number in keys]
     connection.executemany(
         f"{EMPTY_NODES}, feed_sequence = ifnull(?, feed_sequence) WHERE id = ?",
@@ -305,7 +305,7 @@ def edge_state(edge: Edge) -> int:
 def _node_rows(
     rows: Iterable[tuple[int, Node]], authors: Mapping[int, int], stamps: FeedStamps
 ) -> list[_NodeRow]:
-    """Return what `_INSERT_NODE` and `_update_statement` need."""
+    """Return the SQL parameters for inserting or updating node rows."""
     sequences, now_ms = stamps.sequences, stamps.now_ms
     return [
         (

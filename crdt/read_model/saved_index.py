@@ -27,7 +27,7 @@ _LAYOUT: Final = "3/"
 Increase the number when the content of a column changes."""
 _PART_BYTES: Final = 1024 * 1024
 _SMALL_BYTES: Final = 4 * 1024 * 1024
-"""Columns are compressed if all together have no more: then that takes no time."""
+"""Columns are compressed only up to this total size, at which that is fast."""
 _COMPRESSED: Final = ".z"
 """Suffix of the names of compressed columns."""
 _BY_WEIGHT: Final = ".w"
@@ -37,7 +37,7 @@ _NUMBER_BYTES: Final = 4
 _BYTES: Final = ("node_states", "edge_states")
 """Compressed columns that do not consist of numbers of four or eight bytes."""
 _LEFT_OUT: Final = ("keys", "key_ends")
-"""What is read from rows if columns are compressed."""
+"""Columns that a compressed index omits, and that are read from the rows instead."""
 _SAVED_ROWS: Final = _LAYOUT + "rows"
 """Beside the columns, this says how many rows they have: a decimal number."""
 _NODE: Final = "SELECT id, key, state, created_ms, network FROM node"

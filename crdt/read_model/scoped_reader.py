@@ -33,7 +33,7 @@ from fractality_client.messages import Message
 _ANYWHERE: Final = (
     f"SELECT {NODE_COLUMNS} FROM main.node WHERE id = ? AND state = {VISIBLE}"
 )
-"""Reads the table itself, not the view."""
+"""SQL that reads the table `node` itself, not the scope's view."""
 _IN_GRANTED_FOLDER: Final = (
     f"EXISTS (SELECT 1 FROM granted_folder WHERE instr({PATH}, name) = 1)"
 )
@@ -72,7 +72,7 @@ class ScopedReader(GraphReader):
             self._connection.pragma("query_only", 1)
 
     def branches(self, place: tree.TreePlace) -> list[tree.TreeBranch]:
-        """Return what is right below a place; only nodes of the scope are counted."""
+        """Return the direct children in a tree, counting only nodes of the scope."""
         with store_errors():
             return tree.read_branches(self._connection, self._index, place, self.scope)
 
@@ -109,7 +109,7 @@ class ScopedReader(GraphReader):
     ) -> list[tuple[int, Node]]:
         """Return the nodes to which edges of one type lead from a node of the scope.
 
-        These can be outside: whoever may read a thought may read what belongs to it.
+        They can be outside the scope, as a note's reader may read its attachments.
         Their keys then lack the folders of their paths.
         """
         edges = self._index.edges
@@ -160,7 +160,9 @@ class ScopedReader(GraphReader):
         return msgspec.structs.replace(found, edges=edges)
 
     def _may_follow_tag(self, number: int) -> bool:
-        """Tags are in no folder, but those of a note can be read in its text."""
+        """Whether a search may use a tag. Folder limits do not hide tags, which can be
+        read in a note's text anyway.
+        """
         return not self.scope.limits_kinds or self._includes(number)
 
     def _may_read(self, fields: FieldsBefore) -> bool:

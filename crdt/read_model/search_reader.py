@@ -120,7 +120,7 @@ class SearchReader(NodeReader):
         return TextSearch(self._connection, is_scoped=not self._has_indexes)
 
     def tagged(self, tag: str) -> list[int]:
-        """Return the numbers of the nodes with a tag or one below it, and no tags."""
+        """Return the nodes with a tag or one of its subtags, excluding tag nodes."""
         index, edges, is_shown = self._index, self._index.edges, self._shown(None)
         kind = index.edge_type_number("tagged")
         waiting, seen = [index.keys.number(f"tag:{tag}")], set[int]()

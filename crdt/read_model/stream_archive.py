@@ -1,4 +1,4 @@
-"""Moves histories older than three months into encrypted files beside the store.
+"""Archives energy histories older than three months in encrypted files.
 
 Specification of a file: docs/protocol/archive.md. Rules of this file:
 
@@ -35,7 +35,7 @@ _LABEL: Final = "stream archive"
 KEEP_MS: Final = 92 * DAY_MS
 """Three months; younger points stay in the store."""
 MAX_POINTS: Final = 5_000
-"""In one file, so that a query reads little and one step of maintenance is short."""
+"""Points per file, so that a query reads little and a maintenance step is short."""
 _KEY: Final = "archive_key"
 _PATTERN: Final = "streams-{:06d}.archive"
 _PACKED: Final = "packed_archive"
@@ -45,7 +45,7 @@ _PACKED: Final = "packed_archive"
 class OldPoint(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """A point of a stream, in the format of the files."""
+    """A point of an energy history, in the archive's format."""
 
     time_ms: int
     atp: float
@@ -60,7 +60,7 @@ class OldPoint(
 class OldStream(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """The part of one node's history that is in a file."""
+    """The part of one node's energy history that is in an archive file."""
 
     node: Annotated[int, msgspec.Meta(ge=1)]
     points: tuple[OldPoint, ...]
@@ -118,7 +118,6 @@ class ArchiveFile(msgspec.Struct, frozen=True):
 
 
 def archive_path(home: Path, number: int) -> Path:
-    """Return the path of an archive file."""
     return home / _PATTERN.format(number)
 
 
@@ -170,7 +169,6 @@ def archive_key(connection: apsw.Connection) -> bytes | None:
 
 
 def archive_files(connection: apsw.Connection) -> list[ArchiveFile]:
-    """Return all listed archive files."""
     rows = connection.execute("SELECT id, hash, first_ms FROM archive_part ORDER BY id")
     return [ArchiveFile(*row) for row in rows]
 

@@ -70,7 +70,7 @@ def read_history(
     bucket: Bucket,
     limit: int,
 ) -> list[Point]:
-    """Return the history of a node row in [since, until), oldest first.
+    """Return a node's energy history in [since, until), oldest first.
 
     Raises `DamagedError` if an archive file that it needs is missing or damaged.
     """

@@ -25,7 +25,7 @@ MAX_POINTS_PER_MINUTE: Final = 10
 
 
 class Point(msgspec.Struct, frozen=True):
-    """One point of a stream, or the mean of an hour or day, with its start as time."""
+    """A point of an energy history, or an hour's or day's mean, at its start."""
 
     time_ms: int
     atp: float
@@ -76,7 +76,7 @@ _GATHERED: Final = (("stream_hour", HOUR_MS), ("stream_day", DAY_MS))
 def record_point(
     connection: apsw.Connection, node: int, time_ms: int, atp: float, kind: str
 ) -> None:
-    """Add a point to the stream of a node row, in the caller's transaction."""
+    """Add a point to a node's energy history, in the caller's transaction."""
     attention = energy.attention(atp)
     for table, width in _GATHERED:
         connection.execute(
@@ -103,7 +103,7 @@ def record_point(
 def read_points(
     connection: apsw.Connection, node: int, since_ms: int, until_ms: int, limit: int
 ) -> list[Point]:
-    """Return the points of a node row in [since, until), oldest first."""
+    """Return the points of a node's energy history in [since, until), oldest first."""
     rows = connection.execute(
         "SELECT time_ms, atp, attention, type FROM stream"
         " WHERE node = ? AND time_ms >= ? AND time_ms < ?"

@@ -25,7 +25,7 @@ _DIGITS: Final = re.compile(r"([0-9]{1,18})")
 
 
 class TreePlace(msgspec.Struct, frozen=True):
-    """A place in one of the trees."""
+    """A position in the tree of folders, parents or tags."""
 
     kind: TreeKind
     below: str = ""
@@ -39,7 +39,7 @@ class TreeBranch(msgspec.Struct, frozen=True):
     key: NodeKey | None
     """None for a folder."""
     below: str
-    """Its own place."""
+    """The `TreePlace.below` that lists this branch's children."""
     count: int
     """How many notes a folder has in all; how many nodes are right below a node."""
     is_minor: bool = False
@@ -53,7 +53,7 @@ def read_branches(
     place: TreePlace,
     scope: NodeScope = EVERYTHING,
 ) -> list[TreeBranch]:
-    """Return what is right below a place: first what has more below it, files last.
+    """Return the direct children in a tree: those with children first, files last.
 
     The children of a node are in their own order. The connection must show only the
     nodes of `scope`.

@@ -68,7 +68,7 @@ class BackupRecord(
 def write_backup(
     database: Database, identity: Identity, target: Path, now_ms: int, key: bytes
 ) -> None:
-    """Write a verified backup of a store. Its replica must have sealed and frozen all.
+    """Write a verified backup of a store whose updates are all sealed and frozen.
 
     Raises a `StoreError` and leaves no file, or `ConflictError` if the file exists.
     """

@@ -1,22 +1,21 @@
-"""Writes again what a former device of this home wrote itself and the graph lacks.
+"""Replays a home's own unsynced changes after it rejoins as a new device.
 
-A device that joins anew has another identity, and begins with the state of the device
-that invited it. What the former device wrote last may be missing there: it was removed
-before, or its changes referred to a state that nobody else has. Its store still has all
-of it. Rules of this file:
+The new device starts from its inviter's state. That may lack the former device's last
+changes, because it was removed first, or they depended on a state that nobody else has.
+Its store still has them all. Rules of this file:
 
-1. Only what the former device wrote itself is written again, by the client ids of its
-   changes. What others wrote comes in their envelopes, which it may have had alone.
-2. Entries keep their times and versions. So they merge as if they had come late: a
-   newer change wins, and a deletion counts only for what its author knew.
-3. Of a text, what the former device inserted and deleted is merged. What nobody else
-   had accepted is told by the hashes of its envelopes. The base of that merge is a text
-   from its history. Without one, both versions stay as conflicts.
-4. Where it wrote in a node that the graph lacks, the node comes back as it was there.
-   An erased node comes back only for a text that nobody else had.
-5. Energy is imported, as from a file: so nothing of it counts twice.
-6. How far this has come is stored with each step, so none is made twice. A step ends
-   when its time is over, as others wait for it.
+1. Only the former device's own changes are replayed, as identified by client id. Those
+   of others come in their envelopes, of which it may have the only copy.
+2. Entries keep their times and versions, so they merge as if they had arrived late: a
+   newer change wins, and a deletion covers only the state that its author knew.
+3. Its insertions and deletions in a text are merged. The hashes of its envelopes show
+   which of them nobody else accepted. The merge base is a text from its history;
+   without one, both versions stay as conflicts.
+4. A node that it edited and the graph lacks is recreated as it had it. An erased node
+   comes back only for a text that nobody else had.
+5. Energy is imported as from a file, so none counts twice.
+6. Progress is stored with each step, so no step is repeated. Steps have a time limit,
+   as other work waits.
 """
 
 from bisect import bisect_left
@@ -72,7 +71,7 @@ from crdt.yjs.structs import ClockRange
 from crdt.yjs.update import parse
 
 _FIRST_ENERGY: Final = 2**40
-"""From here on, each number stands for the energy of some nodes."""
+"""Document numbers from here on each stand for the energy of a group of nodes."""
 _ENERGY_NODES: Final = 64
 
 
@@ -87,7 +86,7 @@ class _Written(NamedTuple):
     clocks: ClockRange
     sequence: int
     mark: bytes
-    """Of the envelope; empty if it was written before the device had others."""
+    """The envelope's hash prefix; empty if written before the device had peers."""
 
 
 class _Versions(NamedTuple):
@@ -96,18 +95,18 @@ class _Versions(NamedTuple):
     before: str | None
     """None if it is not known."""
     written: str
-    """By the former device."""
+    """The former device's text."""
     present: str
 
 
 class FormerDevice:
-    """What a device wrote itself, read from its store.
+    """Reads a former device's own changes from its store.
 
     All changes in the store must be in envelopes and frozen.
     """
 
     _author: int | None = OWN_DEVICE
-    """Whose word on energy counts; None for everybody's."""
+    """The device whose energy reports are carried over; None for all devices."""
 
     def __init__(
         self, connection: Connection, identity: Identity, keys: SpaceKeys
@@ -116,7 +115,7 @@ class FormerDevice:
         self._keys = keys
         self._deletions: dict[NodeKey, Deletes] = {}
         self._read_through = 0
-        """The last envelope of which `_deletions` has what it deleted."""
+        """The last envelope whose deletions are in `_deletions`."""
         self._connection = connection
         self._client = identity.client_id
         self._shards = Shards(connection, identity.client_id)
@@ -150,7 +149,6 @@ class FormerDevice:
         return ((names[device], sequence, each) for device, sequence, each in rows)
 
     def entries(self, shard: ShardNumber) -> AllEntries:
-        """Return all entries of a shard."""
         return self._shards.thaw(shard).entries()
 
     def own_entries(self, shard: ShardNumber) -> AllEntries:
@@ -158,7 +156,6 @@ class FormerDevice:
         return self._shards.thaw(shard).entries_of(self._client)
 
     def key(self, node: int) -> NodeKey:
-        """Return the key of a node."""
         query = "SELECT key FROM node WHERE id = ?"
         ((key,),) = self._connection.execute(query, (node,)).fetchall()
         return NodeKey(str(key))
@@ -168,13 +165,12 @@ class FormerDevice:
         return int(self._connection.execute(query, (key,)).get or 0)
 
     def body(self, node: int) -> BodyDocument:
-        """Return the body of a node."""
         return load_body(self._connection, node, self._client)
 
     def written(self, node: int, clocks: Mapping[int, int]) -> Iterator[_Written]:
-        """Yield what this device and its editors wrote into a body.
+        """Yield the ranges that the former device and its editors wrote into a body.
 
-        `clocks` are those of the body.
+        `clocks` is the body's state vector.
         """
         editors = editors_of(self._connection, clocks, OWN_DEVICE)
         for client in {self._client, *editors} & clocks.keys():
@@ -203,7 +199,7 @@ class FormerDevice:
             yield NodeKey(str(key)), names[int(device)], int(half_life), float(landmark)
 
     def read_deletions(self, chains: ChainStore, is_over: IsOver) -> bool:
-        """Read some of what this device deleted; return whether more is left.
+        """Read a batch of the former device's deletions; return whether more are left.
 
         `chains` has the envelopes that others accepted.
         """
@@ -222,17 +218,17 @@ class FormerDevice:
         return False
 
     def deleted(self, node: NodeKey) -> Deletes:
-        """Return what this device deleted from a body, and nobody else has heard of.
+        """Return the former device's unsynced deletions in a body.
 
-        `read_deletions` has read all. Of an envelope that is not stored any more,
-        nothing is known: then the text stays.
+        `read_deletions` must have finished. Deletions in pruned envelopes are unknown,
+        so their text stays.
         """
         return self._deletions.get(node, {})
 
     def versions(
         self, node: int, held: BodyDocument, chains: ChainStore
     ) -> _Versions | None:
-        """Return what to merge into the body `held`, None if it lacks nothing."""
+        """Return the texts to merge into the body `held`, None if it lacks nothing."""
         document, known = self.body(node), held.clocks()
         deleted = self.deleted(self.key(node))
         missing = defaultdict[int, list[ClockRange]](list)
@@ -263,16 +259,15 @@ class FormerDevice:
 
 
 class UpgradedDevice(FormerDevice):
-    """A device that was upgraded from a legacy store, apart from the one it joined.
+    """A device whose legacy store was upgraded separately from the device it joined.
 
-    No envelope of its space can come here. So it answers for all that it holds.
+    No envelope of its space can arrive here, so all its content counts as its own.
     """
 
     _author = None
 
     @cached_property
     def others(self) -> Iterator[tuple[DeviceId, int, bytes]]:
-        """Yields nothing."""
         return iter(())
 
     def own_entries(self, shard: ShardNumber) -> AllEntries:
@@ -286,9 +281,9 @@ class UpgradedDevice(FormerDevice):
     def versions(
         self, node: int, held: BodyDocument, chains: ChainStore
     ) -> _Versions | None:
-        """Return both texts, and the one that they began with.
+        """Return both devices' texts and their merge base.
 
-        That one has the letters of which both know, without those that both deleted.
+        The base has the characters that both know, except those that both deleted.
         """
         document = self.body(node)
         written, present = document.text(), held.text()
@@ -328,7 +323,7 @@ def _is_subsequence(letters: str, text: str) -> bool:
 
 
 def _beyond(document: BodyDocument, other: BodyDocument) -> Deletes:
-    """Return the letters of a body of which another one does not know."""
+    """Return the clock ranges of `document` that `other` lacks."""
     known = other.clocks()
     return {
         client: [(known.get(client, 0), end)]
@@ -340,7 +335,7 @@ def _beyond(document: BodyDocument, other: BodyDocument) -> Deletes:
 def carry_some(
     batch: WriteBatch, chains: ChainStore, former: FormerDevice, is_over: IsOver
 ) -> bool:
-    """Stage what is missing of some documents; return whether more are left.
+    """Stage a batch of a former device's missing changes; return if more are left.
 
     `former` has read all deletions.
     """
@@ -446,9 +441,9 @@ def _carry_body(
 def _count_known(
     written: _Written, chains: ChainStore, device: DeviceId, known: Mapping[int, int]
 ) -> int:
-    """Return how many of these letters the text here has, or had.
+    """Return how many of the `written` characters the local body has or had.
 
-    `known` are the clocks of the text.
+    `known` is the body's state vector.
     """
     client, mark = written.client, written.mark
     if not mark or is_derived(client) or chains.mark(device, written.sequence) == mark:

@@ -78,19 +78,19 @@ class _Writers(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, roster: Roster) -> Self:
-        """Return those of all who ever were members."""
+        """Return the client ids of all present and former members."""
         members = roster.members.values()
         return cls(frozenset(member.client_id for member in members))
 
     def __contains__(self, client: object) -> bool:
-        """Whether it is that of a member, or of a history of a former one."""
+        """Whether a client id belongs to a member, or to a former member's history."""
         return client in self.members or (
             isinstance(client, int)
             and FIRST_FORMER_CLIENT <= client < FIRST_DEVICE_CLIENT
         )
 
     def without(self, client: int) -> Self:
-        """Return the others: an empty shard has no changes of this device."""
+        """Exclude a client id: an empty shard has no changes of this device."""
         return type(self)(self.members - {client})
 
 
@@ -121,7 +121,7 @@ class CheckpointInstaller:
         self._begun = _read(connection)
         """The checkpoint of which further parts are accepted."""
         self._deleted = list[Deletion]()
-        """What it has moved to the trash. A later part may show that it was renamed."""
+        """The nodes that the checkpoint has trashed. A later part may show a rename."""
 
     @property
     def present(self) -> IncomingCheckpoint | None:
@@ -152,7 +152,8 @@ class CheckpointInstaller:
         while waiting and result.cause in (None, EnvelopeFault.DUPLICATE):
             pieces = self._first_pieces(waiting, roster) if len(waiting) > 1 else ()
             if self._begun is not None and len(pieces) > 1:
-                with suppress(PeerError):  # then one after the other shows which it is
+                # On failure, installing one at a time finds the bad part.
+                with suppress(PeerError):
                     self._merge(self._begun, pieces, roster, now_ms)
                     del waiting[: len(pieces)]
                     result = InstalledPart(None)
@@ -194,7 +195,7 @@ class CheckpointInstaller:
     def _first_pieces(
         self, parts: Sequence[bytes], roster: Roster
     ) -> Sequence[CheckpointPiece]:
-        """Return the pieces of the graph with which some parts begin."""
+        """Return the graph content of the leading parts, up to the first other part."""
         found: list[CheckpointPiece] = []
         for part in parts:
             judged = self._validator(roster, skipped=len(found)).validate(part)
@@ -275,7 +276,7 @@ class CheckpointInstaller:
         self._writer.report()
 
     def _is_of_another_history(self, content: CheckpointAuthorship) -> bool:
-        """Whether the giver has another envelope than this device in some place."""
+        """Whether the sender and this device have different envelopes at a sequence."""
         device = DeviceId(content.device)
         return any(
             self._chains.mark(device, sequence) not in (None, mark)
@@ -445,9 +446,9 @@ def _stage_others(
 def _parsed(
     batch: WriteBatch, change: ShardChange, writers: _Writers
 ) -> ParsedShardChange:
-    """Parse a change of a shard that has something already.
+    """Parse a change of a non-empty shard.
 
-    Changes by this device must be such that it really made.
+    Raises `ForgedError` if it has changes in this device's name that it never made.
     """
     found = parse_shard(change, writers)
     if found.own_end(batch.client_id) > batch.shards.own_clock(change.shard):
@@ -459,7 +460,7 @@ def _parsed(
 def _scrubbed(
     batch: WriteBatch, parsed: ParsedShardChange, writers: _Writers
 ) -> ParsedShardChange:
-    """Return a change of a shard without erased values, which its giver may have."""
+    """Return a shard change without erased values that its sender may still have."""
     shard, update = parsed.change.shard, parsed.change.update
     held = list(batch.shards.updates(shard))
     has_marker = any(map(may_have_marker, (update, *held)))

@@ -103,7 +103,7 @@ def write_checkpoint(
 
 @dataclass(slots=True)
 class _Sealing:
-    """Gives parts their numbers and seals them."""
+    """Numbers, encrypts and signs the parts of a checkpoint."""
 
     identity: Identity
     keys: SpaceKeys
@@ -219,7 +219,7 @@ def _energies(
 def _authorship(
     connection: apsw.Connection,
 ) -> Iterator[tuple[int, tuple[WrittenDocument, ...]]]:
-    """Yield each device's number with some of what its envelopes wrote."""
+    """Yield (device number, batch of its envelopes' authorship records)."""
     rows = connection.execute(
         "SELECT device, sequence, mark, coalesce(node.key, document), client, clock"
         " FROM authorship LEFT JOIN node ON node.id = document - ?"
@@ -236,7 +236,7 @@ def _authorship(
 def _uncovered(
     connection: apsw.Connection,
 ) -> Iterator[tuple[int, tuple[WrittenDocument, ...]]]:
-    """Yield a record for each head of an interrupted checkpoint that has none.
+    """Yield the missing authorship records for an interrupted checkpoint's heads.
 
     Nothing records what a device wrote before it had peers.
     """

@@ -1,4 +1,4 @@
-"""Writes what this device has to change because of changes of other devices."""
+"""Writes the merges and repairs that remote changes make necessary."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -35,14 +35,14 @@ _CHECKED_AT_ONCE: Final = 10_000
 
 
 class FollowUps(msgspec.Struct, frozen=True):
-    """Each of them is a commit of its own."""
+    """Merges and repairs after remote changes, each in a commit of its own."""
 
     writer: GraphWriter
     inbox: Inbox
     installer: CheckpointInstaller
 
     def write(self, now_ms: int, *, may_write: bool) -> None:
-        """Write all that is due; `may_write` is whether others accept that."""
+        """Commit all due merges and repairs, as far as this device `may_write`."""
         self.trash_lost(now_ms, may_write=may_write)
         self.restore_kept(now_ms)
         joined, self.inbox.joined = self.inbox.joined, []
@@ -57,7 +57,7 @@ class FollowUps(msgspec.Struct, frozen=True):
         """Put nodes into the trash whose entries another device has deleted."""
         if not may_write or self.installer.present is not None:
             return
-        # After a fault they stay noted.
+        # After an error the nodes stay queued.
         with suppress(StoreError), store_errors():
             while lost := read_lost(self.writer.connection, _LOST_AT_ONCE):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
@@ -84,14 +84,14 @@ class FollowUps(msgspec.Struct, frozen=True):
             deletions.saved(())
 
     def merge_versions(self, now_ms: int, *, may_write: bool) -> None:
-        """Write the merges of texts whose versions have met, then those of nodes.
+        """Merge the concurrent versions of texts, then concurrently renamed nodes.
 
         Trees are repaired last.
         """
         if self.installer.present is not None:
             return  # more of a text may come
         self.trash_lost(now_ms, may_write=may_write)
-        # After a fault they stay noted, and `Replica.prune` tries again.
+        # After an error the nodes stay queued, and `Replica.prune` tries again.
         with suppress(StoreError), store_errors():
             while nodes := unmerged_nodes(self.writer.connection):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:

@@ -49,7 +49,7 @@ from crdt.store.store_files import commit_number
 from crdt.store.text_versions import TextVersions
 
 _KEY_CHARACTERS: Final = 600
-"""No key of an entry has more: it names a node, and a field or a name of metadata."""
+"""Upper bound for an entry's key: a node key, and a field or metadata name."""
 _FREEZE_AT_ONCE: Final = 256
 _CACHED_NODES: Final = 512
 """Enough for one group of changed notes with the targets of their links."""
@@ -58,13 +58,13 @@ _ROWS_FOR_A_STEP: Final = 250
 
 
 class _Freezing(msgspec.Struct):
-    """What is frozen in several steps: all that the journal had at the first one."""
+    """A freeze in several steps, which covers the journal as of the first step."""
 
     through: int
-    """Number of its last row."""
+    """The last journal row to freeze."""
     journal_bytes: int
     shards: Sequence[ShardNumber]
-    """Those that are left."""
+    """The shards that are not frozen yet."""
 
 
 class GraphWriter:
@@ -100,10 +100,10 @@ class GraphWriter:
         """The nodes that were read since the last transaction."""
         self._early = EarlyEdges(self.connection)
         self.awaited = AwaitedNodes()
-        """What edges count for that wait for a node of a checkpoint."""
+        """Counts and digest sums of edges that wait for a node of a checkpoint."""
         self._mixtures = Mixtures()
         self._has_merged = True
-        """Whether something of others may have come since the last envelope."""
+        """Whether remote changes may have been merged since the last envelope."""
         self._has_timeline = False
         """Whether the feed of changes has a timeline for this opening of the store."""
         self._unreported: UnreportedCommits | None = None
@@ -121,7 +121,6 @@ class GraphWriter:
 
     @property
     def client_id(self) -> int:
-        """The Yjs client id of this device."""
         return self._identity.client_id
 
     @property
@@ -162,9 +161,9 @@ class GraphWriter:
 
     @contextmanager
     def checkpoint_batch(self, giver: int, now_ms: int) -> Iterator[WriteBatch]:
-        """Do the same as `batch` for parts of a checkpoint, without a flush.
+        """Open a write batch for checkpoint parts, committed without a disk flush.
 
-        After a power cut its giver sends again what was lost.
+        After a power cut, the sender sends the lost parts again.
         """
         with self._database.unflushed(), self.batch(giver, now_ms) as batch:
             yield batch
@@ -401,7 +400,7 @@ class GraphWriter:
 
     @property
     def _is_unheard(self) -> bool:
-        """Whether nobody can want envelopes: no device, no relay, no shared folder."""
+        """Whether no other device, relay or transfer folder needs envelopes."""
         return self.node_changes.floor is None and not read_folders(self.connection)
 
     def _schedule_own(self, schedule: BatchSchedule, count: int) -> bool:

@@ -1,18 +1,18 @@
-"""Gives other ids to what a device wrote that signed several histories.
+"""Assigns new client ids to the changes of a device that signed several histories.
 
 Such a device (equivocation) used the same ids for different changes. Each honest device
-merged one history and built on it. When the device is split by a statement, all others
-rename what they have of it. Rules of this file:
+merged one history and built on it. When a statement splits the device, all others
+rename their copies of its changes. Rules of this file:
 
-1. The changes of each envelope get a client id of their own, which follows from the
-   hash of the envelope. So it is the same everywhere, and every history has its own.
-2. Stored envelopes of all devices can refer to the former ids. So they are deleted, and
-   this device counts one more envelope, which nobody can get: others need a checkpoint.
-3. Ids that follow from a change stay, unless they follow from something renamed. The
-   change counts as made by this device, too, so that it may build on it as before.
-4. All is one transaction. If the store was closed before it, it happens at the start.
-5. Each further statement that removes or splits such a device has the same effect, as
-   its removal can become void, and it can go on and sign two histories again.
+1. Each envelope's changes get a client id derived from the envelope's hash. So the id
+   is the same everywhere, and differs between histories.
+2. Stored envelopes of any device can refer to the former ids, so they are deleted. This
+   device also skips an envelope, which forces others to fetch a checkpoint.
+3. Content-derived ids stay, unless they depend on a renamed element. Their changes also
+   count as this device's, so that it may still build on them.
+4. The renaming is one transaction. If the store was closed first, it runs at startup.
+5. Each further statement that removes or splits the device repeats this, as its removal
+   can become void, and it can then fork again.
 """
 
 import hashlib
@@ -50,7 +50,7 @@ _RENAME_AUTHORS: Final = (
 
 
 class Histories:
-    """Renames the histories of devices, in one store."""
+    """Assigns new client ids to the changes of forked devices, in one store."""
 
     def __init__(
         self,
@@ -66,10 +66,10 @@ class Histories:
         self._renamed: dict[int, int] = dict(
             connection.execute("SELECT device, count FROM renamed")
         )
-        """By the number of a device, how many statements about it were followed."""
+        """By device number, how many statements about the device were applied."""
 
     def unsplit(self, roster: Roster) -> Sequence[DeviceId]:
-        """Return removed devices that have several histories, and nobody said so."""
+        """Return the removed, forked devices that no statement has split yet."""
         members = (roster.member(device) for device in self._chains.disputed)
         return [
             member.device
@@ -78,7 +78,7 @@ class Histories:
         ]
 
     def rename(self, roster: Roster, now_ms: int) -> bool:
-        """Rename what split devices wrote, if there are new statements about them.
+        """Give forked devices' changes new client ids, if new statements require it.
 
         Returns whether there were any.
         """
@@ -119,9 +119,9 @@ class Histories:
         return True
 
     def _names(self, devices: Iterable[int]) -> Mapping[int, Names]:
-        """Return the new names for each document in which these devices wrote.
+        """Return the client id mapping for each document that these devices changed.
 
-        `NO_DOCUMENT` is among them if they also gave energy only.
+        `NO_DOCUMENT` is included if they have envelopes with only energy.
         """
         found = defaultdict[int, defaultdict[int, list[tuple[int, int]]]](
             lambda: defaultdict(list)
@@ -153,7 +153,7 @@ class Histories:
     def _rename_shard(
         self, batch: WriteBatch, number: ShardNumber, names: Names
     ) -> None:
-        """Rename entries of a shard, and stage the rows that change by that."""
+        """Change client ids in a shard, and stage the affected rows."""
         shards = self._writer.shards
         if shards.is_empty(number):
             return
@@ -176,7 +176,7 @@ class Histories:
         )
 
     def _rename_body(self, batch: WriteBatch, node: int, names: Names) -> None:
-        """Rename letters of a body. Its text may have another order then."""
+        """Change client ids in a body, which may reorder its text."""
         before = load_body(self._connection, node, self._writer.client_id)
         if not before.clocks():
             return
@@ -195,9 +195,9 @@ class Histories:
 
 
 def former_client(envelope: bytes, client: int) -> int:
-    """Return the new client id for what a client wrote in an envelope.
+    """Return the new client id for a client's changes in a forked device's envelope.
 
-    `envelope` is the mark of the envelope.
+    `envelope` is the envelope's hash prefix.
     """
     digest = hashlib.sha256(_CLIENT_LABEL + envelope + client.to_bytes(8)).digest()
     return FIRST_FORMER_CLIENT + int.from_bytes(digest[:6])

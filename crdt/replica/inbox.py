@@ -67,7 +67,7 @@ class Inbox:
         *,
         is_shared: bool,
     ) -> None:
-        """Read what a person was asked about mass deletions."""
+        """Load the open questions about mass deletions."""
         self._own_device = identity.device
         self._writer = writer
         self._chains = chains
@@ -75,7 +75,7 @@ class Inbox:
         self._is_shared = is_shared
         self.mass_deletions = MassDeletions(connection, is_shared=is_shared)
         self.joined = list[JoinedText]()
-        """Texts in which something is to be put apart."""
+        """Texts in which a merge ran words or lines together."""
         self.backlog: VersionVector = {}
         """The envelopes that had to wait for a connection, so were not typed live."""
 
@@ -107,9 +107,9 @@ class Inbox:
         own_head: ChainHead,
         now_ms: int,
     ) -> Sequence[EnvelopeVerdict]:
-        """Make durable what `judge` accepts; return its verdicts.
+        """Commit the envelopes that `judge` accepts; return its verdicts.
 
-        It is called again with a new validator if a document refuses an envelope.
+        `judge` is called again with a new validator if a document refuses an envelope.
         """
         known_faults: dict[Place, EnvelopeFault] = {}
         while True:
@@ -145,13 +145,13 @@ class Inbox:
         }
 
     def has_ready(self, own_head: ChainHead) -> bool:
-        """Whether some envelopes wait for nothing any more."""
+        """Whether the causal past of any buffered envelope has arrived."""
         return self._early.has_ready(self._heads(own_head))
 
     def receive_early(
         self, membership: Membership, own_head: ChainHead, now_ms: int
     ) -> bool:
-        """Make some envelopes durable that wait for nothing any more.
+        """Commit a batch of buffered envelopes whose causal past has arrived.
 
         Returns whether there were any.
         """
@@ -171,13 +171,13 @@ class Inbox:
         return True
 
     def drop_removed(self, roster: Roster) -> None:
-        """Drop what waits of devices that were removed."""
+        """Drop the buffered envelopes of removed devices."""
         self._early.drop_removed(roster)
         members = roster.members.items()
         self.mass_deletions.drop({key for key, each in members if each.is_removed})
 
     def drop_waiting(self) -> None:
-        """Drop all that waits: others send it again."""
+        """Drop all buffered envelopes; other devices send them again."""
         self._early = EarlyEnvelopes()
 
     def _heads(self, own_head: ChainHead) -> dict[DeviceId, ChainHead]:
@@ -225,7 +225,7 @@ class Inbox:
         """
         if not accepted and not forks:
             return
-        # So what an own envelope names as its past is what its changes were made on.
+        # So a local envelope declares exactly the past on which its changes were made.
         self._writer.seal()
         devices = [each.member.device for each in accepted]
         devices += [fork.device for fork in forks]
@@ -267,9 +267,9 @@ class Inbox:
     def _write_wanted(
         self, deletions: Iterable[tuple[DeviceId, Sequence[Deletion]]], now_ms: int
     ) -> Sequence[NodeKey]:
-        """Return all nodes to restore, also of these.
+        """Queue the deleted nodes that the person wants to keep; return the queue.
 
-        They are stored in the transaction that deletes them.
+        It is stored in the transaction that deletes them.
         """
         known = self.mass_deletions.to_restore
         to_restore = list(known)
@@ -300,7 +300,7 @@ class Inbox:
         batch: WriteBatch,
         deletions: Sequence[tuple[DeviceId, Sequence[Deletion]]],
     ) -> None:
-        """Raise `_UnmergeableError` if the person is to be asked first."""
+        """Raise `_UnmergeableError` if a mass deletion needs confirmation first."""
         if accepted.is_wanted:
             return
         device = accepted.member.device

@@ -47,7 +47,7 @@ def is_late(batch: WriteBatch, number: int, author: int, update: ParsedUpdate) -
 
 
 def is_late_checkpoint(batch: WriteBatch, number: int, body: ParsedUpdate) -> bool:
-    """Do the same for the whole body in a checkpoint."""
+    """Whether a body in a checkpoint lacks a part of the text's oldest version."""
     content = batch.versions.unconfirmed_base(number, None)
     return content is not None and not contains(body, parse(content, BODY))
 
@@ -62,13 +62,15 @@ def _visible(update: ParsedUpdate) -> Iterator[Deletes]:
 
 
 def records_to_answer(batch: WriteBatch, node: Node) -> dict[str, ConflictRecord]:
-    """Return the records by which others say that an edit of this device was late."""
+    """Return the conflict records that flag an edit of this device as late: based on a
+    version that other devices no longer store.
+    """
     me = format_id(batch.device)
     found = records_in(node.metadata).items()
     return {name: e for name, e in found if e.late and e.authors[0].device == me}
 
 
 def note_late_records(batch: WriteBatch, number: int, node: Node) -> None:
-    """Note that a node is to be merged, if it has records to answer."""
+    """Queue a node for a merge if a conflict record flags a local edit as late."""
     if records_to_answer(batch, node):
         note_unmerged(batch.connection, number)

@@ -29,10 +29,10 @@ from crdt.store.devices import OWN_DEVICE
 from crdt.store.sqlite_errors import store_errors
 
 SAVE_INDEX_ROWS: Final = 100_000
-"""The index is saved again when a start would have to read so many rows."""
+"""The index is saved again when a start would have to read this many rows."""
 _COMPACT_AT_ONCE: Final = 64
 _COMPACT_BYTES: Final = 128 * 1024
-"""Of compressed shards in one step, unless the first one is larger."""
+"""Limit for the compressed shards in one step; the first may be larger."""
 _INDEX_AT_ONCE: Final = 2000
 _WEIGH_AT_ONCE: Final = 2000
 """Rows of energy: together they take less than 50 ms."""
@@ -98,7 +98,7 @@ class Maintenance:
             return has_remains(self._connection)
 
     def drop_excerpt_remains(self) -> bool:
-        """Clear some of that space; return whether more is left."""
+        """Clear some free space left by deleted excerpts; return if more is left."""
         if self._database.drop_remains():
             return True
         with store_errors():
@@ -107,7 +107,7 @@ class Maintenance:
         return False
 
     def make_room(self) -> None:
-        """Fold the log, so that the next commits need no more room on the disk."""
+        """Checkpoint the write-ahead log, so the next commits need no new space."""
         self._database.fold_log()
 
     def merge_texts(self) -> bool:
@@ -170,7 +170,7 @@ class Maintenance:
         return has_more
 
     def weigh_energy(self, now_ms: int) -> bool:
-        """Compute some energy anew that a removed device gave.
+        """Recompute the energy of some nodes that a removed device pulsed.
 
         Returns whether more is left.
         """
@@ -244,7 +244,7 @@ class Maintenance:
             return thin(self._connection, now_ms, keeps_authors=self._keeps_authors)
 
     def archive(self, now_ms: int) -> bool:
-        """Archive some old histories in a file; return whether more are left."""
+        """Archive a batch of old energy history; return whether more is left."""
         with store_errors():
             if not stream_archive.is_due(self._connection, now_ms):
                 return False

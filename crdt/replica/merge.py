@@ -138,7 +138,7 @@ def stage_difference(batch: WriteBatch, shard: ShardNumber, before: AllEntries) 
 
 
 def _hidden(batch: WriteBatch, keys: Iterable[NodeKey]) -> set[NodeKey]:
-    """Return those of these nodes that are not visible.
+    """Return the given nodes that are not visible.
 
     A new edge from such a node means that it may have been deleted by somebody who did
     not know the edge.

@@ -28,11 +28,11 @@ def merge_body(
     giver: Version | None = None,
     parsed: ParsedUpdate | None = None,
 ) -> list[Beginning]:
-    """Stage a change of a body: a new one by an author, or a part of a checkpoint.
+    """Stage a body change from an envelope or a checkpoint.
 
-    `author` is the local number of the device; `giver` says what a checkpoint knew.
-    `parsed` is the parsed update, if the caller has it.
-    Returns where begins what was new. Raises `MalformedError` or `ForgedError`.
+    `author` is the device's local number, and `giver` the version of a checkpoint.
+    `parsed` is the parsed update, if available. Returns the first clocks of the new
+    content. Raises `MalformedError` or `ForgedError`.
     """
     number = batch.ensure_number(change.node)
     first = read_first_text(change.update)
@@ -91,7 +91,7 @@ def _note_checkpoint(
 def _note_history(
     batch: WriteBatch, number: int, before: str, after: str, *, is_typed: bool
 ) -> None:
-    """Keep the replaced text as a version, unless Yjs only made it on the way."""
+    """Add the replaced text to the history, unless it was an interim Yjs merge."""
     if not batch.mixtures.holds(number, before):
         batch.past.note_edited_text(number, before, after, is_typed=is_typed)
     if is_unmerged(batch.connection, number):
@@ -130,7 +130,7 @@ def _merge_first_text(
     first: tuple[int, str],
     author: int | None,
 ) -> list[Beginning]:
-    """Do the same as `merge_body` for a body in which nobody wrote before."""
+    """Stage the first text of a body that was never written; see `merge_body`."""
     client, text = first
     if author is not None:
         claim_editors(batch.connection, (client,), author)

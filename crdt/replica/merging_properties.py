@@ -1,4 +1,4 @@
-"""Merges the properties of a note that another device replaced without knowing them.
+"""Merges the properties of a note that another device overwrote concurrently.
 
 Only the device whose value lost does this, so it is done once.
 """
@@ -23,7 +23,7 @@ from crdt.store.sources.notes_folders import is_in_baseline
 def merge_properties(
     batch: WriteBatch, number: int, node: Node, replaced: dict[str, tuple[Any, Any]]
 ) -> None:
-    """Stage the merge; `replaced` has by name the base and this device's value."""
+    """Merge overwritten properties; `replaced` maps names to (base, local value)."""
     values, conflicts = {}, {}
     for name, (base, own) in replaced.items():
         present = node.metadata.get(name, ABSENT)
@@ -41,7 +41,7 @@ def merge_properties(
     merged = _with(node.metadata, values)
     try:
         check_metadata(shown_metadata(merged))
-    except InvalidError:  # they are too much together
+    except InvalidError:  # together they are too large
         merged, conflicts = node.metadata, {n: own for n, (_, own) in replaced.items()}
     if conflicts:
         other = msgspec.structs.replace(node, metadata=_with(merged, conflicts))
@@ -55,7 +55,7 @@ def merge_properties(
 
 
 def _join_fronts(batch: WriteBatch, number: int, *origins: Any) -> None:
-    """Make one front matter, if that of one side is invalid and so stands in the text.
+    """Merge two front matters if one is invalid, and therefore part of the body.
 
     `origins` are those of the base and the two sides.
     """
@@ -80,7 +80,7 @@ def _with(metadata: Metadata, values: dict[str, Any]) -> Metadata:
 
 
 def _merged_origin(base: Any, present: Any, own: Any) -> Any:
-    """Return where a note lies and how it is written, with the changes of both."""
+    """Return the three-way merge of a note's origin: its path and its file format."""
     if not isinstance(present, dict) or not isinstance(own, dict):
         return present
     base = base if isinstance(base, dict) else {}

@@ -1,11 +1,12 @@
-"""Writes the three-way merge of a text whose versions have met.
+"""Writes the three-way merge of a text's concurrent versions.
 
 Rules of this file:
-1. The first merge changes only what differs. Two devices that know the same versions
+1. The first merge changes only the differences. Two devices that know the same versions
    write the same bytes, so the text has them once.
-2. Merges that know different versions would mix. So a device that sees another merge
-   writes the whole text anew, or keeps one that somebody has written so. Of several,
-   all devices keep the same one and only delete the others: this comes to an end.
+2. Merges of different sets of versions would interleave. So a device that sees another
+   merge rewrites the whole text, or keeps another device's rewrite. Of several
+   rewrites, all devices keep the same one and only delete the others, so the process
+   terminates.
 """
 
 from collections.abc import Callable, Mapping
@@ -44,7 +45,7 @@ from crdt.yjs.versions import Version, VersionKind
 
 
 def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
-    """Stage what a node should be, if Yjs has made something else of it."""
+    """Stage the three-way merge of a node, if it differs from the Yjs result."""
     versions, node = batch.versions.take(number), batch.node(number)
     replaced = take_replaced(batch.connection, number)
     if not may_write or node is None or node.deleted_ms is not None:
@@ -98,7 +99,7 @@ def _merge_text(
 def _author(
     editors: Callable[[], Mapping[int, SideAuthor]], version: Version
 ) -> SideAuthor:
-    """Return who wrote a version. A checkpoint or the BASE has the latest editor."""
+    """Return a version's author; for a checkpoint or the base, the latest editor."""
     known = editors()
     is_checkpoint = (version.knew or {}).get(version.device) == version.sequence
     if version.kind is not VersionKind.BASE and not is_checkpoint:

@@ -114,7 +114,7 @@ class Pruning:
     def _due(self, held: VersionVector, vector: VersionVector) -> VersionVector:
         """Return the part of `held` for which envelopes can be deleted.
 
-        `vector` says how many are here.
+        `vector` is this device's version vector.
         """
         due: dict[DeviceId, int] = {}
         for device, sequence in held.items():
@@ -128,7 +128,7 @@ class Pruning:
     def _held_by_active(
         self, vector: VersionVector, readers: Collection[DeviceId], now_ms: int
     ) -> VersionVector:
-        """Return what all recently active readers have; nothing if there are none."""
+        """Return the vector common to recently active readers; empty without any."""
         heard_ms = self._acknowledgements.heard_ms
         active = [each for each in readers if now_ms - heard_ms.get(each, 0) < AWAY_MS]
         vectors = self._acknowledgements.vectors

@@ -64,7 +64,7 @@ _FORGET_EDGES: Final = """
     DELETE FROM edge_type;
     UPDATE step SET end_edge = first_edge;
 """
-"""Without some of the rows, the others cannot keep their numbers."""
+"""SQL that drops all edges: if rows are missing, the rest cannot keep their numbers."""
 _VISIBLE_EDGES: Final = (
     "SELECT edge.id FROM edge JOIN node AS s ON s.id = edge.source AND s.state = 1"
     " JOIN node AS t ON t.id = edge.target AND t.state = 1 WHERE edge.state = 1"

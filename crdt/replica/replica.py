@@ -56,7 +56,7 @@ from crdt.vectors import EMPTY_VECTOR, ChainHead, VersionVector, covers
 
 Found = TypeVar("Found")
 _SHRINKING_STEPS: Final = 8
-"""At the end of a run, nobody should wait for more."""
+"""Limit for the steps that shrink the file at shutdown, so that it stays fast."""
 
 
 class Replica:
@@ -133,12 +133,11 @@ class Replica:
 
     @property
     def totals(self) -> Totals:
-        """The counts over all commits."""
         return self._writer.totals
 
     @property
     def index(self) -> GraphIndex:
-        """The living graph in memory."""
+        """The in-memory index of the graph."""
         return self._writer.index
 
     @property
@@ -148,12 +147,10 @@ class Replica:
 
     @property
     def roster(self) -> Roster:
-        """Who belongs to the space."""
         return self._membership.roster
 
     @property
     def keys(self) -> SpaceKeys:
-        """The keys of the space that this device has."""
         return self._membership.keys
 
     @property
@@ -355,7 +352,7 @@ class Replica:
 
     @property
     def has_ready(self) -> bool:
-        """Whether `receive_early` has something to do."""
+        """Whether the causal past of any buffered envelope has arrived."""
         return self._inbox.has_ready(self._own_head)
 
     def receive_early(self, now_ms: int) -> bool:
@@ -401,7 +398,7 @@ class Replica:
     def make_statements(
         self, make: Callable[[Membership], Membership], now_ms: int
     ) -> RosterChange:
-        """Do the same for several statements, in one transaction."""
+        """Store several statements in one transaction; return the roster's change."""
         before = self._membership
         self._enter(make(before), now_ms)
         self._follow_splits(now_ms)
@@ -409,7 +406,7 @@ class Replica:
 
     @property
     def unsplit(self) -> Sequence[DeviceId]:
-        """Removed devices that signed several histories, and nobody stated so."""
+        """The removed, forked devices that no statement has split yet."""
         return self._histories.unsplit(self.roster)
 
     def begin_checkpoint(self) -> Generator[bytes, None, None]:
@@ -469,11 +466,11 @@ class Replica:
             self._acknowledgements.receive(peer, known, now_ms)
 
     def has_carried(self, former: DeviceId) -> bool:
-        """Whether `carry_over` has nothing more to do for a former device."""
+        """Whether all changes of this home's former device have been replayed."""
         return self.read_store(read_carried).get(former) == ALL_CARRIED
 
     def carry_over(self, former: FormerDevice, now_ms: int, is_over: IsOver) -> bool:
-        """Write again some of what a former device wrote and this graph lacks.
+        """Replay a batch of a former device's changes that this graph lacks.
 
         It ends soon after `is_over`, and returns whether more is left. Call it when
         this device has a first state.
@@ -573,7 +570,7 @@ class Replica:
         self._follow_ups.write(now_ms, may_write=self.may_write)
 
     def _follow_splits(self, now_ms: int) -> None:
-        """Give other ids to what devices wrote that signed several histories.
+        """Give new client ids to the changes of devices that signed several histories.
 
         If that failed before, as the disk was full, nothing else is merged until then.
         A checkpoint that cannot be finished any more is dropped.
@@ -585,7 +582,7 @@ class Replica:
             self._installer.drop_removed(self.roster)
 
     def _withheld_after(self, membership: Membership) -> WithheldEnvelopes:
-        """Return all envelopes if a membership brings a new person, else as before."""
+        """Return the envelopes to withhold: all so far, if a new person has joined."""
         before, own = self._membership, self.identity.device
         added = membership.readers - before.readers - {own}
         if not self.is_shared or not added:
@@ -629,7 +626,7 @@ class Replica:
             )
             self._writer.node_changes.write_floor(floor if has_others else None)
             if has_others and self._writer.node_changes.floor is None:
-                # Nothing says what they wrote where, so others get a checkpoint.
+                # They have no authorship records, so others get a checkpoint.
                 self._chains.delete_envelopes()
         self._chains.committed({})
         self._membership, self.withheld = membership, withheld

@@ -60,7 +60,7 @@ _NAMING_DEVICES: Final = (
     ("renamed", "device"),
     ("step", "device"),
 )
-"""Tables and columns with local numbers of devices that can be this one's."""
+"""Tables and columns that can hold this device's local number."""
 
 
 def create_store_from_backup(
@@ -108,7 +108,7 @@ def pause_outside(connection: Connection) -> None:
         # They are sent to relays in spite of a pause.
         write_waiting_joins(connection, ())
         forget_access(connection)
-        # What is in the trash gets its whole time again.
+        # The trash's retention period starts again.
         connection.execute("DELETE FROM setting WHERE name = ?", (TRASH_START,))
 
 

@@ -27,7 +27,7 @@ class ReplicaState(msgspec.Struct, frozen=True):
     disputed: frozenset[DeviceId]
     """Devices that seem to have several histories: others hold different ones."""
     misbehaved: frozenset[DeviceId]
-    """Devices of which an unfounded envelope is refused."""
+    """Devices with a refused envelope that refers to changes they cannot have known."""
     lacks_key: bool
     """Whether this device has not received the key of the present epoch."""
     held_deletions: Mapping[DeviceId, HeldDeletion] = {}
@@ -46,10 +46,11 @@ class ReplicaState(msgspec.Struct, frozen=True):
         vectors: Mapping[DeviceId, VersionVector],
         among: Collection[DeviceId] | None = None,
     ) -> list[tuple[int, bool]]:
-        """Return how many devices hold nodes as they are, and if another lacks them.
+        """Return (number of copies, whether a device lacks it) for each node.
 
-        `envelopes` have their last changes, see `NodeFigures`. `own` is this device,
-        `vectors` is what others have acknowledged. Only those `among` count, if given.
+        `envelopes` has each node's last change, see `NodeFigures`. `own` is this
+        device, and `vectors` the acknowledgements of others. `among` limits the devices
+        that count.
         """
         others = [
             each.device
@@ -80,7 +81,7 @@ class Committed(msgspec.Struct, frozen=True):
     bodies: Sequence[BodyChange] = ()
     """Changes of bodies, by any device."""
     renamed: Sequence[NodeKey] = ()
-    """Nodes with a body of which letters have other ids now: editors begin anew."""
+    """Nodes whose bodies got new client ids, so that live editors must restart."""
     state: ReplicaState | None = None
     """The state after the last of these commits."""
 

@@ -154,7 +154,7 @@ def _stage_energy(
 
 
 def _copy_histories(old: LegacyStore, connection: Connection) -> None:
-    """Put the histories of the old store in the place of what the upgrade caused."""
+    """Replace the histories that the upgrade wrote by those of the old store."""
     connection.execute("DELETE FROM step; DELETE FROM node_past")
     connection.execute("UPDATE node SET changed_by = NULL")
     for table in _UNCHANGED:

@@ -63,21 +63,21 @@ class CausalHistory(msgspec.Struct):
     anchor: SpaceAnchor | CircleAnchor
     statements: list[Statement] = []
     place: dict[bytes, int] = {}
-    """Place of each statement by its hash."""
+    """The index of each statement in causal order, by its hash."""
     past: list[int] = []
-    """By place, the set of all statements that come causally before it."""
+    """By index, the bit set of each statement's causal ancestors."""
     depth: list[int] = []
-    """By place, the length of the longest chain of statements before it."""
+    """By index, the length of the longest chain before each statement."""
     removals: int = NOTHING
     """The set of all removals."""
     removed: dict[int, DeviceId] = {}
-    """The device that the removal at a place removes."""
+    """The removed device, by the index of the statement."""
     leaves: int = NOTHING
     """The set of statements by which persons leave a circle."""
     all_additions: int = NOTHING
     """The set of all statements that add a device."""
     added: dict[int, DeviceId] = {}
-    """The device that the statement at a place adds."""
+    """The added device, by the index of the statement."""
     by_author: defaultdict[DeviceId, int] = msgspec.field(
         default_factory=lambda: defaultdict(int)
     )
@@ -294,7 +294,7 @@ class CausalHistory(msgspec.Struct):
         return standing | rest & ~self._made_void(standing, among)
 
     def _has_conflict(self, among: int) -> bool:
-        """Whether the author of a removal did not know all of the removed device."""
+        """Whether a removal's author missed a statement of the removed device."""
         return any(
             self.by_author.get(self.removed[removal], NOTHING)
             & among
@@ -303,7 +303,7 @@ class CausalHistory(msgspec.Struct):
         )
 
     def _made_void(self, standing: int, among: int) -> int:
-        """Return what is void if of all additions and removals only these stand."""
+        """Return the void statements, given the additions and removals that stand."""
         void = NOTHING
         for removal in bits(standing & self.removals):
             stated = self.by_author.get(self.removed[removal], NOTHING)

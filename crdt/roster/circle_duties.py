@@ -46,7 +46,7 @@ class Duty(msgspec.Struct, frozen=True):
 
 
 def duties(membership: CircleMembership) -> tuple[Duty, ...]:
-    """Return the duties of this device.
+    """Return the key grants or the rotation that this device should make.
 
     If a new epoch is due, there are no grants, as its key is sealed to all members.
     """

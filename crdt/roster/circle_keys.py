@@ -45,7 +45,6 @@ class CircleKeys(
 
     @property
     def circle(self) -> CircleId:
-        """Id of the circle."""
         return CircleId(self.circle_id)
 
     @property
@@ -148,7 +147,6 @@ def no_circle_keys(circle: CircleId, space: SpaceId) -> CircleKeys:
 
 
 def encode_circle_keys(keys: CircleKeys) -> bytes:
-    """Return the record for the encrypted store."""
     return msgspec.msgpack.encode(keys)
 
 

@@ -46,7 +46,6 @@ class CircleMembership(HeldStatements[CircleKeys]):
 
     @property
     def circle(self) -> CircleId:
-        """Id of the circle."""
         return self.keys.circle
 
     @property

@@ -83,7 +83,7 @@ class ReadingRelay(NamedTuple):
 
     address: str
     key: bytes
-    """It signs with this key that it is there."""
+    """The public key with which the relay proves its identity."""
     is_on_map: bool = False
     """Whether it shows the circle's consensus to everybody, on its collective map."""
     has_guests: bool = False
@@ -214,7 +214,6 @@ def founding_of(roster: Roster) -> Statement:
 
 
 def circle_name(roster: Roster) -> str:
-    """Return the name of the circle."""
     return _founding_body(founding_of(roster)).name
 
 
@@ -224,7 +223,6 @@ def circle_preset(roster: Roster) -> int:
 
 
 def founded_preset(founding: Statement) -> int:
-    """Return the preset that a founding statement chose."""
     return _founding_body(founding).preset
 
 

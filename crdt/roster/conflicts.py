@@ -56,7 +56,7 @@ class _Resolution:
                 self._dependents[other] |= 1 << place
 
     def decide(self, waiting: int) -> None:
-        """Apply rules 1 and 2 to some statements, and to all that depend on them."""
+        """Mark `waiting` statements and their dependents as in effect or void."""
         while waiting:
             bit = waiting & -waiting
             waiting ^= bit
@@ -121,7 +121,7 @@ class _Resolution:
         return order
 
     def _reached(self, neighbours: Sequence[int], start: int, within: int) -> int:
-        """Return all that the lowest statement of `start` leads to in some steps."""
+        """Return the statements that are reachable from the lowest one of `start`."""
         reached, waiting = NOTHING, neighbours[(start & -start).bit_length() - 1]
         waiting &= within
         while waiting:

@@ -40,9 +40,9 @@ class KeyHolders(msgspec.Struct, frozen=True):
     """The devices that have the key of an epoch."""
 
     certain: AbstractSet[DeviceId]
-    """Those that were certainly given the key."""
+    """The devices that were certainly given the key."""
     possible: AbstractSet[DeviceId]
-    """The same, and devices that may have the key from elsewhere."""
+    """The certain holders, and devices that may have the key from elsewhere."""
 
 
 def epoch_records(history: CausalHistory) -> dict[bytes, EpochRecord]:
@@ -216,7 +216,7 @@ def outermost_keys(
 
 
 def _not_superseded(history: CausalHistory, starts: Mapping[bytes, int]) -> list[bytes]:
-    """Return the epochs of which no author of another epoch knew all beginnings."""
+    """Return the epochs with a starting statement that no other epoch's author knew."""
     known = dict[bytes, int]()
     by_one, by_several = NOTHING, NOTHING
     for key_id, places in starts.items():

@@ -1,4 +1,4 @@
-"""Seals all that a further device needs of a shared space: to it, or to a phrase.
+"""Encrypts a shared space's secrets and roster, for a device or a recovery phrase.
 
 Specification: docs/protocol/memberships.md.
 """
@@ -37,10 +37,10 @@ class SpaceAccess(Confidential, frozen=True, array_like=True):
     statements: tuple[bytes, ...]
     addresses: tuple[tuple[Bytes16, str], ...]
     identity: Identity | None = None
-    """In an escrow: that of the device which has sealed it."""
+    """In an escrow: the identity of the device that sealed it."""
 
     def new_identity(self, randomness: bytes, name: str) -> Identity:
-        """Return a device of this space."""
+        """Create the identity of a new device in this space."""
         return new_paired_identity(
             self.name, self.person_public_key, self.person_secret, randomness, name
         )
@@ -53,12 +53,12 @@ def recovery_key_of(roster: Roster) -> bytes | None:
 
 
 def seal_access(access: SpaceAccess, hpke_key: bytes) -> bytes:
-    """Return it sealed. The record that carries it authenticates it."""
+    """Encrypt a space's secrets to a key. The enclosing record authenticates them."""
     return seal_to(hpke_key, _INFO + access.keys.space, msgspec.msgpack.encode(access))
 
 
 def unseal_access(sealed: bytes, space: bytes, hpke_seed: bytes) -> SpaceAccess:
-    """Return what `seal_access` sealed, or raise a `PeerError`."""
+    """Decrypt a space's secrets, or raise a `PeerError`."""
     plain = open_sealed(hpke_seed, _INFO + space, sealed)
     access = read_msgpack(_DECODER, plain, _UNREADABLE)
     if access.keys.space != space:
@@ -67,9 +67,9 @@ def unseal_access(sealed: bytes, space: bytes, hpke_seed: bytes) -> SpaceAccess:
 
 
 def sponsoring(sponsor: Membership, new: Identity) -> Membership:
-    """Return a lost device's membership, with what brings a new device in.
+    """Return a lost device's membership, with statements that bring in the `new` one.
 
-    An admin adds it; another device asks for it. Raises `ConflictError`.
+    An admin adds the new device; any other sponsor requests it. Raises `ConflictError`.
     """
     roster, device = sponsor.roster, sponsor.identity.device
     devices = MemberDevices(roster, sponsor.keys)

@@ -35,7 +35,7 @@ from crdt.roster.statement_kinds import Add, Remove, Role
 from crdt.vectors import VersionVector
 
 MAX_REQUESTED: Final = 16
-"""A member gets no more devices by request: each takes a place, and statements."""
+"""Limit for a member's requested devices; each costs a roster slot and statements."""
 _REMOVING: Final = (RequestKind.RETIRE, RequestKind.REVOKE)
 
 
@@ -47,7 +47,7 @@ class MemberDevices:
         self._keys = keys
         self.members: Final = member_names(roster, keys)
         self.requests: Final = defaultdict[DeviceId, list[MemberRequest]](list)
-        """Those in effect, by their authors."""
+        """The requests in effect, by author."""
         self._sponsored = defaultdict[DeviceId, set[DeviceId]](set)
         self._removals = defaultdict[DeviceId, list[Statement]](list)
         for statement in roster.statements:
@@ -73,12 +73,12 @@ class MemberDevices:
         }
 
     def next_key(self, device: DeviceId) -> bytes | None:
-        """Return the key for a change of its role; a device of 0.6.0 has none."""
+        """Return the key that a device uses after a role change; None for 0.6.0."""
         keys = (e for e in self.requests[device] if e.kind is RequestKind.NEXT_KEY)
         return next((each.subject for each in keys), None)
 
     def brought_in(self, device: DeviceId, kept: Container[DeviceId]) -> set[DeviceId]:
-        """Return a device and all that came through it, unless through a `kept` one."""
+        """Return a device and all that it sponsored transitively, except via `kept`."""
         found, waiting = {device}, [device]
         while waiting:
             new = [e for e in self._sponsored[waiting.pop()] - found if e not in kept]

@@ -28,7 +28,7 @@ _KEY_BYTES: Final = 192
 
 
 class RequestKind(IntEnum):
-    """A request concerns only devices of its author's member."""
+    """The kinds of requests. Each concerns only devices of its author's member."""
 
     ADD = 0
     NEXT_KEY = 1
@@ -42,7 +42,7 @@ class RequestKind(IntEnum):
 
 
 class MemberRequest(msgspec.Struct, frozen=True):
-    """One request."""
+    """A member's request to the admins of a shared space."""
 
     kind: RequestKind
     subject: bytes
@@ -56,7 +56,7 @@ class MemberRequest(msgspec.Struct, frozen=True):
 
     @property
     def device(self) -> DeviceId:
-        """The device that it concerns."""
+        """The device that the request concerns."""
         if self.has_key:
             return device_of_key(self.subject)
         return DeviceId(self.subject[:_ID_BYTES])
@@ -86,7 +86,6 @@ def applicant_of(key: bytes, name: str = "") -> Applicant:
 
 
 def device_of_key(key: bytes) -> DeviceId:
-    """Return the device that has a `member_key`."""
     return device_id(applicant_of(key).public_key)
 
 

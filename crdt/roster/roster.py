@@ -46,10 +46,11 @@ __all__ = [
 MAX_STATEMENTS_OF_AN_AUTHOR: Final = 512
 """Only a faulty or hostile device makes more; they are kept if others need them."""
 MAX_STATEMENTS_OF_A_PAIRED: Final = 128
-"""The same for a device of a space that was not enrolled by the 24 words. A thief can
-add many such devices, and all devices have to judge what they state."""
+"""The statement limit for a device that was paired, not enrolled by the recovery
+phrase. A thief can add many such devices, and all devices must check their statements.
+"""
 RESERVED_FOR_REMOVALS: Final = 64
-"""An author can make so many more removals, whatever used up the limit."""
+"""Number of removals that an author may make beyond its statement limit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +176,7 @@ class Roster:
         )
 
     def counted(self, vector: VersionVector) -> dict[DeviceId, int]:
-        """Return the part of a version vector that is of devices with a chain."""
+        """Limit a version vector to the devices whose envelopes still count."""
         return {each: count for each, count in vector.items() if self.has_chain(each)}
 
     def has_room_for(self, statement: Statement) -> bool:

@@ -37,8 +37,9 @@ from crdt.roster.statement_kinds import (
 from crdt.vectors import EMPTY_CHAIN, ChainHead
 
 MAX_READERS: Final = 32
-"""No more are added. A person has up to twenty devices, and conflicts among devices
-cost time that grows with the square of their number."""
+"""Limit for the devices that may read. A person has up to twenty, and resolving
+conflicts takes quadratic time.
+"""
 MAX_ADDED: Final = 64
 """How many devices a paired device can add in all, itself or through others."""
 
@@ -63,14 +64,13 @@ class Member(msgspec.Struct, frozen=True):
     """Whether it left by itself, and nobody removed it."""
 
     is_split: bool = False
-    """Whether it signed several histories, so that what it wrote has other ids."""
+    """Whether the device forked its history, so its changes got new client ids."""
     renamings: int = 0
     """How many statements removed or split it, also void ones. If it is split, others
     rename what they have of it as often as this grows."""
 
     @property
     def client_id(self) -> int:
-        """The Yjs client id under which this device writes."""
         return client_id(self.device)
 
     @property
@@ -89,29 +89,29 @@ class Member(msgspec.Struct, frozen=True):
 
     @property
     def accepted_through(self) -> int | None:
-        """Sequence of the last envelope that is accepted of it, None for no limit."""
+        """The sequence of the member's last accepted envelope, None for no limit."""
         if not self.has_chain:
             return 0
         return None if self.cut is None else self.cut.sequence
 
     @property
     def has_chain(self) -> bool:
-        """Whether its envelopes still count, each by its number."""
+        """Whether the member's envelopes still count in version vectors."""
         return not (self.is_removed and self.is_split)
 
     @property
     def may_write(self) -> bool:
-        """Whether it may change the graph."""
+        """Whether the member may change the graph."""
         return self.role.may_write and not self.is_removed
 
     @property
     def may_read(self) -> bool:
-        """Whether it may have the keys."""
+        """Whether the member may have the keys."""
         return self.role.may_read and not self.is_removed
 
     @property
     def may_admit(self) -> bool:
-        """Whether it may add and remove members."""
+        """Whether the member may add and remove members."""
         return self.role is Role.ADMIN and not self.is_removed
 
 
@@ -160,7 +160,7 @@ class CircleAnchor(msgspec.Struct, frozen=True):
     """The root of trust of a circle's roster: its founding statement."""
 
     circle: CircleId
-    """Hash of that statement."""
+    """The hash of the founding statement."""
     space: SpaceId
     """Random bytes in all statements of the circle."""
 

@@ -94,7 +94,6 @@ def consent_message(space: SpaceId, public_key: bytes, hpke_key: bytes) -> bytes
 
 
 def statement_hash(encoded: bytes) -> bytes:
-    """Return the hash that identifies an encoded statement."""
     return hashlib.sha256(encoded).digest()
 
 

@@ -24,7 +24,7 @@ from crdt.vectors import MAX_SEQUENCE, ChainHead
 MAX_RECIPIENTS: Final = 256
 """To how many members one statement can seal a key: the largest number of readers."""
 MAX_ADDRESS_CHARACTERS: Final = 255
-"""Of the relay that may read a circle."""
+"""Limit for the address of the relay that may read a circle."""
 MAX_KEYS: Final = 64
 """How many epoch keys one statement can give."""
 
@@ -166,7 +166,7 @@ class Rename(
 
     device: Bytes16
     name: str | SealedName
-    """As in `Add`."""
+    """The alias of a person, or the encrypted name of a device."""
 
 
 class FoundCircle(
@@ -199,7 +199,7 @@ class FoundGuestCircle(FoundOpenCircle, frozen=True, tag=13):
     """As `FoundOpenCircle`; its founders may let guests read and vote at that relay."""
 
     is_on_map: bool
-    """As in `FoundMappedCircle`."""
+    """Whether the circle's consensus is on the relay's public map."""
 
 
 class Vouch(

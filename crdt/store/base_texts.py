@@ -19,7 +19,7 @@ from typing import Final, NamedTuple
 import apsw
 
 DELTA: Final = b"\2"
-"""Begins a value with a base text, whose id follows. No zlib stream begins so."""
+"""Starts a value with a base text, whose id follows. It starts no zlib stream."""
 _ID_BYTES: Final = 5
 _HEADER_BYTES: Final = len(DELTA) + _ID_BYTES
 _SIZES: Final = range(256, 32_000)
@@ -43,7 +43,7 @@ _COPIES: Final = (
 
 
 class BaseText(NamedTuple):
-    """The dictionary for the copies of one note."""
+    """The compression dictionary for the copies of one note."""
 
     id: int
     text: bytes
@@ -78,14 +78,14 @@ def is_based_on(value: bytes, base: BaseText) -> bool:
 
 
 def compress(connection: apsw.Connection, node: int, plain: bytes) -> bytes:
-    """Return a value for one of the columns that hold copies of a node's text."""
+    """Compress a copy of a node's text against its base text."""
     return deflate(
         plain, read_base(connection, node) if len(plain) >= _SIZES.start else None
     )
 
 
 def deflate(plain: bytes, base: BaseText | None) -> bytes:
-    """Return what `compress` does, for a known base text."""
+    """Compress bytes with `base`, if any, as the preset dictionary."""
     # Most of the time for a short text goes into clearing zlib's tables.
     size = len(plain) + (len(base.text) if base else 0)
     window = min(max(size.bit_length() + 1, 10), zlib.MAX_WBITS)
@@ -107,7 +107,7 @@ def decompress(connection: apsw.Connection, value: bytes) -> bytes:
 
 
 def inflate(value: bytes, base: bytes | None) -> bytes:
-    """Return what `decompress` does, given the stored base text if there is one."""
+    """Decompress a value, given its stored base text if it has one."""
     if not value.startswith(DELTA):
         return zlib.decompress(value)
     unpacker = zlib.decompressobj(zdict=zlib.decompress(base or b""))

@@ -33,9 +33,9 @@ from crdt.yjs.update import decode_state_vector
 _decode_updates: Final = msgspec.msgpack.Decoder(list[bytes]).decode
 _READINGS: Final = 8
 _READING_BYTES: Final = 8_000_000
-"""A reading that takes more memory than this is not cached."""
+"""Memory limit for caching one parsed body."""
 _DOCUMENT_BYTES: Final = 512 * 1024
-"""Of the snapshots of all cached documents, which take some 30 times as much memory."""
+"""Limit for all cached documents' snapshots; loaded, they take 30 times as much."""
 _SHORT_BYTES: Final = 1024
 """A snapshot up to this size is rewritten as cheaply as a tail."""
 _TAIL_UPDATES: Final = 64
@@ -68,7 +68,7 @@ class OpenBody(BodyDocument):
 
 
 class _Reading(msgspec.Struct):
-    """What is known of a body, as long as it is stored like this."""
+    """A cached body, valid while its stored bytes are unchanged."""
 
     stored: _Stored = _Stored()
     summary: BodySummary | None = None
@@ -115,9 +115,10 @@ class Bodies:
         return bool(self._connection.execute(query, (number,)).get)
 
     def begin(self, number: int, text: str, update: bytes) -> tuple[bytes, bytes]:
-        """Store a body that has only this update, which writes `text`.
+        """Store a new body from the single update that writes `text`.
 
-        Returns the same as `save_body`. No document is needed, so an import is fast.
+        Returns the text's hashes before and after. It loads no document, so imports are
+        fast.
         """
         encoded = text.encode()
         text_hash = hashlib.sha256(encoded).digest()
@@ -126,7 +127,7 @@ class Bodies:
         return b"", text_hash
 
     def save(self, number: int, document: OpenBody) -> tuple[bytes, bytes]:
-        """Store a body with the result of `save_body`, and cache its reading."""
+        """Store and cache a body; return the text's hashes before and after."""
         connection, text = self._connection, document.text()
         encoded = text.encode()
         hashes = body_hash(connection, number), _text_hash(encoded)

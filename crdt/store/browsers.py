@@ -21,12 +21,11 @@ class BrowserSession(msgspec.Struct, frozen=True):
 
     @property
     def id(self) -> str:
-        """Its name in the API."""
+        """The session's id in the API."""
         return self.token_hash[:8].hex()
 
 
 def read_browsers(connection: apsw.Connection) -> list[BrowserSession]:
-    """Return the stored sessions."""
     query = "SELECT token_hash, code_hash, name, created_ms, used_ms FROM browser"
     return [BrowserSession(*row) for row in connection.execute(query)]
 

@@ -39,17 +39,17 @@ _RESET: Final = """
 
 
 class FeedStamps(msgspec.Struct, frozen=True):
-    """The places in the feed that a commit gives to nodes."""
+    """The positions in the feed of changes that a commit assigns to nodes."""
 
     sequences: Mapping[str, int] = {}
-    """By key. Other nodes keep their places."""
+    """The new sequence of each changed node, by key."""
     now_ms: int = 0
     erasures: Mapping[str, int] = {}
     """The sequences of erasures, by key."""
 
     @classmethod
     def of(cls, events: Sequence[Event], first: int, now_ms: int) -> "FeedStamps":
-        """Return those of some events, the first of which has the number `first`."""
+        """Return the feed positions for events that are numbered from `first`."""
         return cls(
             {e.key: n for n, e in enumerate(events, first) if e.type in NODE_EVENTS},
             now_ms,
@@ -74,7 +74,7 @@ def begin_timeline(connection: apsw.Connection, last_event: int) -> None:
 
 
 def reset_feed(connection: apsw.Connection) -> None:
-    """Make all positions too old, in the caller's transaction; no replica is open."""
+    """Invalidate all feed positions in the caller's transaction; no replica is open."""
     connection.execute(_RESET)
 
 

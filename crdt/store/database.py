@@ -46,14 +46,14 @@ _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
 _LOG_BYTES: Final = 64_000 * 1024
 _MUCH_LOG_BYTES: Final = 128_000 * 1024
-"""SQLite folds the log into the file when its pages take so much."""
+"""The write-ahead log's size at which SQLite checkpoints during bulk writes."""
 _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
 _IDLE_LOG_BYTES: Final = 512 * 1024
 _FREED_BYTES: Final = 4 * 1024 * 1024
 _VACUUM_BYTES: Final = 32 * 1024 * 1024
-"""`VACUUM` takes about 0.3 s for so much, and as much memory."""
+"""Size limit for an immediate `VACUUM`: about 0.3 s, and as much memory."""
 _REWRITE: Final = "rewrite due"
 _COPY_NAME: Final = f"{DATABASE_NAME}.new"
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
@@ -66,7 +66,6 @@ class Database:
     def __init__(self, home: Path, key: bytes) -> None:
         """Takes the home's directory and the 32-byte store key."""
         self.home = home
-        """Its folder."""
         self._key = key
         self._mark: int | None = None
         self._log = home / f"{DATABASE_NAME}-wal"
@@ -133,10 +132,10 @@ class Database:
         return connection
 
     def expect_much(self, *, is_much: bool) -> None:
-        """Keep many pages in memory and in the log while `is_much`, then few again.
+        """Enlarge the page cache and write-ahead log for bulk writes, or reset them.
 
-        A checkpoint of a large graph changes pages in all places of the file, most of
-        them many times. They are written to the file when the log is folded into it.
+        Installing a large checkpoint changes most pages many times, and they reach the
+        file only when the log is written back.
         """
         is_much = is_much and self._has_much_room()
         log_bytes = _MUCH_LOG_BYTES if is_much else _LOG_BYTES
@@ -148,15 +147,15 @@ class Database:
             self.writer.wal_autocheckpoint(pages_in(self.writer, log_bytes))
 
     def fold_log(self) -> None:
-        """Fold into the file what is in the log and no reader needs there.
+        """Checkpoint the write-ahead log, as far as readers allow.
 
-        What the disk has no room for stays in the log, where it is safe.
+        If the disk is full, the rest stays in the log, where it is safe.
         """
         with suppress(apsw.Error):
             self.writer.wal_checkpoint(mode=_FOLD)
 
     def empty_log(self) -> None:
-        """Fold what is in the log into the file, if it is much and no reader needs it.
+        """Checkpoint and truncate a large write-ahead log, unless a reader needs it.
 
         SQLite does this by itself, but late, and leaves the log as long as it once was.
         """
@@ -166,7 +165,7 @@ class Database:
                 self.truncate_log()  # or else when nobody uses the store next time
 
     def truncate_log(self) -> bool:
-        """Fold the log into the file and empty it; False if a reader needs it."""
+        """Checkpoint and truncate the write-ahead log; False if a reader needs it."""
         with store_errors():
             self.writer.set_busy_timeout(0)
             try:
@@ -195,7 +194,7 @@ class Database:
         return False
 
     def _rewrite(self) -> None:
-        """Replace the file by a copy without remains, if that is due and has room."""
+        """Rewrite the file without remains of deleted rows, if due and space allows."""
         if not is_rewrite_due(self.writer):
             return
         path, copy = self.home / DATABASE_NAME, self.home / _COPY_NAME
@@ -248,7 +247,7 @@ class Database:
             platform.write_at(self._mark, MARK_FORMAT.pack(commit), 0)
 
     def _has_much_room(self) -> bool:
-        """Whether nobody will miss a few megabytes on the disk."""
+        """Whether the disk has a few megabytes to spare."""
         return shutil.disk_usage(self.home).free > _MUCH_ROOM_BYTES
 
     def _connect(self, cache_kib: int) -> Connection:
@@ -361,11 +360,9 @@ class StoreReader:
         self._connection = database.reader()
 
     def __enter__(self) -> Self:
-        """Return the reader itself."""
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Close the connection."""
         self._connection.close()
 
     def drop_cache(self) -> None:

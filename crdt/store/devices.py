@@ -29,7 +29,7 @@ def device_number(connection: apsw.Connection, device: DeviceId) -> int:
 def write_former(
     connection: apsw.Connection, removed: Iterable[tuple[DeviceId, bool]]
 ) -> None:
-    """Store whether devices were removed; if that is new, their energy counts anew."""
+    """Store whether each device is removed; a change has its energy recomputed."""
     connection.executemany(
         "UPDATE device SET is_former = ?1, unweighed_from = 0"
         " WHERE device_id = ?2 AND is_former != ?1",

@@ -73,13 +73,13 @@ def claim_editors(
 def editors_of(
     connection: apsw.Connection, clients: Iterable[int], device: int
 ) -> list[int]:
-    """Return those of these client ids under which a device wrote, without its own."""
+    """Return the given client ids under which a device wrote, except its main one."""
     rows = connection.execute(_EDITORS_OF, (json.dumps([*clients]), device))
     return [int(client) for (client,) in rows]
 
 
 class BodyEditors:
-    """Answers `editors_of` for one body, and asks the store once for each client id."""
+    """Caches which of one body's client ids belong to each device."""
 
     def __init__(self, connection: apsw.Connection) -> None:
         self._connection = connection
@@ -95,7 +95,7 @@ class BodyEditors:
         return own
 
     def claim(self, clients: AbstractSet[int], device: int) -> None:
-        """Do what `claim_editors` does."""
+        """Assign client ids to a device's editors, see `claim_editors`."""
         claim_editors(self._connection, clients, device)
         for asked, own in self._known.values():
             asked.difference_update(clients)

@@ -25,7 +25,7 @@ IS_KEPT: Final = (
     "EXISTS (SELECT 1 FROM setting WHERE name IN"
     f" ('{_PENDING}' || node_past.node, '{_LOST}' || node_past.node))"
 )
-"""The condition of SQL for changes from which a node may yet be brought back."""
+"""SQL condition for the history from which an erased node may yet be restored."""
 
 
 class ErasureKind(StrEnum):
@@ -69,9 +69,9 @@ class ErasedRange(msgspec.Struct, frozen=True):
     """Which copies at relays and in shared folders may hold erased content."""
 
     envelopes: dict[DeviceId, int]
-    """The envelopes up to this version vector may."""
+    """Envelopes up to this version vector may hold erased content."""
     erasures: dict[DeviceId, int]
-    """A checkpoint may, unless it covers this one."""
+    """A checkpoint may hold erased content unless it covers this version vector."""
     time_ms: int = 0
 
 
@@ -125,17 +125,17 @@ def read_lost(connection: apsw.Connection, limit: int) -> dict[int, LostNode]:
 
 
 def write_lost(connection: apsw.Connection, node: int, lost: LostNode | None) -> None:
-    """Store that a node has lost its entries; None deletes that."""
+    """Record that a node has lost its entries; None deletes the record."""
     _write(connection, f"{_LOST}{node}", lost)
 
 
 def read_erased(connection: apsw.Connection) -> ErasedRange | None:
-    """Return what this device has scrubbed, None if it never has."""
+    """Return the range of envelopes that this device has scrubbed, or None."""
     return _read(connection, _ERASED, ErasedRange)
 
 
 def write_erased(connection: apsw.Connection, erased: ErasedRange) -> None:
-    """Store what this device has scrubbed."""
+    """Store the range of envelopes that this device has scrubbed."""
     _write(connection, _ERASED, erased)
 
 
@@ -163,12 +163,12 @@ def write_erased_files(
 
 
 def read_searched_shards(connection: apsw.Connection) -> int:
-    """Return below which number the markers in shards are all known."""
+    """Return the first shard that was not yet searched for erasure markers."""
     return _read(connection, _SEARCHED, int) or 0
 
 
 def write_searched_shards(connection: apsw.Connection, end: int) -> None:
-    """Store below which number the markers in shards are all known."""
+    """Store the first shard that was not yet searched for erasure markers."""
     _write(connection, _SEARCHED, end)
 
 

@@ -76,7 +76,7 @@ class TotalsChange(msgspec.Struct):
 
 
 def read_totals(connection: apsw.Connection) -> Totals:
-    """Return the totals of the last commit."""
+    """Return the graph's totals as of the last commit."""
     row = connection.execute(
         "SELECT value FROM setting WHERE name = 'totals'"
     ).fetchone()

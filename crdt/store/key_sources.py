@@ -133,7 +133,7 @@ def key_source_choices(
     *,
     open_keyring: OpenKeyring = open_os_keyring,
 ) -> Sequence[KeySource]:
-    """Return where the key of a new home can be kept; first, what is taken unasked.
+    """Return the possible key sources for a new home, the default first.
 
     If an earlier try was interrupted and has left a key, it is where that key is.
     """

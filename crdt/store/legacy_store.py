@@ -41,7 +41,7 @@ class LegacyStore:
     """An open legacy store."""
 
     def __init__(self, connection: Connection) -> None:
-        """Raise `OlderStoreError` if it is even older than the release."""
+        """Raise `OlderStoreError` if the store is older than release 0.1.0a."""
         if connection.pragma("user_version") < VERSION:
             message = (
                 "This store is older than the first release. Nothing was changed."
@@ -74,7 +74,6 @@ class LegacyStore:
                 raise DamagedError(_UNKNOWN_DEVICE)
 
     def space_keys(self) -> SpaceKeys:
-        """Return the keys of its space."""
         return decode_space_keys(self._setting("space_keys") or b"")
 
     def left_behind(self) -> LeftBehind:
@@ -136,7 +135,6 @@ class LegacyStore:
             yield node, (names[device], half_life, landmark)
 
     def rows(self, query: str, *values: int | str) -> Iterator[tuple[Any, ...]]:
-        """Yield the rows of a query."""
         return iter(self.connection.execute(query, values))
 
     def _setting(self, name: str) -> bytes | None:

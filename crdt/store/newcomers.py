@@ -1,4 +1,4 @@
-"""Stores what keeps earlier texts from the new members of a shared space.
+"""Stores which envelopes are withheld from the new members of a shared space.
 
 Envelopes hold every edit, also of what was removed since; a checkpoint holds only the
 present state. Rule: once a device knows of a new member, it gives the envelopes that it
@@ -21,7 +21,7 @@ class WithheldEnvelopes(msgspec.Struct, frozen=True):
 
     vector: dict[DeviceId, int] = {}
     invited: dict[DeviceId, int] = {}
-    """The same for the last member that it added itself. It clears the relays."""
+    """The vector when this device last added a member. It then clears the relays."""
 
 
 def read_withheld(connection: apsw.Connection) -> WithheldEnvelopes:
@@ -34,7 +34,7 @@ def read_withheld(connection: apsw.Connection) -> WithheldEnvelopes:
 
 
 def write_withheld(connection: apsw.Connection, withheld: WithheldEnvelopes) -> None:
-    """Replace them, in the caller's transaction."""
+    """Store which envelopes are withheld, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_WITHHELD, msgspec.msgpack.encode(withheld)),
@@ -51,7 +51,7 @@ def read_awaits_member(connection: apsw.Connection) -> bool:
 
 
 def write_awaits_member(connection: apsw.Connection, *, awaits: bool) -> None:
-    """Store that, in the caller's transaction."""
+    """Store if the first sync with a member is due, in the caller's transaction."""
     connection.execute(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
         if awaits

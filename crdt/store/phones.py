@@ -1,4 +1,4 @@
-"""Stores the phones of this device, and how much of their outboxes it has taken."""
+"""Stores the phones of this device, and how far it has processed their outboxes."""
 
 import hashlib
 from collections.abc import Sequence
@@ -17,7 +17,7 @@ class Phone(Confidential, frozen=True, array_like=True):
     key: bytes
     """The public key by which it proves itself."""
     secret: bytes
-    """Known to the two alone; who lacks it gets no answer."""
+    """Shared by the phone and this device; requests without it get no response."""
     outbox: bytes
     """The id of its outbox, which stays the same if it is paired anew."""
     name: str
@@ -25,18 +25,17 @@ class Phone(Confidential, frozen=True, array_like=True):
     used_ms: int
     """Time of its last request, exact to an hour; or that of its end."""
     is_ended: bool = False
-    """Such a phone is kept for a while, to tell it so."""
+    """Whether access has ended. The record stays a while, to notify the phone."""
     spaces: tuple[str, ...] = ()
     """The ids of the shared spaces that it may use, beside the personal one."""
 
     @property
     def id(self) -> str:
-        """Its name in the API."""
+        """The phone's id in the API."""
         return device_id(self.key)[:8].hex()
 
 
 def read_phones(connection: apsw.Connection) -> list[Phone]:
-    """Return the stored phones."""
     query = "SELECT value FROM setting WHERE name = 'phones'"
     row = connection.execute(query).fetchone()
     return [] if row is None else msgspec.msgpack.decode(row[0], type=list[Phone])
@@ -51,14 +50,14 @@ def write_phones(connection: apsw.Connection, phones: Sequence[Phone]) -> None:
 
 
 def read_taken(connection: apsw.Connection, phone: Phone) -> int:
-    """Return the number of the last entry that was taken from a phone's outbox."""
+    """Return the number of the last processed entry of a phone's outbox."""
     query = "SELECT value FROM setting WHERE name = ?"
     row = connection.execute(query, (_taken(phone),)).fetchone()
     return 0 if row is None else int(row[0])
 
 
 def write_taken(connection: apsw.Connection, phone: Phone, number: int) -> None:
-    """Store that number, in the transaction that carries the entry out."""
+    """Store an outbox entry's number, in the transaction that executes the entry."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_taken(phone), number),

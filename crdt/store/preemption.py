@@ -7,7 +7,7 @@ from typing import Final
 import apsw
 
 _INSTRUCTIONS: Final = 10_000
-"""Of SQLite's virtual machine between two checks; they take less than a millisecond."""
+"""SQLite instructions between two checks; they take less than a millisecond."""
 
 
 class PreemptedError(Exception):

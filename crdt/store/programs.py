@@ -10,7 +10,7 @@ import msgspec
 from crdt.graph.scope import NodeScope
 
 MAX_USES: Final = 1_000
-"""So many of the newest requests of each program are kept."""
+"""Number of recent requests that are logged per program."""
 _COLUMNS: Final = (
     "token_hash, name, can_write, types, networks, folders, created_ms, can_replace,"
     " sees_matches, origin"
@@ -35,7 +35,7 @@ class Program(msgspec.Struct, frozen=True):
 
     @property
     def id(self) -> str:
-        """Its name in the API."""
+        """The program's id in the API."""
         return self.token_hash[:8].hex()
 
 
@@ -46,10 +46,10 @@ class ProgramUse(msgspec.Struct, frozen=True):
     """Id of the program."""
     time_ms: int
     request: str
-    """Its kind: method and route, without what is in it."""
+    """The method and route, without the request's content."""
     is_refused: bool
     keys: Sequence[str]
-    """Nodes that it named or was shown, the first ones."""
+    """The first of the nodes that the request named or returned."""
     more: int
     """How many nodes are left out."""
 
@@ -107,7 +107,7 @@ def write_programs(connection: apsw.Connection, programs: Iterable[Program]) -> 
 
 
 def add_uses(connection: apsw.Connection, uses: Iterable[ProgramUse]) -> None:
-    """Store what programs did, in the caller's transaction; forget the oldest."""
+    """Log requests of programs and drop the oldest, in the caller's transaction."""
     count = Counter[str]()
     for use in uses:
         count[use.program] += 1

@@ -22,7 +22,7 @@ def note_properties(
     before: Metadata,
     after: Metadata,
 ) -> None:
-    """Note a change; `place` is the node and the envelope that will have it."""
+    """Record a local property change; `place` is (node, sequence of its envelope)."""
     connection.executemany(
         "INSERT INTO property_change (node, sequence, name, before, after)"
         " VALUES (?, ?, ?, ?, ?)",
@@ -40,7 +40,7 @@ def note_replaced(
     own: Metadata,
     names: Iterable[str],
 ) -> None:
-    """Note properties that lost; `place` is the node and the device that won."""
+    """Record properties overwritten concurrently; `place` is (node, winning device)."""
     node, author = place
     query = "SELECT sequence FROM past WHERE author = ? AND device = ?"
     known = connection.execute(query, (author, OWN_DEVICE)).get or 0
@@ -65,9 +65,8 @@ def note_replaced(
 def note_invalid_front(
     connection: apsw.Connection, place: tuple[int, int], own: Metadata
 ) -> None:
-    """Note that a text got a front matter, if its author lacked properties set here.
-
-    `place` is the node and that device.
+    """Queue a merge if a device put front matter into a body, concurrently with local
+    property changes. `place` is (node, that device).
     """
     rows = connection.execute(
         "SELECT DISTINCT name FROM property_change WHERE node = ? AND sequence >"
@@ -86,7 +85,7 @@ def note_invalid_front(
 
 
 def take_replaced(connection: apsw.Connection, node: int) -> dict[str, tuple[Any, Any]]:
-    """Return the base and this device's value of the properties that lost."""
+    """Return (base, local value) of a node's concurrently overwritten properties."""
     rows = connection.execute(
         "DELETE FROM replaced_property WHERE node = ? RETURNING name, base, own",
         (node,),
@@ -95,7 +94,7 @@ def take_replaced(connection: apsw.Connection, node: int) -> dict[str, tuple[Any
 
 
 def has_known_changes(connection: apsw.Connection, sequence: int) -> bool:
-    """Whether `forget_changes` has something to delete."""
+    """Whether any property changes are recorded for envelopes up to `sequence`."""
     query = "SELECT sequence <= ? FROM property_change ORDER BY id LIMIT 1"
     return bool(connection.execute(query, (sequence,)).get)
 

@@ -16,7 +16,6 @@ KnownAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
 
 
 def read_addresses(connection: apsw.Connection) -> KnownAddresses:
-    """Return the stored addresses."""
     found: dict[DeviceId, list[tuple[str, int]]] = {}
     for peer, address, last_ms in connection.execute(
         "SELECT peer, address, last_ms FROM address ORDER BY last_ms DESC"
@@ -76,7 +75,7 @@ def note_shared_space(connection: apsw.Connection) -> None:
 
 
 class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
-    """A folder that something carries between the person's machines."""
+    """The settings of a transfer folder."""
 
     path: str
     mount: str | None
@@ -87,7 +86,7 @@ class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
 
 
 def read_folders(connection: apsw.Connection) -> tuple[SharedFolder, ...]:
-    """Return the folders that this device uses."""
+    """Return this device's transfer folders."""
     query = "SELECT value FROM setting WHERE name = 'folders'"
     row = connection.execute(query).fetchone()
     if row is None:
@@ -96,7 +95,7 @@ def read_folders(connection: apsw.Connection) -> tuple[SharedFolder, ...]:
 
 
 def write_folders(connection: apsw.Connection, folders: Sequence[SharedFolder]) -> None:
-    """Replace the stored folders, in the caller's transaction."""
+    """Replace the stored transfer folders, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES ('folders', ?)",
         (msgspec.msgpack.encode(folders),),
@@ -108,7 +107,7 @@ class StoredSchedule(msgspec.Struct, frozen=True, array_like=True):
 
     path: str
     is_paused: bool = False
-    """Whether it is that of the device from whose backup this one was made."""
+    """Whether the schedule was restored from another device's backup."""
 
 
 def read_schedule(connection: apsw.Connection) -> StoredSchedule | None:
@@ -136,21 +135,20 @@ class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
     in_step_at: dict[DeviceId, int] | None = None
     """The version vector at which both last showed the same graph."""
     through: str | None = None
-    """The relay or folder by which that became known."""
+    """The relay or transfer folder through which `in_step_at` became known."""
     unknown_relays: dict[DeviceId, int] = {}
-    """The relays added here that it may not know, and how many envelopes it had written
-    by then."""
+    """Relays added here that the peer may not know, with its envelope count then."""
     held_back: int = 0
-    """The last envelope of this device that it held back; it may have it by now."""
+    """The last local envelope that the peer held back; it may have it by now."""
     version: str | None = None
-    """The version of the program that it told last."""
+    """The Fractality version that the peer last reported."""
 
 
 _UNCHECKED: Final = "handed over "
 
 
 def read_unchecked_keys(connection: apsw.Connection) -> list[NodeKey]:
-    """Return keys that others have handed over, perhaps while this device did."""
+    """Return the keys that other devices renamed or merged, perhaps concurrently."""
     rows = connection.execute(
         "SELECT name FROM setting WHERE name GLOB ?", (f"{_UNCHECKED}*",)
     )
@@ -160,7 +158,7 @@ def read_unchecked_keys(connection: apsw.Connection) -> list[NodeKey]:
 def write_unchecked_key(
     connection: apsw.Connection, key: NodeKey, *, is_unchecked: bool
 ) -> None:
-    """Store whether a key is one of those."""
+    """Store whether a key must be checked for concurrent renames and merges."""
     connection.execute(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
         if is_unchecked
@@ -248,9 +246,9 @@ class HeldFiles(msgspec.Struct, frozen=True, array_like=True):
     """The attachments that another device holds."""
 
     keeps_all: bool
-    """Whether it removes none as long as the graph has it."""
+    """Whether the device keeps every attachment as long as the graph has it."""
     joined: bytes
-    """Their hashes, 32 bytes each."""
+    """The attachments' hashes, concatenated, 32 bytes each."""
 
 
 _HELD_FILES: Final = "files of "
@@ -288,7 +286,7 @@ class WaitingJoin(Confidential, frozen=True, array_like=True):
     ticket: str
     alias: str | None
     nonce: bytes
-    """By it the answer is recognised."""
+    """Identifies the response to this request."""
 
 
 def read_waiting_joins(connection: apsw.Connection) -> tuple[WaitingJoin, ...]:
@@ -316,7 +314,7 @@ class LeftBehind(msgspec.Struct, frozen=True, array_like=True):
     devices: list[str] = []
     circles: list[str] = []
     time_ms: int = 0
-    """When that was."""
+    """The time of the upgrade."""
 
 
 def read_left_behind(connection: apsw.Connection) -> LeftBehind:
@@ -340,7 +338,7 @@ _SCRUBBED_RELAYS: Final = "scrubbed relays"
 
 
 class RelayProgress(msgspec.Struct, frozen=True):
-    """How far the relays are with one erased range."""
+    """The progress of removing erased content from the relays."""
 
     erased: ErasedRange | None = None
     checkpoints: dict[DeviceId, int] = {}
@@ -350,7 +348,7 @@ class RelayProgress(msgspec.Struct, frozen=True):
 
 
 def read_relay_progress(connection: apsw.Connection) -> RelayProgress:
-    """Return the progress for the present erased range."""
+    """Return the progress of removing the last erased content from the relays."""
     erased, invited = read_erased(connection), read_withheld(connection).invited
     value = connection.execute(
         "SELECT value FROM setting WHERE name = ?", (_SCRUBBED_RELAYS,)
@@ -363,7 +361,7 @@ def read_relay_progress(connection: apsw.Connection) -> RelayProgress:
 
 
 def write_relay_progress(connection: apsw.Connection, progress: RelayProgress) -> None:
-    """Store the progress, in the caller's transaction."""
+    """Store the relays' erasure progress, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_SCRUBBED_RELAYS, msgspec.msgpack.encode(progress)),

@@ -12,14 +12,14 @@ import apsw
 import msgspec
 
 _BLOCK_BYTES: Final = 16 * 1024
-"""Of updates in a block: a larger one takes longer to read."""
+"""Limit for the updates in a block; a larger one takes longer to read."""
 _BLOCKS_KEPT: Final = 256
-"""So many stay in memory, up to 4 MiB: who changes one shard mostly changes more."""
+"""Number of cached blocks, up to 4 MiB, as a shard rarely changes alone."""
 _BLANKED_AT_ONCE: Final = 64
 _PLACE_BITS: Final = 10
 _LEVEL: Final = 6
 _QUICK_LEVEL: Final = 2
-"""Of zlib. It makes blocks 7 % larger, in half the time."""
+"""A zlib level that makes blocks 7 % larger, in half the time."""
 SmallShard: TypeAlias = tuple[int, list[bytes]]
 """(number, updates)."""
 _decode: Final = msgspec.msgpack.Decoder(list[list[bytes]]).decode
@@ -35,7 +35,7 @@ class FrozenUpdates(msgspec.Struct, frozen=True):
 
 
 class ShardBlocks:
-    """The blocks of one graph, for the thread that owns it."""
+    """Stores small shards compressed together in blocks, for the owner thread."""
 
     def __init__(self, connection: apsw.Connection) -> None:
         self._connection = connection
@@ -47,7 +47,7 @@ class ShardBlocks:
         self._read.clear()
 
     def updates(self, place: int) -> list[bytes]:
-        """Return the updates at a place."""
+        """Return the updates of the shard at a block position."""
         block = place >> _PLACE_BITS
         found = self._read.pop(block, None)
         if found is None:
@@ -84,7 +84,7 @@ class ShardBlocks:
             yield from self._write(block, level)
 
     def leave(self, place: int) -> None:
-        """Note that a shard needs its place no more; delete the block if none does."""
+        """Release a shard's slot in a block; delete the block if none is in use."""
         block = place >> _PLACE_BITS
         self._connection.execute(
             "UPDATE shard_block SET shard_count = shard_count - 1 WHERE id = ?",
@@ -97,7 +97,7 @@ class ShardBlocks:
             self._read.pop(block, None)  # a new one can have its number
 
     def blank_all_but(self, used: Container[int], after: int) -> int | None:
-        """Blank all other places in the next blocks; return the id of the last one."""
+        """Clear the unused slots of the next blocks; return the last block's id."""
         query = "SELECT id, contents FROM shard_block WHERE id > ? ORDER BY id LIMIT ?"
         last: int | None = None
         for last, contents in [

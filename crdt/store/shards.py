@@ -259,7 +259,6 @@ class Shards:
         self._append(number, creation)
 
     def is_empty(self, number: ShardNumber) -> bool:
-        """Whether a shard has no update."""
         shard = self._shards[number]
         return not (shard.is_frozen or shard.fresh)
 

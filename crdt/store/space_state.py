@@ -22,13 +22,13 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
     spreads: bool = False
     """Whether the person's other devices join unasked."""
     seed: bytes | None = None
-    """Of the key with which this device asks to join."""
+    """The seed of the key with which this device asks to join."""
     has_followed: bool = False
     """Whether it has joined without a code."""
     cleared: set[DeviceId] = set()
     """Devices that an admin removed, and the person does not consider lost."""
     paths: dict[str, str] = {}
-    """By source: the path in the vault on which the disk and the record agreed last."""
+    """By source: the folder's last synced path in the vault."""
     placed: set[str] = set()
     """Sources whose folders the daemon has added by itself."""
     unshared: set[str] = set()
@@ -39,7 +39,7 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
 
 
 class LocalSpaces(msgspec.Struct, omit_defaults=True):
-    """The state in a personal store."""
+    """The local state of all shared spaces, kept in the personal store."""
 
     spaces: dict[str, LocalSpace] = {}
     seen: set[DeviceId] = set()
@@ -54,9 +54,10 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
         return "LocalSpaces(…)"
 
     def note_devices(self, members: Members) -> None:
-        """Follow the personal roster. A senior device can void its removal there.
+        """Update the seen and revoked devices from the personal roster.
 
-        For shared spaces it stays revoked, with all that it pairs afterwards.
+        A senior device can void its removal there. For shared spaces it stays revoked,
+        with all devices that it pairs afterwards.
         """
         new = [each for each in members.values() if each.device not in self.seen]
         while (
@@ -68,18 +69,16 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
         self.seen.update(members)
 
     def of(self, space: str) -> LocalSpace:
-        """Return the state of one space."""
         return self.spaces.setdefault(space, LocalSpace())
 
 
 def read_local_spaces(connection: apsw.Connection) -> LocalSpaces:
-    """Return the state."""
     value = _read(connection, _STATE)
     return msgspec.msgpack.decode(value, type=LocalSpaces) if value else LocalSpaces()
 
 
 def write_local_spaces(connection: apsw.Connection, state: LocalSpaces) -> None:
-    """Replace the state, in the caller's transaction."""
+    """Replace the local state of shared spaces, in the caller's transaction."""
     _write(connection, _STATE, msgspec.msgpack.encode(state))
 
 
@@ -90,7 +89,9 @@ def read_sponsor(connection: apsw.Connection) -> Identity | None:
 
 
 def write_sponsor(connection: apsw.Connection, sponsor: Identity | None) -> None:
-    """Store or delete that device, in the caller's transaction."""
+    """Store or delete the lost device's identity that admits a recovered device, in the
+    caller's transaction.
+    """
     _write(connection, _SPONSOR, encode_identity(sponsor) if sponsor else b"")
 
 

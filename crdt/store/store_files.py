@@ -28,7 +28,7 @@ MARK_NAME: Final = "store.mark"
 MARK_FORMAT: Final = struct.Struct(">Q")
 _CHECK_LABEL: Final = b"fractality store key check 1"
 PAGE_BYTES: Final = 1024
-"""Of a new store: an edit changes a few bytes in each of about 20 pages.
+"""The page size of a new store: an edit changes a few bytes in about 20 pages.
 
 A store and its copies keep their page size. Up to 0.5.0 it was 4096.
 """

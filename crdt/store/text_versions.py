@@ -27,14 +27,14 @@ from crdt.yjs.merges import is_outdated_merge
 from crdt.yjs.versions import Version, VersionKind
 
 MAX_VERSIONS: Final = 2000
-"""With more, typed versions are joined, or else the history of a text begins anew."""
+"""Limit per text. Above it, typed versions are joined, or else the history restarts."""
 LIVE_MS: Final = 2000
 """Two people who see each other's changes within this time are typing together."""
 _JOINED_MS: Final = 60_000
 _IS_COVERED: Final = """sequence <= ifnull(?2 ->> format('$."%d"', device), 0)"""
-"""The condition of SQL for a version within the version vector `?2`."""
+"""SQL condition for a version within the version vector `?2`."""
 KEPT_MS: Final = 90 * 24 * 3600 * 1000
-"""So long after its last version, a history is deleted in any case."""
+"""Maximum time for which a text's versions are kept after the last one."""
 _AT_ONCE: Final = 100
 
 
@@ -53,7 +53,7 @@ class TextVersions:
         it only after their envelope, which may have the next version, too."""
 
     def add_own(self, node: int, kind: VersionKind, update: bytes) -> None:
-        """Note a change by this device."""
+        """Record a local edit of a text as a version."""
         self._begin(node)
         self._write(node, Version(OWN_DEVICE, self.next_sequence, kind, None, update))
 
@@ -64,11 +64,11 @@ class TextVersions:
             note_properties(self._connection, place, before.metadata, after.metadata)
 
     def add(self, node: int, version: Version, *, is_delayed: bool = True) -> bool:
-        """Note a change by another device; return whether letters merge with it.
+        """Record a remote version; return whether it is concurrent live typing.
 
-        That is so if both typed, and each had the other's text moments before: the
-        change is not delayed, and meets only changes of the last moments. If it meets
-        others, is late, or is a merge by older rules, the node is noted as unmerged.
+        Yjs alone merges that: both sides typed, without delay and within moments. Other
+        concurrent versions, late ones and merges by older rules queue the node for a
+        three-way merge.
         """
         self._begin(node)
         unknown = dict[int, int](
@@ -95,7 +95,7 @@ class TextVersions:
         return bool(unknown) and is_live
 
     def unconfirmed_base(self, node: int, device: int | None) -> bytes | None:
-        """Return the BASE of a text, unless a version shows that a device has it."""
+        """Return a text's base version, unless a device is known to have it."""
         self._begin(node)
         content = self._connection.execute(
             "SELECT content FROM text_version WHERE node = ?1 AND device = ?2"
@@ -134,7 +134,7 @@ class TextVersions:
         ]
 
     def _begin(self, node: int) -> None:
-        """Keep the body as it is now, if the node has no versions."""
+        """Store the present body as the base version, if the node has no versions."""
         query = "SELECT count(*) FROM text_version WHERE node = ?"
         count = self._connection.execute(query, (node,)).get
         if 0 < count < MAX_VERSIONS:
@@ -220,7 +220,7 @@ def is_unmerged(connection: apsw.Connection, node: int) -> bool:
 
 
 def unmerged_nodes(connection: apsw.Connection) -> list[int]:
-    """Return some nodes whose versions have met."""
+    """Return a batch of nodes with concurrent versions to merge."""
     rows = connection.execute("SELECT node FROM unmerged_node LIMIT ?", (_AT_ONCE,))
     return [int(node) for (node,) in rows]
 

@@ -14,7 +14,7 @@ _PREFIX: Final = "unchecked tree node "
 
 
 def note_unchecked(connection: apsw.Connection, keys: Iterable[NodeKey]) -> None:
-    """Add nodes, in the caller's transaction."""
+    """Queue nodes for a tree check, in the caller's transaction."""
     connection.executemany(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')",
         [(_PREFIX + key,) for key in keys],
@@ -22,7 +22,7 @@ def note_unchecked(connection: apsw.Connection, keys: Iterable[NodeKey]) -> None
 
 
 def read_unchecked(connection: apsw.Connection, limit: int) -> list[NodeKey]:
-    """Return some of the nodes."""
+    """Return up to `limit` nodes that are queued for a tree check."""
     rows = connection.execute(
         f"SELECT name FROM setting WHERE name GLOB '{_PREFIX}*' LIMIT ?", (limit,)
     )
@@ -30,7 +30,7 @@ def read_unchecked(connection: apsw.Connection, limit: int) -> list[NodeKey]:
 
 
 def forget_unchecked(connection: apsw.Connection, keys: Iterable[NodeKey]) -> None:
-    """Remove nodes, in the caller's transaction."""
+    """Remove nodes from the queue of tree checks, in the caller's transaction."""
     connection.executemany(
         "DELETE FROM setting WHERE name = ?", [(_PREFIX + key,) for key in keys]
     )

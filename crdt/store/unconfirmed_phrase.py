@@ -15,7 +15,6 @@ def read_unconfirmed_phrase(connection: Connection) -> str | None:
 
 
 def write_unconfirmed_phrase(connection: Connection, words: str) -> None:
-    """Store the phrase of a new person."""
     connection.execute(
         "INSERT INTO setting (name, value) VALUES (?, ?)", (_NAME, words.encode())
     )

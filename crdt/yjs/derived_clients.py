@@ -1,16 +1,15 @@
-"""Client ids that follow from a change of a text, so that equal changes are one.
+"""Derives Yjs client ids from the content of an edit, so that equal edits deduplicate.
 
-Two devices can make the same edit while they are apart: both import a folder, or both
-correct a word. Under ids of their own the text would have both. So what somebody
-inserts with a whole text has a client id that is a hash of it and of its neighbours.
-Rules of this file:
+Two offline devices can make the same edit, as when both import a folder or correct a
+word. Under their own ids the text would have it twice. So an insertion made by saving a
+whole text gets a client id that hashes it and its neighbours. Rules of this file:
 
-1. Such an id belongs to nobody. Whoever sends it sends exactly the bytes from which it
-   follows, all of them, from clock 0 on.
-2. Neighbours are next to each other in the text of the author, also deleted ones. So a
-   text that was deleted gets another id when somebody inserts it again.
-3. If a neighbour gets another id, the change gets one, too: equal changes next to
-   different letters are two.
+1. A derived id belongs to nobody. Its sender sends exactly the bytes from which it is
+   derived, all of them, from clock 0 on.
+2. Neighbours are adjacent in the author's text, including deleted ones. So a deleted
+   text gets a new id when it is inserted again.
+3. If a neighbour gets a new id, so does the change: equal changes next to different
+   characters are distinct.
 
 Specification: docs/protocol/yjs-update.md, "Derived client ids".
 """
@@ -39,7 +38,7 @@ _NEIGHBOUR_LABEL: Final = b"fractality/1 renamed neighbour of a change\0"
 
 
 def is_derived(client: int) -> bool:
-    """Whether a client id follows from a change."""
+    """Whether a client id is derived from the content of an edit."""
     return FIRST_DERIVED_CLIENT <= client < FIRST_FORMER_CLIENT
 
 
@@ -65,7 +64,7 @@ def _number(neighbour: ItemId) -> int:
 
 
 def derive(update: bytes, key: NodeKey) -> bytes:
-    """Return an update of a body by `DRAFT_CLIENT` with the ids that follow from it."""
+    """Replace `DRAFT_CLIENT` in a body update by content-derived client ids."""
     count, at = read_number(update, 0)
     if count == 0:
         return update
@@ -99,7 +98,7 @@ def _groups(structs: list[bytes]) -> list[list[bytes]]:
 
 
 def with_mark(update: bytes, mark: bytes) -> bytes:
-    """Return an update that also inserts one letter and deletes it: that of a merge.
+    """Mark an update as a merge, by inserting one character and deleting it.
 
     `mark` inserts the letter. Both have derived client ids.
     """
@@ -115,12 +114,12 @@ def with_mark(update: bytes, mark: bytes) -> bytes:
 
 
 def is_merge(update: ParsedUpdate) -> bool:
-    """Whether an update of an envelope has what `with_mark` adds."""
+    """Whether an update of an envelope has the marker of a merge."""
     return any(is_derived(each) and each in update.deletes for each in update.clients)
 
 
 def mark_of(merge: bytes) -> bytes:
-    """Return the letter that `with_mark` has added to an update."""
+    """Return the marker character of a merge update."""
     deleted = parse(merge, BODY).deletes
     marks = (found for (client, _), found, _ in _sections(merge) if client in deleted)
     return b"".join(next(marks, ()))[-1:]

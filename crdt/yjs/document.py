@@ -49,12 +49,12 @@ the library takes the items in an order in which few are in each other's way."""
 _NO_STRUCTS: Final = b"\0"
 """Before deletions, it makes an update that does nothing else."""
 _AUTHORS: Final = 4
-"""For so many authors a summary holds what they knew."""
+"""Number of recent authors whose view of the text a summary caches."""
 _decode_map: Final = msgspec.json.Decoder(dict[str, Any]).decode
 
 
 class _SavedDocument(Generic[_Root]):
-    """What is asked of a document of either kind when it is saved or compared."""
+    """The methods for saving and comparing that shard and body documents share."""
 
     _document: "pycrdt.Doc[_Root]"
 
@@ -166,16 +166,16 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         self._summary = summary
         self._items: Sequence[TextItem] | None = None
         self._clocks: dict[int, int] | None = None
-        """Kept up to date: there is a client for each save, so reading them is slow."""
+        """The cached state vector. Reading it is slow, as each save adds a client."""
         self._draft: tuple[BodyDocument, DraftIds] | None = None
-        """What the last change was drafted in, if that was a `put`."""
+        """The draft document of the last change, if that was a `put`."""
         self._string: str | None = None
         """The text, if it was read since the last update."""
         self.begin_change()
         self._load(self._updates)
 
     def begin_change(self) -> None:
-        """Forget what was noted about the updates so far."""
+        """Reset the writers and updates that are tracked for the current change."""
         self.writers: set[int] = set()
         """Client ids of all who wrote something new in this change, and those that
         follow from changes which were made again."""
@@ -185,8 +185,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         A regular update is wholly new, and inserts only between neighbours that were
         adjacent for its author: any Yjs client could have written it."""
         self._inserted: Sequence[TextItem] = ()
-        """What the last update of another device inserted with a whole text; of very
-        many places the first ones."""
+        """The items that the last remote save inserted, up to `MAX_DERIVED`."""
 
     def clocks(self) -> dict[int, int]:
         """Return how far each client's changes are merged without a gap."""
@@ -345,13 +344,12 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         return update[: read_clients(update, BODY, MAX_STRUCTS, ParsedStructs())]
 
     def text(self) -> str:
-        """Return the text."""
         if self._string is None:
             self._string = str(self._text)
         return self._string
 
     def text_apart(self) -> str:
-        """Return the text, with what the last update brought apart from other text.
+        """Return the text, with separators around the last update's insertions.
 
         `crdt.yjs.seams` says where that is needed.
         """
@@ -375,7 +373,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
             last = len(encoded) if right is None else place(right)
             if end < last or _may_join(encoded, end):
                 seams.append((end, start, last))
-            # What others wrote before it is looked at by those who get that later.
+            # Text that others wrote before it is checked by those who receive it later.
             if left is not None and place(left) == start and _may_join(encoded, start):
                 seams.append((start, 0, 0))
         at = _character_places(encoded, {place for seam in seams for place in seam})
@@ -457,14 +455,14 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         return edit.update()
 
     def _add(self, update: bytes, parsed: ParsedUpdate, *, is_regular: bool) -> None:
-        """Note an update of this device that the document has."""
+        """Track a local update that the document already has."""
         for author in self.summary.authors:
             author.offer(parsed.items)
         is_small = len(parsed.items) <= _APPLIED_ALONE
         self._note(update, parsed, is_regular=is_regular and is_small)
 
     def _note(self, update: bytes, parsed: ParsedUpdate, *, is_regular: bool) -> None:
-        """Note any update that the document has."""
+        """Track a local or remote update that the document already has."""
         self.summary.add(parsed)
         self._updates.append(update)
         self._items = self._draft = self._string = None
@@ -491,22 +489,22 @@ def merge(updates: Sequence[bytes]) -> bytes:
 
 
 class BodySummary(msgspec.Struct):
-    """What later updates of a body are checked against."""
+    """The facts about a body that are needed to validate later updates."""
 
     halves: set[ItemId]
     """Second halves of the surrogate pairs in the text."""
     deletes: dict[int, Sequence[tuple[int, int]]]
     authors: list[AuthorText] = []
-    """What the authors knew who wrote last, to judge their next updates."""
+    """The text as each recent author knew it, to validate their next updates."""
 
     @property
     def size(self) -> int:
-        """About how many bytes it takes in memory."""
+        """The approximate memory use in bytes."""
         pairs = len(self.halves) + sum(map(len, self.deletes.values()))
         return 160 * pairs + sum(author.size for author in self.authors)
 
     def add(self, update: ParsedUpdate) -> None:
-        """Add what one more update holds."""
+        """Extend the summary by an update."""
         self.halves |= update.pair_halves
         self.deletes |= merged_deletes(update.deletes, self.deletes)
 
@@ -560,13 +558,13 @@ def _apply(document: _AnyDocument, update: bytes) -> None:
 
 
 def _utf8_length(text: bytes, units: int) -> int:
-    """Return how many bytes of a text are so many units of UTF-16."""
+    """Return the byte length of the first `units` UTF-16 code units of a UTF-8 text."""
     found = text.decode(errors="ignore").encode("utf-16-le")[: 2 * units]
     return len(found.decode("utf-16-le", errors="ignore").encode())
 
 
 def _character_places(text: bytes, places: Iterable[int]) -> dict[int, int]:
-    """Return how many characters are before places in UTF-8."""
+    """Map byte offsets in a UTF-8 text to character offsets."""
     found: dict[int, int] = {}
     before = count = 0
     for place in sorted(places):

@@ -63,7 +63,7 @@ def _written_whole(
 
 
 def _all_but(document: BodyDocument, kept: int | None) -> Deletes:
-    """Return the letters that are left of all clients but one."""
+    """Return the undeleted clock ranges of all clients except `kept`."""
     clocks = document.clocks().items()
     others = {client: [(0, end)] for client, end in clocks if client != kept}
     return new_deletes(others, document.summary.deletes)

@@ -28,9 +28,9 @@ from crdt.errors import MalformedError
 from crdt.yjs.structs import ItemId, TextItem
 
 MAX_STEPS: Final = 1000
-"""How many steps an update may take to place its items, and"""
+"""Base limit for the steps that an update may take to place its items."""
 MAX_STEPS_PER_ITEM: Final = 10
-"""how many more for each of them."""
+"""Additional steps that are allowed per item."""
 MAX_STEPS_OF_ALL: Final = 1_000_000
 """How many more steps than all updates together a whole text may take."""
 
@@ -98,7 +98,7 @@ class AuthorText:
 
     @property
     def size(self) -> int:
-        """About how many bytes it takes in memory."""
+        """The approximate memory use in bytes."""
         waiting = sum(map(len, self._waiting.values()))
         return 40 * len(self._first) + 300 * waiting + 500 * len(self._clients)
 
@@ -133,9 +133,9 @@ class AuthorText:
         return self._is_adjacent
 
     def _place_all(self, max_steps: int | None) -> None:
-        """Place what waits of the author's clients, and all that it needs.
+        """Integrate the author's pending items, and their dependencies.
 
-        Items stay away that need a missing one.
+        Items with a missing dependency are dropped.
         """
         self.steps = 0
         # The library takes the items in the same order.
@@ -161,7 +161,7 @@ class AuthorText:
     def _place_client(
         self, identity: int, until: int, max_steps: int | None
     ) -> ItemId | None:
-        """Place what waits of a client, up to a clock.
+        """Integrate a client's pending items, up to a clock.
 
         Returns an element that must be there before, if one is missing.
         """
@@ -284,7 +284,7 @@ class AuthorText:
         return client.rows[at - 1]
 
     def _beginning(self, element: int) -> int:
-        """Return the row of the run that begins with it; split one if needed."""
+        """Return the row of the run that starts at an element; split one if needed."""
         client, clock = self._clients[element >> _CLOCK_BITS], element & _CLOCK
         at = bisect_right(client.starts, clock)
         if client.starts[at - 1] == clock:

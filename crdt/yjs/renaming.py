@@ -94,7 +94,7 @@ def _renamed_parts(
 
 
 def with_derived(names: Names, items: Iterable[TextItem]) -> Names:
-    """Return the names, and those of changes whose ids follow from renamed elements.
+    """Extend an id mapping by the derived ids that depend on renamed elements.
 
     `items` are those of the whole text.
     """
@@ -137,7 +137,7 @@ class _Struct(msgspec.Struct, frozen=True):
     length: int
 
     def parts(self, cuts: Sequence[int]) -> "Iterator[_Struct]":
-        """Yield it, split at these clocks inside of it."""
+        """Yield the parts of the struct, split at the clocks `cuts`."""
         if not cuts:
             yield self
             return
@@ -148,7 +148,7 @@ class _Struct(msgspec.Struct, frozen=True):
         yield from after.parts(cuts[middle + 1 :])
 
     def split(self, at: int) -> "tuple[_Struct, _Struct]":
-        """Split it before its element number `at`, as the Yjs library does."""
+        """Split the struct before its element number `at`, as the Yjs library does."""
         client, clock = self.place
         place, length = (client, clock + at), self.length - at
         info = self.data[0]
@@ -165,7 +165,7 @@ class _Struct(msgspec.Struct, frozen=True):
         return _Struct(first, self.place, at), _Struct(second, place, length)
 
     def encoded(self, names: Names) -> bytes:
-        """Return its bytes with renamed neighbours."""
+        """Return the struct's bytes with renamed neighbours."""
         info, at = self.data[0], 1
         if info in {_GC, SKIP}:
             return self.data

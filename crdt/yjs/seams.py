@@ -1,4 +1,4 @@
-"""Keeps apart what two writers wrote in the same place and did not know of each other.
+"""Inserts separators between concurrent insertions at the same position.
 
 Both replaced the same word, or both wrote the last line, which has no end yet. Nothing
 is between these texts. So there would be a word that nobody wrote: if `10:00` became
@@ -18,7 +18,7 @@ from crdt.yjs.text_difference import are_one_word
 
 
 class Seam(msgspec.Struct, frozen=True, order=True):
-    """A place where something new meets what was there.
+    """A boundary between newly merged text and existing text.
 
     The characters from `start` to `end` are new to one of two writers each, and both
     wrote them between the same neighbours; there are none if only one did.
@@ -45,7 +45,7 @@ def kept_apart(text: str, seams: Iterable[Seam]) -> str:
 
 
 def _separator(text: str, seam: Seam) -> str:
-    """Return what has to be between the two texts that meet at a seam."""
+    """Return the separator that two adjacent insertions need, if any."""
     if not 0 < seam.place < len(text):
         return ""
     before, after = text[seam.place - 1], text[seam.place]

@@ -94,7 +94,7 @@ def words_of(text: str) -> list[str]:
 
 
 def _line_changes(old: str, new: str) -> Iterator[TextChange]:
-    """Yield the changes of whole lines. As many changed lines are compared in pairs."""
+    """Yield the changes of whole lines. Blocks of equal length are compared by line."""
     before, after = lines_of(old), lines_of(new)
     places = list(accumulate(map(len, before), initial=0))
     for first, end, new_first, new_end in different(before, after):
@@ -143,9 +143,9 @@ def _added_spaces(word: str, change: TextChange) -> Iterator[TextChange]:
 
 
 def _pairs(before: list[str], after: list[str]) -> list[tuple[str, str]]:
-    """Return two texts in parts if they have the same brackets: those, and all between.
+    """Pair the parts of two texts, split at their brackets if these are the same.
 
-    In a row of links all look alike, so each one is compared by itself.
+    Links in a row look alike, so each one is compared by itself.
     """
     old, new = (
         [(sign, "".join(group)) for sign, group in groupby(words, _bracket)]
@@ -162,7 +162,7 @@ def _bracket(word: str) -> str:
 
 @cache
 def _token() -> "regex.Pattern[str]":
-    """Return what finds a word of a script with spaces, or one grapheme cluster."""
+    """Return a pattern for a word of a script with spaces, or one grapheme cluster."""
     return regex.compile(rf"{_WORD}|\X", regex.V1)
 
 
@@ -202,7 +202,7 @@ def common_start(left: str, right: str) -> int:
 def different(
     before: Sequence[Hashable], after: Sequence[Hashable]
 ) -> Iterator[tuple[int, int, int, int]]:
-    """Yield (first, end, first after, end after) of all that differs."""
+    """Yield (old start, old end, new start, new end) of each differing range."""
     first = new_first = 0
     for at, new_at in (*matches(before, after), (len(before), len(after))):
         if at > first or new_at > new_first:
@@ -223,7 +223,7 @@ def _joined(changes: Iterable[TextChange]) -> list[TextChange]:
 
 
 class _Moves:
-    """Where the places of a text are after some changes, which are in order."""
+    """Maps the offsets of a text through a sorted list of changes."""
 
     def __init__(self, changes: Sequence[TextChange]) -> None:
         self._changes = changes
@@ -232,14 +232,14 @@ class _Moves:
         self._shifts = [*accumulate(grown, initial=0)]
 
     def moved(self, place: int) -> int:
-        """Return where a place is now; one in what was replaced is behind it."""
+        """Return the new offset; one in replaced text moves behind the replacement."""
         at = bisect_right(self._ends, place)
         if at < len(self._changes) and self._changes[at].start < place:
             place = self._changes[at].start + len(self._changes[at].text)
         return place + self._shifts[at]
 
     def kept(self, change: TextChange) -> Iterator[tuple[int, int]]:
-        """Yield the parts that another change deletes and that are as they were."""
+        """Yield the ranges within `change` that these changes left untouched."""
         first = change.start
         for at in range(bisect_left(self._ends, first), len(self._changes)):
             other = self._changes[at]

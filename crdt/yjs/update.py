@@ -73,7 +73,7 @@ class ParsedUpdate(msgspec.Struct, frozen=True):
     """Whether it leaves out clocks, as one does that was merged from several."""
 
     def fits(self, state: Mapping[int, int]) -> bool:
-        """Whether a document with this state vector has all to which it refers."""
+        """Whether a document in this state has all the update's dependencies."""
         return all(
             state.get(client, 0) >= clock for client, clock in self.needs.items()
         )

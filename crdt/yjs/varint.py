@@ -72,7 +72,7 @@ def read_text(data: bytes, at: int) -> tuple[str, int]:
 
 
 class _Numbers(dict[int, bytes]):
-    """Encoded numbers. Nearly all lengths are kept, and the client ids in use."""
+    """A cache of encoded varints: nearly all lengths, and the client ids in use."""
 
     def __missing__(self, number: int) -> bytes:
         encoded, rest = bytearray(), number

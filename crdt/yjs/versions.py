@@ -20,7 +20,7 @@ class VersionKind(IntEnum):
     """Only white space was added. Version 0.1.0 does this where two texts met."""
     MERGE = 4
     LATE = 5
-    """Its author lacked a part of the BASE."""
+    """Its author lacked a part of the base version."""
 
 
 class Version(msgspec.Struct, frozen=True):

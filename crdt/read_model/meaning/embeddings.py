@@ -34,8 +34,7 @@ NO_VECTOR: Final = b""
 """Stored for a text that is empty or that the model cannot embed."""
 _ANSWERING: Final = "answering_model"
 _MAKING: Final = "embedding_model"
-"""Names of settings: the model whose vectors answer, and the one that makes new ones.
-"""
+"""Setting names: the model used for queries, and the model that embeds new texts."""
 _DELETED_AT_ONCE: Final = 20_000
 _TAG_BYTES: Final = 8
 
@@ -111,7 +110,7 @@ def stored_models(connection: apsw.Connection) -> list[StoredModel]:
 
 
 def answering_model(connection: apsw.Connection) -> StoredModel | None:
-    """Return the model whose vectors answer questions, None if there is none yet."""
+    """Return the model whose vectors are used for queries, or None."""
     number = _setting(connection, _ANSWERING)
     found = (model for model in stored_models(connection) if model.number == number)
     return next(found, None)
@@ -165,7 +164,6 @@ def queue_nodes(connection: apsw.Connection, nodes: Iterable[int]) -> None:
 
 
 def backlog(connection: apsw.Connection) -> Backlog:
-    """Return how many nodes wait in each stage."""
     rows: list[tuple[int, int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
         "SELECT (SELECT count(*) FROM embedding_queue),"
         " (SELECT count(*) FROM passage_queue)"
@@ -174,7 +172,7 @@ def backlog(connection: apsw.Connection) -> Backlog:
 
 
 def queue_length(connection: apsw.Connection) -> int:
-    """Return how many labels and how many long bodies wait."""
+    """Return how many labels and long bodies wait for an embedding, in total."""
     return backlog(connection).length
 
 
@@ -283,9 +281,9 @@ def drop_vectors(connection: apsw.Connection, node: int) -> None:
 
 
 def finish_model_change(connection: apsw.Connection, model: int) -> bool:
-    """Let `model` answer questions, and delete some vectors of other models.
+    """Switch queries to `model`, and delete a batch of other models' vectors.
 
-    Call it when nothing waits. Returns whether more vectors are to be deleted.
+    Call it when the queue is empty. Returns whether more vectors are to be deleted.
     """
     _set(connection, _ANSWERING, model)
     first, end = _row(model, 0), _row(model + 1, 0)
@@ -329,7 +327,7 @@ def all_vectors(
     connection: apsw.Connection, model: int, after: int, limit: int
 ) -> tuple[list[int], bytes]:
     """Return (numbers, concatenated vectors) of the nodes numbered above `after`."""
-    # As one row: for each, this thread would wait for Python's global lock again.
+    # Fetch a single row, as each row would wait for the GIL again.
     numbers, content = connection.execute(
         "SELECT json_group_array(id - ?1), CAST(group_concat(vector, '') AS BLOB) FROM"
         " (SELECT id, vector FROM vector WHERE id > ?1 + ?2 AND id < ?3"
@@ -349,9 +347,8 @@ def count_vectors(connection: apsw.Connection, model: int) -> int:
 
 
 def vector_checks(connection: apsw.Connection, model: int) -> tuple[list[int], bytes]:
-    """Return (numbers, two bytes for each) of all nodes that have a vector.
-
-    The bytes are other ones when the text of the node has changed, but for rare chance.
+    """Return the numbers of all nodes with a vector, and a two-byte checksum of each
+    one's embedded text.
     """
     rows: Iterable[Any] = connection.execute(
         "SELECT id, text_hash FROM vector WHERE id > ? AND id < ? AND vector != x''"

@@ -1,4 +1,4 @@
-"""Works out where each thought stands on the land, from the vectors in the store.
+"""Computes each node's position in the graph view, from the stored vectors.
 
 Places are derived and held in memory. They are saved, too, because it takes seconds to
 work out 100,000 of them. A reader has a connection of its own and is used by one
@@ -39,19 +39,19 @@ from crdt.store.database import Connection, Database, StoreReader
 from crdt.store.sqlite_errors import store_errors
 
 LEAST_THOUGHTS: Final = 8
-"""With fewer thoughts nothing is laid out: each is an island."""
+"""Minimum number of nodes for a layout by meaning."""
 LEAST_WHILE_BUSY: Final = 2_000
-"""The same while texts still wait for their vectors."""
+"""Minimum number of nodes for a layout while texts wait for their vectors."""
 _GROWTH: Final = 2
 _GROWTH_WHILE_BUSY: Final = 8
-"""A plan holds until there are so many times as many thoughts."""
+"""Factors by which the graph must grow before it is laid out again."""
 _SAMPLE: Final = 10_000
-"""So many thoughts are enough to plan a land."""
+"""Number of nodes that are sampled for a layout."""
 _AT_ONCE: Final = 500
-"""So many vectors are placed together; as floats, each takes 4 kB meanwhile."""
+"""Vectors placed per batch; as floats, each takes 4 kB meanwhile."""
 _LEAST_UNSAVED: Final = 50
 _UNSAVED_FRACTION: Final = 20
-"""Places are saved when so many, and such a part of all, are new."""
+"""Positions are saved once this count and this fraction of them are new."""
 _SAVED: Final = "land places"
 _MANY: Final = 50_000
 _MANY_CHANGED: Final = 1_000
@@ -64,7 +64,7 @@ _OTHER_TYPE: Final = 255
 
 
 class LandReader(StoreReader):
-    """The land of one graph."""
+    """Computes and caches the graph view's positions and regions."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
         super().__init__(database)
@@ -75,20 +75,20 @@ class LandReader(StoreReader):
         """Version 0.7 and earlier laid out attachments, too."""
         self._plan_row: tuple[bytes, int] | None = None
         self._metadata: Metadata = {}
-        """Of the land's node: the shared plan, and the names that a person gave."""
+        """The shared state, with the layout plan and the user-given region names."""
         self._unshared = NO_PLAN
         self._placed_by: tuple[Sequence[Beacon], int] | None = None
-        """The beacons and the number of the model by which nodes have places."""
+        """The beacons and the model number from which the positions were computed."""
         self._renewed: deque[Sequence[str] | None] = deque()
         self._is_new = True
         self._unsaved = 0
         self._held: set[int] = set()
         self._late: set[int] = set()
-        """Beacons by which nodes are placed, and those that have a vector since."""
+        """The beacons in use, and those that got their vectors afterwards."""
         self._others: object = None
-        """The state in which nodes without vectors were placed."""
+        """Cache key for the positions of nodes without vectors."""
         self._followed = 0
-        """How many links there were when all of them were followed."""
+        """The edge count when all nodes without vectors were last placed."""
         self._changed: deque[Sequence[int]] = deque()
         self.changes = 0
         """How often vectors have changed."""
@@ -97,11 +97,11 @@ class LandReader(StoreReader):
 
     @property
     def plan(self) -> LandPlan:
-        """The plan that holds now."""
+        """The current layout plan."""
         return self._plan
 
     def vectors_changed(self, numbers: Sequence[int]) -> None:
-        """Note that nodes have other vectors, or none any more."""
+        """Record that the vectors of nodes were replaced or deleted."""
         self._changed.append(numbers)
         self.changes += 1
 
@@ -129,12 +129,12 @@ class LandReader(StoreReader):
         return self._table.count_ways(self._index, self._type_numbers(MINOR_TYPES))
 
     def places(self, numbers: Sequence[int]) -> list[Spot | None]:
-        """Return where nodes stand, None for those that have no place."""
+        """Return the position of each node in the graph view, None if it has none."""
         self._refresh()
         return self._table.places(numbers)
 
     def place_of(self, vector: bytes, model: int) -> Spot | None:
-        """Return where a thought with this vector will stand, None if nobody knows."""
+        """Return the position that a node with this vector would get, or None."""
         self._refresh()
         if not self._held or not self._placed_by or self._placed_by[1] != model:
             return None
@@ -142,22 +142,21 @@ class LandReader(StoreReader):
         return x, y
 
     def is_outgrown(self) -> bool:
-        """Whether a new plan is due, see `thoughts_to_plan`."""
+        """Whether a new layout is due, see `thoughts_to_plan`."""
         with store_errors():
             return self._unplanned() is not None
 
     def use_unshared(self, plan: LandPlan) -> None:
-        """Use a plan that cannot be stored, until the shared one is larger."""
+        """Use a local layout plan that cannot be stored, until a larger one syncs."""
         self._unshared = plan
         with store_errors():
             self._choose_plan()
 
     def thoughts_to_plan(self, now_ms: int) -> tuple[Unplanned, int, list[int]] | None:
-        """Return thoughts for a new plan, how many there are, and their numbers.
+        """Return (sample of nodes, total count, their numbers) for a new layout.
 
-        None while the present plan is good enough: until the thoughts have doubled.
-        Attachments are not laid out, but the returned count includes them: devices of
-        0.7 compare it with all their vectors.
+        None until the node count has doubled. Attachments are not laid out, but the
+        total includes them: devices of 0.7 compare it with all their vectors.
         """
         with store_errors():
             if (found := self._unplanned()) is None:
@@ -165,7 +164,7 @@ class LandReader(StoreReader):
             model, count, notes = found
             sample = notes[:: -(-len(notes) // _SAMPLE)]
             numbers, vectors = embeddings.vectors_of(self._connection, model, sample)
-        self._refresh()  # only now: during an import it costs much, and is for nothing
+        self._refresh()  # only now, as it is costly and useless during an import
         index = self._index
         places = [each or (MIDDLE, MIDDLE) for each in self._table.places(numbers)]
         thoughts = Unplanned(
@@ -177,11 +176,11 @@ class LandReader(StoreReader):
         return thoughts, count, numbers
 
     def drop_cache(self) -> None:
-        """Forget the pages that were read: most are not needed again."""
+        """Free SQLite's page cache, most of which is not needed again."""
         self._connection.release_memory()
 
     def regions(self) -> list[tuple[LandRegion, int]]:
-        """Return each region, and how many thoughts it has."""
+        """Return each region with its node count."""
         self._refresh()
         sizes = self._table.region_sizes(self._index)
         return [(region, sizes[region.id]) for region in self._plan.regions]
@@ -192,9 +191,9 @@ class LandReader(StoreReader):
         return self._table.regions_of(numbers)
 
     def places_to_save(self) -> tuple[bytes, bytes] | None:
-        """Return what `write_places` takes, None if few places are new.
+        """Return (fingerprint, positions) for `write_places`, None if few are new.
 
-        With it the land is there at once after the next start.
+        Saved positions make the graph view available at once after a restart.
         """
         many = max(_LEAST_UNSAVED, len(self._index.states) // _UNSAVED_FRACTION)
         if self._placed_by is None or self._unsaved < many:
@@ -211,7 +210,7 @@ class LandReader(StoreReader):
         return self._fingerprint(model), self._table.remember(numbers, checks)
 
     def labels(self, numbers: Sequence[int]) -> list[str]:
-        """Return the labels of what somebody wrote, an empty text for other nodes."""
+        """Return each node's label; empty for tags, placeholders and attachments."""
         with store_errors():
             found: dict[int, str] = dict(
                 self._connection.execute(
@@ -246,7 +245,7 @@ class LandReader(StoreReader):
         return model.number, count, notes
 
     def _refresh(self) -> None:
-        """Give a place to each node that has none or another vector."""
+        """Place each node that has no position, or whose vector has changed."""
         with store_errors():
             self._read_plan()
             model = embeddings.answering_model(self._connection)
@@ -291,7 +290,7 @@ class LandReader(StoreReader):
         )
 
     def _begin(self, model: int) -> None:
-        """Give a place by the present plan to all nodes with a vector."""
+        """Place all nodes that have a vector, by the current layout plan."""
         self._changed.clear()
         fixed = {
             number: beacon.place
@@ -315,12 +314,12 @@ class LandReader(StoreReader):
         self._placed_by = (self._plan.beacons, model)
 
     def _fingerprint(self, model: int) -> bytes:
-        """Return what tells these beacons and this model from others."""
+        """Return a fingerprint of the layout's landmark nodes and the model."""
         known = [(each.key_hash, each.place) for each in self._plan.beacons]
         return blake2b(repr((model, known)).encode(), digest_size=16).digest()
 
     def _place_changed(self, model: int) -> None:
-        """Place the nodes that have another vector; beacons stay where they are."""
+        """Place the nodes whose vectors changed; landmark nodes stay fixed."""
         changed: set[int] = set()
         while self._changed:
             changed.update(self._changed.popleft())
@@ -330,8 +329,8 @@ class LandReader(StoreReader):
         keys = self._index.keys
         beacons = {n for n in changed if key_hash(keys.key(n)) in hashes}
         self._late |= beacons - self._held
-        # Beacons that get their vectors late move all others a little. So not each of
-        # them does, but all together when no text waits, or when they are the most.
+        # A beacon that gets its vector late shifts all nodes. So late beacons are
+        # applied together, when the queue is empty or they are the majority.
         if self._late and (
             len(self._late) > len(self._held)
             or embeddings.is_queue_empty(self._connection)
@@ -343,9 +342,9 @@ class LandReader(StoreReader):
         self._table.put(*embeddings.vectors_of(self._connection, model, moving))
 
     def _place_others(self) -> None:
-        """Place the nodes that have no vector, if they or any links are new.
+        """Place the nodes without a vector, if any of them or any links are new.
 
-        If they are very many, new links are followed when there are some more of them.
+        With very many such nodes, placed ones move only once enough links are new.
         """
         table, edges = self._table, len(self._index.edges)
         others = table.without_meaning(self._index)
@@ -411,7 +410,7 @@ class LandReader(StoreReader):
 
 
 def read_places(connection: Connection, fingerprint: bytes) -> bytes:
-    """Return the places that were saved under a fingerprint, empty without any."""
+    """Return the graph view's positions saved under a fingerprint; empty if none."""
     row: tuple[bytes] | None = connection.execute(
         "SELECT value FROM setting WHERE name = ?", (_SAVED,)
     ).fetchone()
@@ -421,7 +420,7 @@ def read_places(connection: Connection, fingerprint: bytes) -> bytes:
 
 
 def write_places(connection: Connection, fingerprint: bytes, places: bytes) -> None:
-    """Save places, in the caller's transaction."""
+    """Save the graph view's positions, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_SAVED, fingerprint + places),

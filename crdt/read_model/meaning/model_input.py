@@ -24,7 +24,7 @@ _WORD: Final = re.compile(r"\w")
 DIGEST_BYTES: Final = 300
 """The greatest length of a body's part in a digest, in UTF-8: about 60 tokens."""
 _SEARCHED_CHARACTERS: Final = 8_000
-"""So far into a body, prose is looked for."""
+"""Length of the start of a body that is searched for prose."""
 _PROSE_CHARACTERS: Final = 4 * DIGEST_BYTES
 _NOT_PROSE: Final = re.compile(
     r"^[ \t>]*+(```|~~~).*?(?:\1|\Z)|(\$\$|%%).*?(?:\2|\Z)|<!--.*?(?:-->|\Z)"
@@ -36,7 +36,7 @@ _NOT_PROSE: Final = re.compile(
 _PUNCTUATION: Final = re.compile(
     r"[!-&(-/:-@\[-`{-~«·»\u2010-\u2018\u201a-\u206f\u3001-\u3003]|\B'|'\B"
 )
-"""An apostrophe within a word is none."""
+"""Punctuation, except for an apostrophe within a word."""
 
 
 def text_hash(text: str) -> bytes:

@@ -25,7 +25,7 @@ from crdt.store.bodies import load_text
 MODEL_SHIFT: Final = 40
 """The row of a node's vector is `model << MODEL_SHIFT | node`."""
 MAX_PASSAGES: Final = 1 << PLACE_BITS
-"""Of a longer body only so many passages are embedded."""
+"""Maximum number of embedded passages per body."""
 PASSAGE_BYTES: Final = 250
 """Greatest length of a passage in UTF-8. Searches found less with longer ones."""
 _PARAGRAPH: Final = re.compile(r"\n\s*\n\s*")
@@ -48,9 +48,9 @@ class PassageChange(msgspec.Struct, frozen=True):
 
     nodes: list[int]
     numbers: list[int]
-    """Of those passages that have a vector now."""
+    """The numbers of the passages that now have a vector."""
     vectors: bytes
-    """Theirs, concatenated."""
+    """The vectors of these passages, concatenated."""
 
 
 def cut(body: str, limit: int = MAX_PASSAGES) -> list[Passage]:

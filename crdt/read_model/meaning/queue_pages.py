@@ -19,13 +19,13 @@ from crdt.read_model.meaning.model_input import text_hash
 from crdt.read_model.meaning.passages import PassageChange
 
 PAGE_TEXTS: Final = 128
-"""A page has at most so many nodes, and so many texts to embed."""
+"""Maximum number of nodes, and of texts to embed, in a page."""
 _PAGE_PASSAGES: Final = 512
-"""A page ends after so many passages, because searches wait while it is read."""
+"""Maximum number of passages in a page, as searches wait while it is read."""
 
 
 class QueuePage(msgspec.Struct):
-    """Some queued nodes of one stage, and what they need."""
+    """A batch of nodes from one stage of the embedding queue, with their texts."""
 
     digests: list[UnembeddedNode] = []
     """The nodes of the first stage."""
@@ -79,7 +79,7 @@ def first_stage(
 def second_stage(
     connection: apsw.Connection, model: int, among: Sequence[int] | None = None
 ) -> QueuePage:
-    """Return the most recently changed nodes that wait for the second stage."""
+    """Return the most recently changed nodes that wait for passage embeddings."""
     chosen = "" if among is None else "AND node IN (SELECT value FROM json_each(?2))"
     rows: list[Any] = connection.execute(
         "SELECT node FROM passage_queue AS queued WHERE NOT EXISTS"
@@ -100,7 +100,7 @@ def second_stage(
 
 
 def page_of(connection: apsw.Connection, model: int, nodes: Sequence[int]) -> QueuePage:
-    """Return the next work for these nodes."""
+    """Return the next page of embedding work for these nodes."""
     queued = [
         embeddings.read_text(connection, model, node)
         for node in nodes

@@ -21,11 +21,11 @@ from crdt.read_model.meaning.passages import MODEL_SHIFT
 from crdt.read_model.node_lists import ChosenNodes, scope_conditions
 
 FEW_VECTORS: Final = 2_000
-"""So many are all ranked. Of more, the signs choose candidates."""
+"""Up to this count, all vectors are ranked. Above it, sign bits choose candidates."""
 _MOST_CANDIDATES: Final = 10_000
 CANDIDATES: Final = 400
 CANDIDATE_DIVISOR: Final = 1_000
-"""The signs choose `CANDIDATES` at first, or one in so many vectors if that is more."""
+"""The first round has at least `CANDIDATES`, and one in this many vectors."""
 _DISTANCE: Final = "ifnull(vec_distance_cosine(vec_int8(v.vector), vec_int8(?)), 1.0)"
 """A vector of zeros has no direction: it is near nothing."""
 
@@ -87,11 +87,10 @@ def nearest_vectors(
     total: int,
     candidates: Callable[[int], Sequence[int]],
 ) -> list[RankedVector]:
-    """Return the nearest vectors of `limit` nodes, or of all that may be found.
+    """Return the nearest vectors of up to `limit` nodes that pass the filters.
 
-    The table has `total` vectors, and `candidates` returns the numbers of so many that
-    are probably the nearest. If too few of them pass the filters, it takes more, and in
-    the end all vectors that pass.
+    The table has `total` vectors. `candidates(n)` returns the n that are probably
+    nearest. If too few pass the filters, n grows, and at last all are ranked.
     """
     if total <= FEW_VECTORS:
         return _ranked(connection, table, query, "vectors", limit)

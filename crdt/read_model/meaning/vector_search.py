@@ -84,12 +84,12 @@ class VectorSearch(StoreReader):
         """Held from when vectors become durable until they are found. Without it,
         `queue_length` could say that nothing waits before the last text is found."""
         self.tell: Callable[[Sequence[int]], None] = lambda _: None
-        """Is told, in the owner's thread, which nodes have another vector or none."""
+        """Called in the owner thread with the nodes whose vectors changed."""
 
     def first_stage(
         self, model: int, *, after: int = 0, newest: bool = False
     ) -> QueuePage:
-        """Return queued nodes that may not be found by their present text yet."""
+        """Return queued nodes whose digest may need a new vector."""
         with store_errors():
             return queue_pages.first_stage(
                 self._connection, model, after=after, newest=newest
@@ -101,7 +101,7 @@ class VectorSearch(StoreReader):
             return queue_pages.second_stage(self._connection, model)
 
     def page_of(self, model: int, keys: Sequence[str]) -> QueuePage:
-        """Return what these nodes wait for."""
+        """Return the next page of embedding work for these nodes."""
         nodes = [self.number(key) for key in keys]
         with store_errors():
             return queue_pages.page_of(self._connection, model, nodes)
@@ -116,16 +116,14 @@ class VectorSearch(StoreReader):
         return [found.get(each, embeddings.NO_VECTOR) for each in hashes]
 
     def backlog(self) -> Backlog:
-        """Return how many nodes wait in each stage of the queue."""
         with self.changing, store_errors():
             return embeddings.backlog(self._connection)
 
     def queue_length(self) -> int:
-        """Return how many labels and how many long bodies are not found yet."""
+        """Return how many labels and long bodies wait for an embedding, in total."""
         return self.backlog().length
 
     def node_count(self) -> int:
-        """Return how many nodes are visible."""
         return bytes(self._index.states).count(VISIBLE)
 
     def number(self, key: str) -> int:
@@ -133,31 +131,31 @@ class VectorSearch(StoreReader):
         return self._index.keys.number(key)
 
     def is_model_complete(self, model: int) -> bool:
-        """Whether this model answers and no vectors of another one are left."""
+        """Whether queries use this model, and no other model's vectors are left."""
         with store_errors():
             return [
                 each.number for each in embeddings.stored_models(self._connection)
             ] == [model] and embeddings.answering_model(self._connection) is not None
 
     def answering_model(self) -> StoredModel | None:
-        """Return the model whose vectors answer."""
+        """Return the model whose vectors are used for queries."""
         with store_errors():
             return embeddings.answering_model(self._connection)
 
     def apply(self, model: int, stored: StoredPage) -> None:
-        """Take vectors that have just become durable; the owner's thread calls it."""
+        """Add just committed vectors to the in-memory index, in the owner thread."""
         self._update(lambda: self._update_signs(model, stored.gone, stored.kept))
         self._update(lambda: self._update_passages(model, stored.passages))
         self.tell([*stored.gone, *(each.node for each in stored.kept)])
 
     def reset(self) -> None:
-        """Drop all signs after a change of the model; the owner's thread calls it."""
+        """Drop the sign-bit index after a change of model, in the owner thread."""
         with self._lock:
             self._signs = self._loading = None
             self._pending.clear()
 
     def load_some(self) -> bool:
-        """Read some signs, as the first query would; return whether more are left."""
+        """Preload a part of the sign-bit index; return whether more is left."""
         with self._lock:
             if self._signs is not None:
                 return False
@@ -371,7 +369,7 @@ class VectorSearch(StoreReader):
         return [node] if is_in else []
 
     def _loaded(self) -> tuple[SignIndex, StoredModel | None]:
-        """Return the signs of the answering model, read from the store if need be."""
+        """Return the sign-bit index and its model, loading the index if necessary."""
         while self.load_some():
             pass
         with self._lock:
@@ -379,7 +377,7 @@ class VectorSearch(StoreReader):
             return (SignIndex(), None) if signs is None else (signs, self._model)
 
     def _read_signs(self) -> Iterator[_Loaded | None]:
-        """Yield None after each part, and at last the signs, if a model answers."""
+        """Load the sign-bit index: yield None per part, then the index if any."""
         model = embeddings.answering_model(self._connection)
         if model is None:
             return
@@ -400,7 +398,7 @@ class VectorSearch(StoreReader):
         yield signs, in_passages, model
 
     def _update(self, update: Callable[[], None]) -> None:
-        """Change the signs now, or when they are loaded, or not at all without any."""
+        """Update the sign-bit index: deferred while it loads, skipped if not loaded."""
         with self._lock:
             if self._signs is not None:
                 update()

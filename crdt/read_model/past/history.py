@@ -1,4 +1,4 @@
-"""Answers what happened to a node, and what it once was."""
+"""Queries a node's history and its earlier versions."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from typing import Final, Literal
@@ -36,11 +36,11 @@ _MAX_EXCERPT: Final = 80
 """In characters."""
 _MAX_PARTS: Final = 8
 _MAX_COMPARED: Final = 2_000_000
-"""So many characters of former texts are compared for one page of a history."""
+"""Maximum characters of earlier texts to diff for one page of a history."""
 
 
 class TextExcerpt(msgspec.Struct, frozen=True):
-    """How the parts of a text begin that a change removed and added."""
+    """The beginnings of the text that a change removed and added."""
 
     removed: str
     added: str
@@ -83,8 +83,8 @@ def read_entries(
 ) -> list[HistoryEntry]:
     """Return the last changes of a node with ids below `before`, the latest first.
 
-    Of its text, only that is told from times when the reader might read it.
-    `ignored_edges` has the ids of changes whose edges do not count.
+    Text excerpts come only from versions whose fields pass `may_read`. `ignored_edges`
+    has the ids of changes whose edges do not count.
     """
     node = read_node(connection, number)
     changes = _shown_changes(connection, number, node)
@@ -129,7 +129,7 @@ def _shown_changes(
 ) -> list[NodeChange]:
     """Return the changes of a node without those that wait to be scrubbed.
 
-    Who has edited an erased node needs its past to see what the edit was about.
+    If a concurrent edit revived an erased node, all are shown, as the edit's context.
     """
     changes, pending = changes_of(connection, number), read_pending(connection, number)
     if pending is None or node is None:
@@ -147,7 +147,7 @@ def _entries(
     changes: Iterable[NodeChange],
     ignored_edges: Set[int],
 ) -> list[HistoryEntry]:
-    """Return all that is known of a node's past, but for its texts."""
+    """Return a node's history entries, without text excerpts."""
     devices: dict[int, DeviceId | Literal["local"]] = {OWN_DEVICE: "local"}
     devices.update(device_ids(connection))
     after = None if node is None else fields_of(node)
@@ -158,7 +158,7 @@ def _entries(
             changed = [each for each in changed if each != "edges"]
         after = change.before.fields or after
         device = devices.get(change.device)
-        if changed:  # else only the program noted something
+        if changed:  # otherwise only reserved metadata changed
             entries.append(
                 HistoryEntry(change.id, change.time_ms, device, changed, change.is_lost)
             )
@@ -178,7 +178,7 @@ def _excerpts(
     wanted: Set[int],
     may_read: Callable[[FieldsBefore], bool],
 ) -> dict[int, TextExcerpt]:
-    """Return what the wanted ones of a node's changes did to its text, by id.
+    """Return excerpts of the text edits of the `wanted` changes, by change id.
 
     `text` and `fields` are the present ones.
     """

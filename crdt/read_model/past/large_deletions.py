@@ -18,7 +18,7 @@ from crdt.yjs.text_difference import common_start, difference
 LARGE_DELETION: Final = 40
 """In characters: about a short sentence."""
 _LEAST: Final = 8
-"""So many characters are a large deletion if they are most of the text."""
+"""Minimum characters for a deletion that is large because it is most of the text."""
 _SETTING: Final = "small deletions "
 
 
@@ -26,9 +26,9 @@ class _SmallDeletions(msgspec.Struct, frozen=True, array_like=True):
     """The last consecutive deletions in the text of a node."""
 
     tag: str
-    """Of the text after them."""
+    """The `text_tag` of the text after the deletions."""
     parts: list[tuple[int, str]] | None
-    """Where each one was, and what it deleted. None if a version has the text."""
+    """(offset, deleted text) of each deletion. None if a version has the text."""
 
 
 def is_large_deletion(before: str, after: str) -> bool:
@@ -68,14 +68,16 @@ def text_to_keep(
 
 
 def forget_small_deletions(connection: apsw.Connection, node: int) -> None:
-    """Delete the characters that are stored for a node, in the caller's transaction."""
+    """Delete a node's record of small deletions, in the caller's transaction."""
     connection.execute("DELETE FROM setting WHERE name = ?", (f"{_SETTING}{node}",))
 
 
 def _deleted_parts(
     connection: apsw.Connection, node: int, text: str
 ) -> list[tuple[int, str]] | None:
-    """Return the `parts` of the deletions that have just led to a text."""
+    """Return (offset, deleted text) of the small deletions that led to `text`; None if
+    a version already has the deleted text.
+    """
     query = "SELECT value FROM setting WHERE name = ?"
     stored = connection.execute(query, (f"{_SETTING}{node}",)).get
     if stored is None:

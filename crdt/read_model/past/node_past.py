@@ -42,16 +42,16 @@ DELETED_BY_SOMEBODY: Final = (
     f"(({UNMARKED}) OR EXISTS"
     f" (SELECT 1 FROM setting WHERE name = '{_DELETED}' || node.key))"
 )
-"""The condition of SQL for nodes in the trash that took something with them."""
+"""SQL condition for trashed nodes that were really deleted, not renamed or erased."""
 TRASH_START: Final = "trash start"
-"""The setting with the time before which no node counts as deleted."""
+"""The setting with the earliest time from which the trash's retention is counted."""
 IN_TRASH_SINCE: Final = (
     "(max(deleted_ms, ifnull((SELECT value FROM setting WHERE name ="
     f" '{TRASH_START}'), 0)) >= ?"
     " OR EXISTS (SELECT 1 FROM node_past WHERE node_past.node = node.id"
     f" AND time_ms >= ?)) AND {DELETED_BY_SOMEBODY}"
 )
-"""The condition of SQL for what `last_heard_ms` says, and that a person can restore."""
+"""SQL condition for restorable nodes that this device saw deleted since a time."""
 TYPING_MS: Final = 10 * 60 * 1000
 """What a device types within this time is one change; but see `large_deletions`."""
 UNDO_REQUEST: Final = b"undo"
@@ -62,7 +62,7 @@ _STEP_COLUMNS: Final = (
     "id, time_ms, request IS NOT NULL, first_node, end_node, first_edge, end_edge"
 )
 _TYPED: Final = 2
-"""In column `has_text`."""
+"""The value of column `has_text` for a typed edit."""
 
 
 class FieldsBefore(msgspec.Struct, frozen=True, array_like=True):
@@ -96,7 +96,7 @@ class EdgeBefore(msgspec.Struct, frozen=True, array_like=True):
 
 
 class Before(msgspec.Struct, frozen=True, array_like=True):
-    """What one change of a node replaced; what it left alone is absent."""
+    """The values that one change of a node replaced; unchanged parts are absent."""
 
     fields: FieldsBefore | None = None
     text: str | None = None
@@ -159,7 +159,7 @@ def changes_in(connection: apsw.Connection, step: int) -> list[NodeChange]:
 
 
 def changes_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[NodeChange]:
-    """Return changes that are not in blocks."""
+    """Return changes by id, except those packed into compressed blocks."""
     return [_change(row) for row in rows_by_id(connection, ids)]
 
 
@@ -173,7 +173,7 @@ def last_text(connection: apsw.Connection, node: int) -> str | None:
 
 
 def replace_before(connection: apsw.Connection, change: int, before: Before) -> None:
-    """Rewrite a change that is not in a block, in the caller's transaction."""
+    """Overwrite the old values of an unpacked change, in the caller's transaction."""
     node = connection.execute("SELECT node FROM node_past WHERE id = ?", (change,)).get
     connection.execute(
         "UPDATE node_past SET before = ? WHERE id = ?",
@@ -182,7 +182,7 @@ def replace_before(connection: apsw.Connection, change: int, before: Before) -> 
 
 
 def replaced_since(connection: apsw.Connection, node: int, change: int) -> Before:
-    """Return what was replaced in a node from a change on: the version before it."""
+    """Return the values that a node had before a change, where since replaced."""
     found = Before()
     for each in reversed(changes_of(connection, node)):
         if each.id >= change:
@@ -230,7 +230,7 @@ def edge_made_in(connection: apsw.Connection, edge: int) -> int | None:
 
 
 def write_deleted(connection: apsw.Connection, key: str, *, is_deleted: bool) -> None:
-    """Note whether a node counts as deleted, although it is marked otherwise."""
+    """Record whether a node counts as deleted, despite a rename marker or the like."""
     connection.execute(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
         if is_deleted
@@ -287,7 +287,7 @@ def write_redoable(connection: apsw.Connection, step: int, *, can_redo: bool) ->
 def _steps_with(
     connection: apsw.Connection, step: tuple[int, bytes | None]
 ) -> list[Step]:
-    """Return the steps that are undone together with one, given with its request."""
+    """Return all steps that are undone together with `step`, an (id, request) pair."""
     # Without a request, the second part reads no row.
     rows = connection.execute(
         f"SELECT {_STEP_COLUMNS} FROM step WHERE id = ?1 UNION"
@@ -314,7 +314,7 @@ def changed_in(
 
 
 def first_new_node(connection: apsw.Connection, request: bytes) -> int | None:
-    """Return the first node that the last steps made, if they are all of a request."""
+    """Return the first node created by the latest consecutive steps of a request."""
     first: int | None = None
     rows = connection.execute("SELECT request, first_node FROM step ORDER BY id DESC")
     for known, first_node in rows:
@@ -393,9 +393,9 @@ def write_change(
 def is_typing_on(
     connection: apsw.Connection, node: int, device: int, now_ms: int
 ) -> bool:
-    """Whether a device goes on with the text of a node that it typed in recently.
+    """Whether a device's edit continues its recent typing in a node's text.
 
-    It has changed nothing else since then: an undo would bring that back first.
+    It does not if the device made another step since, which an undo would revert first.
     """
     row = connection.execute(
         "SELECT device, has_text, time_ms, step FROM node_past WHERE node = ?"

@@ -25,13 +25,14 @@ ChangeRow: TypeAlias = tuple[int, int, int, int, int, int, bytes]
 what it replaced in JSON)."""
 
 KEPT_ROWS: Final = 500
-"""So many ids stay in `node_past`."""
+"""Number of recent change ids that stay unpacked in `node_past`."""
 PACKED_ROWS: Final = 5_000
-"""So many ids are packed at a time. A node can have changes in a block of each time, so
-few would make its past slow to read."""
+"""Number of change ids packed per round. A node can have changes in a block of each
+round, so small rounds would make its history slow to read.
+"""
 BLOCK_ROWS: Final = 250
 MANY_ROWS: Final = 1_000
-"""So many new changes go into blocks at once. Fewer wait for others of their nodes."""
+"""Minimum number of new changes that are written directly into blocks."""
 _BLOCKS_AT_ONCE: Final = 4
 _PACKED_THROUGH: Final = "past packed through"
 _PLAIN: Final = b"\0"
@@ -64,7 +65,7 @@ class _Block(msgspec.Struct, frozen=True, array_like=True):
     """Changes by column, which compresses better than by row."""
 
     ids: tuple[int, ...]
-    """Counted from the smallest one; so are steps and times."""
+    """Relative to the smallest id; steps and times are relative, too."""
     nodes: tuple[int, ...]
     steps: tuple[int, ...]
     times_ms: tuple[int, ...]
@@ -74,7 +75,7 @@ class _Block(msgspec.Struct, frozen=True, array_like=True):
 
 
 def packed(connection: apsw.Connection, node: int, encoded: bytes) -> bytes:
-    """Return what a change replaced as its row holds it."""
+    """Encode a change's old values for its row, compressed unless they are small."""
     if len(encoded) <= _SMALL:
         return _PLAIN + encoded
     return compress(connection, node, encoded)
@@ -108,7 +109,7 @@ def rows_of_steps(
 
 
 def rows_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[ChangeRow]:
-    """Return changes that are not in blocks."""
+    """Return changes by id, except those packed into compressed blocks."""
     select = f"SELECT {_COLUMNS} FROM node_past WHERE id = ?"
     return list(
         _read(connection, connection.executemany(select, [(each,) for each in ids]))
@@ -122,9 +123,9 @@ def is_packing_due(connection: apsw.Connection) -> bool:
 
 
 def pack_changes(connection: apsw.Connection, typed_since_ms: int) -> None:
-    """Move some changes into blocks, in the caller's transaction.
+    """Move a batch of changes into compressed blocks, in the caller's transaction.
 
-    Those of texts that somebody typed since a time stay: who types on continues them.
+    Typed changes since `typed_since_ms` stay, as further typing may continue them.
     """
     after = _packed_through(connection)
     rows = connection.execute(
@@ -169,7 +170,7 @@ def unpack_older(connection: apsw.Connection, before_ms: int) -> bool:
 
 
 def unpack_before(connection: apsw.Connection, change: int) -> bool:
-    """Do the same with a block that has a change with a smaller id."""
+    """Unpack one block that has a change id below `change`; return if there was one."""
     return _unpack(connection, "WHERE id < ?", change)
 
 

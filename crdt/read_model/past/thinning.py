@@ -40,13 +40,14 @@ MAX_BYTES: Final = 64 * 1024 * 1024
 _FEW_VERSIONS: Final = 8
 """A node with more versions of its text on one day is busy."""
 _BYTES_AT_ONCE: Final = 2 * 1024 * 1024
-"""Of the versions that one call compares, as writers wait meanwhile."""
+"""Limit for the versions that one call compares, as writers wait meanwhile."""
 _BYTES_SEARCHED: Final = 4 * _BYTES_AT_ONCE
-"""The same while all of them were followed by large deletions."""
+"""The higher limit while all compared versions precede large deletions."""
 _THINNED_AT_ONCE: Final = 500
 _FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
-"""Nobody can undo a step any more when a later one is forgotten: steps are undone in
-order, also if the clock was wrong for a while."""
+"""Forgetting a step makes all earlier steps impossible to undo, as steps are undone in
+order, even if the clock was wrong for a while.
+"""
 
 
 class _TextRow(NamedTuple):
@@ -140,7 +141,7 @@ def _size(connection: apsw.Connection) -> int:
 
 
 def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
-    """Drop versions of the busy node and day with the most bytes, if there is one."""
+    """Drop text versions of the (node, day) that has many, and the most bytes."""
     # Without MATERIALIZED, SQLite reads all texts to group the rows.
     busiest = connection.execute(
         "WITH version AS MATERIALIZED (SELECT node, time_ms / ? AS day,"
@@ -183,7 +184,7 @@ def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
 def _least_needed(
     connection: apsw.Connection, rows: Sequence[_TextRow], indices: Sequence[int]
 ) -> list[int]:
-    """Return at least one of some indices of versions; none are neighbours.
+    """Choose versions to drop from `indices`: at least one, and no two adjacent.
 
     Short-lived versions come first, and those before a large deletion last.
     """
@@ -231,7 +232,7 @@ def _drop_text(
 
 
 def _forget_steps(connection: apsw.Connection, last: int) -> None:
-    """Let nobody undo or redo the steps up to one."""
+    """Prevent undo and redo of all steps up to `last`."""
     connection.execute(f"{_FORGET_STEPS} ?", (last,))
     connection.execute(
         "UPDATE step SET request = ? WHERE request = ? AND id <= ?",
@@ -269,7 +270,7 @@ def _drop(connection: apsw.Connection, oldest: Sequence[int]) -> bool:
 
 
 def _keep_given_text(connection: apsw.Connection, change: NodeChange) -> None:
-    """Store a text that the past forgets if it is the last that a file gave."""
+    """Preserve a dropped change's text if it is the merge base of a source file."""
     text = change.before.text
     if text is not None:
         connection.execute(

@@ -21,11 +21,11 @@ _HAS_CONTENT: Final = (
     f"state = {TRASHED} AND ({NOT_ERASED}) AND ({NOT_SET_ASIDE} OR"
     f" {DELETED_BY_SOMEBODY})"
 )
-"""The condition of SQL for what was deleted, or left behind by a rename."""
+"""SQL condition for nodes that were deleted, or left behind by a rename."""
 
 
 def trash_start_ms(connection: apsw.Connection) -> int | None:
-    """Return the time before which no node counts as deleted; None if it is not set."""
+    """Return the earliest time from which the trash's retention is counted, or None."""
     query = "SELECT value FROM setting WHERE name = ?"
     value = connection.execute(query, (TRASH_START,)).get
     return None if value is None else int(value)
@@ -34,7 +34,7 @@ def trash_start_ms(connection: apsw.Connection) -> int | None:
 def set_emptying(connection: apsw.Connection, now_ms: int, *, is_on: bool) -> None:
     """Store whether the trash empties itself, in the caller's transaction.
 
-    When that begins, what is in the trash gets the whole time from now.
+    Turning it on restarts the retention period of all nodes in the trash.
     """
     start_ms = trash_start_ms(connection) if is_on else MAX_TIME_MS
     if is_on and start_ms in (None, MAX_TIME_MS):

@@ -1,14 +1,14 @@
-"""Says what an undo of the last step does: to show it first, and to carry it out.
+"""Plans an undo, for both its preview and its execution.
 
 Rules of this file:
-1. An undo changes only what is still as the step left it. What anybody wrote since
-   then stays, also within one text.
-2. A step is passed over if nobody would see its undo: other devices have replaced or
-   deleted what it did. What is in the trash and stays there is left alone. After
-   `MAX_PASSED` such steps there is nothing to undo, as an answer must not take long.
-3. Placeholders and tags follow their edges. That one was set aside, or came back, is
-   nothing that a person did or undoes.
-4. `crdt.replica.commands.undo` writes what is planned here, and decides nothing itself.
+1. An undo reverts only values that are still as the step left them. Later edits are
+   preserved, even within one text.
+2. A step is skipped if its undo would have no visible effect, because other devices
+   replaced or deleted its changes. Nodes that stay in the trash are not changed. After
+   `MAX_PASSED` skipped steps there is nothing to undo, to bound the work.
+3. Placeholders and tags follow their edges. Their removal or return is no user action,
+   and is not undone.
+4. `crdt.replica.commands.undo` writes the plan, and decides nothing itself.
 """
 
 import sys
@@ -81,7 +81,7 @@ class PresentGraph(Protocol):
         """Whether a node is visible."""
 
     def node(self, number: int) -> Node | None:
-        """Return a node, None for a ghost."""
+        """Return a node, None if only its key is known."""
 
     def edge(self, number: int) -> Edge | None:
         """Return an edge, None for 0."""
@@ -98,11 +98,10 @@ class StoredGraph:
         self.index = index
 
     def is_visible(self, number: int) -> bool:
-        """Whether a node is visible."""
         return self.index.states[number] == VISIBLE
 
     def node(self, number: int) -> Node | None:
-        """Return a node, None for a ghost."""
+        """Return a node, None if only its key is known."""
         return read_node(self.connection, number)
 
     def edge(self, number: int) -> Edge | None:
@@ -110,12 +109,11 @@ class StoredGraph:
         return read_edge(self.connection, self.index, number) if number else None
 
     def text(self, number: int) -> str:
-        """Return the text of a node."""
         return load_text(self.connection, number)
 
 
 class FormerNode(msgspec.Struct, frozen=True):
-    """What a node becomes again; what stays as it is is absent."""
+    """The values to which a node reverts; unchanged parts are absent."""
 
     fields: FieldsBefore | None = None
     text: str | None = None
@@ -134,15 +132,15 @@ class UndoPlan(msgspec.Struct, frozen=True):
     reverted: Mapping[int, FormerNode]
     """By number of a node."""
     effects: Mapping[int, UndoEffect]
-    """All nodes, by number, of which somebody sees that they change."""
+    """The visible effect on each affected node, by number."""
     shown_edges: int
-    """How many edges go of which somebody sees it. The step made them."""
+    """How many visible edges the undo removes because the step created them."""
     passed: Sequence[int] = ()
     """All steps that count as undone then: later ones without effect, too."""
 
 
 def plan_undo(graph: PresentGraph, chosen: int | None = None) -> UndoPlan | None:
-    """Return what an undo of the last or a chosen step does, None if nothing."""
+    """Plan the undo of the last or a chosen step; None if there is nothing to undo."""
     if chosen is not None:
         return _plan_chosen(graph, chosen)
     passed: list[int] = []
@@ -161,7 +159,7 @@ def plan_undo(graph: PresentGraph, chosen: int | None = None) -> UndoPlan | None
 
 
 def plan_redo(graph: PresentGraph, step: int) -> UndoPlan | None:
-    """Return what takes an undo back, None if `step` is no undo that can be redone."""
+    """Plan a redo; None if `step` is no undo that can be redone."""
     undo = redoable_step(graph.connection, step)
     return None if undo is None else _plan(graph, [undo], _changed_after(graph, step))
 
@@ -187,9 +185,9 @@ def _changed_after(graph: PresentGraph, step: int) -> dict[int, bool]:
 def former_node(
     graph: PresentGraph, number: int, node: Node, before: Before, since: Before | None
 ) -> FormerNode:
-    """Return how a node becomes `before` again, but keeps what was changed `since`.
+    """Return the values that revert a node to `before`, preserving later edits.
 
-    Without `since`, everything comes back.
+    `since` has the values that those edits replaced. Without it, all is reverted.
     """
     fields, text, present = before.fields, before.text, fields_of(node)
     if since is None:
@@ -242,7 +240,7 @@ def _plan(
     if kept:
         edges = [number for number in edges if number not in kept]
         reverted = {n: _without(graph, n, each, kept) for n, each in reverted.items()}
-    then = _Then(graph, reverted, removed, shows_moves=last.has_request)
+    then = _UndoPreview(graph, reverted, removed, shows_moves=last.has_request)
     effects: dict[int, UndoEffect] = {
         number: effect
         for number in reverted
@@ -358,7 +356,7 @@ def _edges_as_left(
 def _merged_fields(
     before: FieldsBefore, after: FieldsBefore, present: FieldsBefore
 ) -> FieldsBefore:
-    """Return the present fields, with those of `before` that are still as `after`."""
+    """Revert to `before` each of the `present` fields that still equals `after`."""
     return FieldsBefore(
         before.label if present.label == after.label else present.label,
         before.type if present.type == after.type else present.type,
@@ -381,7 +379,7 @@ def _merged_metadata(before: Metadata, after: Metadata, present: Metadata) -> Me
 
 
 def _has_same_file(left: Metadata, right: Metadata, name: str) -> bool:
-    """Whether both describe the same bytes. An undo has given them another version."""
+    """Whether both `file` fields have the same hash. An undo changes their versions."""
     match name, left.get(name), right.get(name):
         case "file", {"hash": one, "version": {}}, {"hash": other}:
             return is_same(one, other)
@@ -389,17 +387,17 @@ def _has_same_file(left: Metadata, right: Metadata, name: str) -> bool:
             return False
 
 
-class _Then(msgspec.Struct, frozen=True):
-    """What is shown after an undo, compared with now."""
+class _UndoPreview(msgspec.Struct, frozen=True):
+    """Compares the visible graph after an undo with the present one."""
 
     graph: PresentGraph
     reverted: Mapping[int, FormerNode]
     removed: Container[int]
     shows_moves: bool
-    """Whether another path counts. One that a notes folder gave by itself does not."""
+    """Whether a changed path counts as an effect; not if a notes folder chose it."""
 
     def effect(self, number: int) -> UndoEffect | None:
-        """Return what somebody sees when a node of `reverted` becomes what it was."""
+        """Return the visible effect of reverting a node, None if there is none."""
         node, former = self.graph.node(number), self.reverted[number]
         if node is None:
             return None
@@ -423,7 +421,7 @@ class _Then(msgspec.Struct, frozen=True):
         return "change" if is_changed else None
 
     def _is_edge_changed(self, source: int, edge: EdgeBefore) -> bool:
-        """Whether an edge of a visible node is shown otherwise when it is `edge`."""
+        """Whether reverting an outgoing edge of a node to `edge` would be visible."""
         target = self.graph.index.keys.number(edge.target)
         now = _present_edge(self.graph, source, edge)
         was_shown = now.is_present and self.graph.is_visible(target)
@@ -445,7 +443,7 @@ def _is_set_aside(fields: FieldsBefore) -> bool:
 
 
 def _shown(fields: FieldsBefore) -> FieldsBefore:
-    """Return the fields of a node without what the program notes for itself."""
+    """Return a node's fields without reserved metadata."""
     return msgspec.structs.replace(fields, metadata=shown_metadata(fields.metadata))
 
 
@@ -465,7 +463,7 @@ def _present_edge(graph: PresentGraph, source: int, edge: EdgeBefore) -> EdgeBef
 
 
 def _is_same_edge(left: EdgeBefore, right: EdgeBefore) -> bool:
-    """Whether both are the same, or neither is there. Claims do not count."""
+    """Whether two edges are equal or both absent, ignoring placement claims."""
     if not (left.is_present and right.is_present):
         return left.is_present == right.is_present
     return is_same(*((e.weight, without_claims(e.metadata)) for e in (left, right)))

@@ -40,19 +40,19 @@ class Property(msgspec.Struct, frozen=True):
 
 
 class Not(msgspec.Struct, frozen=True):
-    """What does not match a condition."""
+    """The negation of a condition."""
 
     part: "SearchCondition"
 
 
 class And(msgspec.Struct, frozen=True):
-    """What matches all of some conditions."""
+    """The conjunction of conditions."""
 
     parts: "tuple[SearchCondition, ...]"
 
 
 class Or(msgspec.Struct, frozen=True):
-    """What matches any of some conditions."""
+    """The disjunction of conditions."""
 
     parts: "tuple[SearchCondition, ...]"
 
@@ -61,7 +61,7 @@ class QueryCondition(And, frozen=True):
     """All operators of a query."""
 
     words: str = ""
-    """Those outside of the operators. Nodes that have them are tested first."""
+    """The query's words outside of operators. Nodes that have them are tested first."""
 
 
 SearchCondition: TypeAlias = (

@@ -91,7 +91,9 @@ def file_excerpt(
 
 
 def _located(text: str, offset: int) -> tuple[str, int] | None:
-    """Return a text, composed around the term at an offset, and where that starts."""
+    """Return a text, Unicode-composed around term number `offset`, and that term's
+    character position.
+    """
     for block in _BLOCK.finditer(text):
         count = count_terms(block[0])  # much faster than to locate each term
         if offset < count:

@@ -64,12 +64,12 @@ class MatchingNodes(ChosenNodes, frozen=True):
 
 
 class _Bounds(msgspec.Struct, frozen=True):
-    """What the indexes know about a condition."""
+    """The nodes that surely and that possibly match a condition, by the indexes."""
 
     sure: int
     possible: int
     holds: Callable[[WrittenTexts], bool]
-    """Decides for any node."""
+    """Tests a node exactly."""
 
 
 class Filter:
@@ -113,7 +113,7 @@ class Filter:
         )
 
     def _read(self, nodes: int, bounds: _Bounds, found: list[int]) -> bool:
-        """Add those that match to `found`; return whether the time was enough."""
+        """Add the matching nodes of a bit set to `found`; return False on timeout."""
         connection = self._texts.connection
         try:
             for number in _numbers(self._visible(nodes)):
@@ -126,7 +126,9 @@ class Filter:
         return True
 
     def _visible(self, nodes: int, limit: int | None = None) -> int:
-        """Return a complement as a finite set, of which `limit` + 1 nodes may do."""
+        """Resolve a complemented bit set against the visible nodes. With a `limit`, it
+        may stop after `limit` + 1 nodes.
+        """
         if nodes >= 0:
             return nodes
         rows = self._texts.connection.execute(
@@ -141,7 +143,7 @@ class Filter:
         return _bits(self._texts.matching(_all_of(words))) if words else _ALL
 
     def _bounds(self, condition: SearchCondition, within: str | None) -> _Bounds:
-        """`within` is `content`, `tag` or None."""
+        """Return sure and possible matches. `within` is `content`, `tag` or None."""
         match condition:
             case Not(part):
                 inner = self._bounds(part, within)
@@ -194,12 +196,12 @@ class Filter:
         )
 
     def _possible(self, condition: SearchCondition) -> int:
-        """Return the nodes that have the words which a passage needs."""
+        """Return the bit set of nodes with the words that a condition requires."""
         expression = _needed(condition, lambda text: _all_of(self._words(text)))
         return self._matching(expression) if expression else _ALL
 
     def _named(self, name: SearchCondition) -> int:
-        """Return the nodes that can have a property."""
+        """Return the bit set of nodes that may have a property with a matching name."""
         expression = _needed(name, _as_phrase)
         return self._matching(f"properties : ({expression})") if expression else _ALL
 
@@ -276,7 +278,7 @@ def _exactly(nodes: int) -> _Bounds:
 
 
 def _known(sure: int, possible: int, holds: Callable[[WrittenTexts], bool]) -> _Bounds:
-    """Return bounds that ask `holds` only about the nodes between them."""
+    """Return bounds that call `holds` only for possible matches that are not sure."""
     is_sure, is_possible = _membership(sure), _membership(possible)
     return _Bounds(
         sure,
@@ -286,7 +288,7 @@ def _known(sure: int, possible: int, holds: Callable[[WrittenTexts], bool]) -> _
 
 
 def _membership(nodes: int) -> Callable[[int], bool]:
-    """A shift of the `int` would copy it for each node."""
+    """Return a membership test for a bit set; shifting would copy it for each node."""
     bits = nodes.to_bytes(nodes.bit_length() // 8 + 1, "little", signed=True)
     return lambda number: (
         bool(bits[number >> 3] >> (number & 7) & 1)
@@ -304,6 +306,6 @@ def _bits(numbers: Iterable[int]) -> int:
 
 
 def _numbers(nodes: int) -> Iterator[int]:
-    """Yield the numbers of a finite set, the newest node first."""
+    """Yield the node numbers of a finite bit set, the newest first."""
     digits = f"{nodes:b}"
     return (len(digits) - found.end() for found in _ONE.finditer(digits))

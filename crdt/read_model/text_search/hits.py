@@ -48,7 +48,7 @@ class Similarity(msgspec.Struct, frozen=True):
     """What the search by meaning has found."""
 
     resonances: Mapping[str, float] = {}
-    """Of the nearest nodes, by key."""
+    """The similarity of each of the nearest nodes, by key."""
     threshold: float = 0.0
     """The least resonance of a hit that has none of the words."""
     weight: float = 0.5
@@ -103,11 +103,11 @@ class Search:
         self._words = query_words(text, forms, texts.count)
         is_strict = len(self._words) == 1 or (all_words and not self._lists_all)
         self._sufficient = [] if is_strict else content_words(self._words, forms)
-        """A node with one of these is a partial match."""
+        """A node with any of these words is a partial match."""
         self._scorer = Scorer(text, self._words, index.states.count(VISIBLE))
         self._every = " AND ".join(word.expression for word in self._words)
         self._required = ""
-        """With operators, a hit by words has all those outside of them."""
+        """The plain words of a query with operators; a text hit needs them all."""
         if query.condition is not None and (plain := query.condition.words):
             is_typing = text.endswith(plain.rpartition(" ")[2])
             required = query_words(plain, forms, texts.count, is_typing=is_typing)
@@ -121,7 +121,7 @@ class Search:
         self._bodies: dict[int, str] = {}
 
     def hits(self, page: range, now_ms: int, *, excerpts: bool) -> list[Hit]:
-        """Return the hits at some places of the ranking."""
+        """Return one page of the ranking."""
 
         def order(each: _Candidate) -> tuple[float, ...]:
             energy = self._index.atp(each.number, now_ms)
@@ -170,7 +170,7 @@ class Search:
         ]
 
     def _with_required(self, numbers: list[int]) -> Collection[int]:
-        """Return those of some hits that have all words which the operators leave."""
+        """Return the given hits that have all query words outside of operators."""
         if not self._required:
             return {*numbers} if self._lists_all else ()
         return {*self._texts.newest(self._required, [ChosenNodes(numbers=numbers)])}

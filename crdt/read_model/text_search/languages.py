@@ -1,4 +1,4 @@
-"""Tells the languages of a person's notes by frequent words, and knows stop words."""
+"""Detects the languages of a person's notes by frequent words, and lists stop words."""
 
 import re
 from collections.abc import Container, Iterable
@@ -25,7 +25,7 @@ _MARKERS: Final = {
     "swedish": "och att inte ett till",
     "turkish": "bir icin ile olarak degil",
 }
-"""By Snowball's name of a language. They are terms, so without accents."""
+"""Frequent words without accents, by Snowball's name of their language."""
 STEMMED_LANGUAGES: Final = ("english", *_MARKERS)
 _ENOUGH_MARKERS: Final = 3
 _STOP_WORDS: Final = {

@@ -1,4 +1,4 @@
-"""Finds the nodes that links may mean by a name, and those that wait for one."""
+"""Finds the nodes that a link's name may refer to, and the unresolved names."""
 
 from collections.abc import Iterable
 from itertools import chain
@@ -28,7 +28,7 @@ _WITH_LINK: Final = (
     "node INDEXED BY node_with_link WHERE state = 1 AND instr(label, '[[')"
 )
 _FEW: Final = 32
-"""Reading so many labels costs less than a full-text query."""
+"""Up to this count, reading labels is cheaper than a full-text query."""
 
 
 def labelled_like(
@@ -44,7 +44,7 @@ def labelled_like(
 
 
 def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
-    """Return the thoughts whose labels have a link, and all words of a name."""
+    """Return the nodes whose labels contain a link, and all words of a name."""
     if not _may_have(connection, _WITH_LINK, name):
         return []
     return _labelled(connection, name, f"instr(node.label, '[[') AND {_HAS_NO_FILE}")
@@ -80,7 +80,7 @@ def mentioning_any(
 
 
 def _may_have(connection: apsw.Connection, nodes: str, name: str) -> bool:
-    """Whether the labels of some nodes are many, or have all words of a name."""
+    """Whether a label of `nodes` may have all words of a name; True for many."""
     count, labels = connection.execute(
         "SELECT count(*), group_concat(label, ' ')"
         f" FROM (SELECT label FROM {nodes} LIMIT {_FEW})"

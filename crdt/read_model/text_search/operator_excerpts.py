@@ -87,7 +87,7 @@ class OperatorExcerpts:
 
 
 def _shown(condition: SearchCondition) -> Iterator[Within | RegularExpression]:
-    """Yield the tasks and expressions that are asked for in the text."""
+    """Yield the task operators and regular expressions that apply to a note's text."""
     match condition:
         case RegularExpression():
             yield condition

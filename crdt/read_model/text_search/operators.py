@@ -71,13 +71,13 @@ _Tokens: TypeAlias = deque[tuple[str, str]]
 
 
 class ParsedQuery(msgspec.Struct, frozen=True):
-    """Operators choose the nodes, and words rank them."""
+    """A parsed search: its operators select nodes, and its words rank them."""
 
     text: str
     """All words and phrases that are not excluded."""
     condition: QueryCondition | None = None
     remark: str | None = None
-    """What was not read as it may have been meant."""
+    """A hint that part of the query may have been misread."""
 
     @property
     def has_plain_words(self) -> bool:
@@ -89,7 +89,7 @@ class ParsedQuery(msgspec.Struct, frozen=True):
 
 
 class _Place(msgspec.Struct, frozen=True):
-    """What the operators around a token say."""
+    """The context that enclosing operators set for a token."""
 
     operator: str | None = None
     matches_case: bool = False
@@ -104,7 +104,7 @@ class _UnreadableError(Exception):
 
 
 def parse_query(text: str) -> ParsedQuery:
-    """Return what a text asks for. It never fails."""
+    """Parse a search text. This never fails."""
     tokens = _tokens(_TOKEN, text.translate(_QUOTES))
     has_operators = any(
         kind not in {"word", "open", "close"} for kind, _ in tokens
@@ -135,7 +135,9 @@ def _tokens(pattern: re.Pattern[str], text: str) -> _Tokens:
 
 
 def _about_numbers(tokens: _Tokens) -> str | None:
-    """Obsidian would exclude `-5`, but people mean a temperature as often."""
+    """Return a hint if a negative number was searched as a word. Obsidian would exclude
+    `-5`, but people mean a temperature as often.
+    """
     before = ""
     for kind, text in tokens:
         if kind == "word" and before != "operator" and _NEGATIVE.match(text):
@@ -186,7 +188,7 @@ def _all(tokens: _Tokens, place: _Place) -> SearchCondition:
 
 
 def _is_punctuation(part: SearchCondition) -> bool:
-    """Whether it is an empty phrase, or a word like the dash in `a - b`."""
+    """Whether a condition is an empty phrase, or a word like the dash in `a - b`."""
     if not isinstance(part, Text):
         return False
     return not (part.text.strip() if part.is_exact else term_forms(part.text))

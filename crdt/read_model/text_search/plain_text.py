@@ -33,7 +33,7 @@ _PICTURE: Final = re.compile(
 
 
 def plain_text(markdown: str) -> str:
-    """Return a text without the signs of Markdown."""
+    """Return a text without its Markdown syntax."""
     text = markdown
     for pattern, new in _CHANGES:
         text = pattern.sub(new, text)
@@ -46,7 +46,7 @@ def without_pictures(markdown: str) -> str:
 
 
 def lines_around(text: str, start: int, end: int, reach: int) -> tuple[int, int]:
-    """Return where the lines with a place begin and end, at most `reach` from it."""
+    """Extend a range to whole lines, by at most `reach` characters on each side."""
     first = max(0, start - reach)
     last = text.find("\n", end, end + reach)
     return (

@@ -46,7 +46,7 @@ _DATE: Final = re.compile(r"[0-9]{4}-[0-9]{2}")
 
 
 class TimeLimit:
-    """Counts the CPU time of this thread, so that a busy machine finds the same."""
+    """A limit on this thread's CPU time, so that results do not depend on load."""
 
     def __init__(self, seconds: float) -> None:
         self._end = time.thread_time() + seconds
@@ -69,12 +69,12 @@ def words_of(
 
 
 def is_literal(text: Text, words: Sequence[QueryWord]) -> bool:
-    """Whether the terms of a text do not say enough, as for `"- [ ] call"`."""
+    """Whether a text must be matched literally, not by terms, as `"- [ ] call"`."""
     return text.matches_case or not words or (text.is_exact and "[" in text.text)
 
 
 class Predicates:
-    """Makes the tests of one query."""
+    """Builds the predicates for one query's conditions."""
 
     def __init__(
         self, limit: TimeLimit, words_of: Callable[[Text], Sequence[QueryWord]]

@@ -19,9 +19,9 @@ from crdt.read_model.text_search.word_forms import WordForms
 
 MAX_WORDS: Final = 48
 _MAX_TERMS: Final = 64
-"""Of what was typed without a space."""
+"""Limit for the terms of one space-free part of a query."""
 _MAX_VARIANTS: Final = 96
-"""Of each kind, for all words together."""
+"""Limit for the variants of each kind, over all words together."""
 _SHORT_PREFIX: Final = 2
 _SHORTEST_PART: Final = 4
 _COMMON: Final = 500
@@ -46,12 +46,12 @@ class Variant(msgspec.Struct, frozen=True):
 
     @property
     def expression(self) -> str:
-        """It as a phrase of FTS5."""
+        """The variant as an FTS5 phrase."""
         return phrase(self.terms) + "*" * self.is_prefix
 
     @property
     def is_as_typed(self) -> bool:
-        """Whether it can be a part of an exact phrase."""
+        """Whether the variant can be part of an exact phrase."""
         return self.weight == 1 or self.is_prefix
 
 
@@ -59,7 +59,7 @@ class QueryWord(msgspec.Struct, frozen=True):
     """A word, or a pair of letters of a script without spaces."""
 
     offset: int
-    """Of its first term among those of the query."""
+    """The index of the word's first term in the query."""
     variants: tuple[Variant, ...]
     """The first is the word as typed."""
     count: int | None
@@ -67,11 +67,11 @@ class QueryWord(msgspec.Struct, frozen=True):
 
     @property
     def expression(self) -> str:
-        """What matches it in FTS5."""
+        """The FTS5 expression that matches the word."""
         return any_of(self.variants)
 
     def without_short_prefix(self) -> "QueryWord":
-        """Return it without a prefix that most nodes match, and that is slow."""
+        """Return the word without a short prefix variant, which is slow to match."""
         kept = (e for e in self.variants if self.count is not None or not e.is_prefix)
         return QueryWord(self.offset, (*kept,), self.count)
 
@@ -196,7 +196,7 @@ def _other_forms(
 def _guessed(
     unknown: QueryWord, forms: WordForms, count: Callable[[str], int], limit: int
 ) -> list[QueryWord]:
-    """Return a word that no node has as its corrections, or else as its two parts."""
+    """Replace an unknown word by its spelling corrections, or else split it in two."""
     typed = unknown.variants[0]
     for corrections in forms.corrections(typed.terms[0]):
         variants = typed, *(Variant((e,), _CORRECTION) for e in corrections[:limit])

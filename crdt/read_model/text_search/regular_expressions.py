@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     import regex
 
 _MAX_SIZE: Final = 20_000
-"""Of an expression with its repetitions written out, as the library compiles them."""
+"""Size limit of an expression with its repetitions expanded, as compiling does."""
 _MAX_DEPTH: Final = 20
 _ESCAPE: Final = r"\\(?:x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|k<\w+>|.)"
 _PIECE: Final = re.compile(

@@ -34,7 +34,7 @@ _USUAL_NAME: Final = 8
 """Lengths in terms. The index's averages would count tags and files, too."""
 _IN_NAME: Final = 3.0
 _IN_PROPERTIES: Final = 1.0
-"""How many occurrences in a body one occurrence there is worth."""
+"""Weights of an occurrence in a name or property, relative to one in the body."""
 _WHOLE_NAME: Final = 0.5
 _HEADING: Final = 0.5
 _SAME_SPELLING: Final = 0.02
@@ -42,7 +42,7 @@ _AMONG_NOTES: Final = 0.45
 _AMONG_LABELS: Final = 0.85
 """The weight of meaning. A vector tells more of one sentence than of a long note."""
 _WHEN_REWORDED: Final = 0.65
-"""Its least weight if no node has the query as it was typed."""
+"""The minimum weight of meaning if no node has the query as it was typed."""
 _ATTACHMENT_TEXT: Final = 0.7
 _ATTACHMENT_NAME: Final = 0.3
 _EXCERPT_TERMS: Final = 20
@@ -87,7 +87,7 @@ class Relevance(msgspec.Struct):
     meaning: float
     """The score by meaning, between 0 and 1."""
     coverage: float
-    """The share of the words that it has, weighted by their IDF."""
+    """The share of the query's words that the node has, weighted by their IDF."""
     has_all_words: bool
 
     def score(self, weight: float) -> float:
@@ -157,7 +157,7 @@ class Scorer:
         return weight if is_literal else max(weight, _WHEN_REWORDED)
 
     def add_headings(self, relevance: Relevance, body: str) -> None:
-        """Raise a note that has the query as a heading, or as an alias of Logseq."""
+        """Boost a note that has the query as a heading, or as a Logseq alias."""
         aliases = (
             e
             for line in _ALIAS_LINE.findall(body, 0, _FIRST_LINES)

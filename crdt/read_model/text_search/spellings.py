@@ -13,7 +13,7 @@ from crdt.read_model.text_search.terms import LONGEST_WORD, index_text
 from crdt.unicode_forms import normalized
 
 _PREFIX: Final = "\ue000w"
-"""Like that of a sign, which goes on with a hexadecimal number."""
+"""Prefix of spelling terms. Terms for signs have a hexadecimal number for the `w`."""
 _WORD: Final = re.compile(r"[^\W_]+")
 _IGNORED: Final = re.compile("[\u00ad\u0300-\u036f]")
 """Soft hyphens, and marks that compose with no letter, such as those of stress."""

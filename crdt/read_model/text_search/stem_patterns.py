@@ -10,7 +10,7 @@ from typing import Final
 _SHORTEST_STEM: Final = 2
 _LONGEST_ENDING: Final = 13
 _AFTER_SHORTEST_STEM: Final = 7
-"""Very many words start with two letters."""
+"""The longest ending after a two-letter stem, with which very many words start."""
 _CHANGED_ENDS: Final = {
     "czech": {
         "sk": "s[kt]",
@@ -44,7 +44,7 @@ _CHANGED_ENDS: Final = {
         "gu": "g",
     },
 }
-"""By the end of a stem: what its words have there. The first that fits counts."""
+"""Maps the end of a stem to its forms in whole words. The first match counts."""
 _CHANGED_LETTERS: Final = {
     # Long vowels are written once or twice, and participles have `ge` somewhere.
     "dutch": (r"([aeou])\1?|(.)", lambda e: f"(?:ge)?{e[2] or e[1] + '+'}"),
@@ -54,7 +54,7 @@ _CHANGED_LETTERS: Final = {
 
 
 def forms_of_stem(language: str, stem: str) -> tuple[str, range]:
-    """Return a regular expression for the start of such terms, and their lengths."""
+    """Return a prefix pattern and the lengths of terms that may have a stem."""
     if len(stem) < _SHORTEST_STEM or not stem.isalpha():
         return "", range(0)
     ends = _CHANGED_ENDS.get(language, {})

@@ -35,7 +35,7 @@ _SIGN_PATTERNS: Final = {
 its sign, as the library then skips all other characters fast."""
 _SIGNS: Final = re.compile("|".join(each.pattern for each in _SIGN_PATTERNS.values()))
 _BEYOND_ASCII: Final = re.compile(r"[^\x00-\x7f][^A-Za-z]*")
-"""What has to be translated. It spans spaces, as each match costs a call."""
+"""Matches non-ASCII runs to normalise. It spans spaces, as each match costs a call."""
 _DIGIT_OR_SIGN: Final = re.compile(f"[0-9{_SIGN}]")
 _PIECE: Final = re.compile(r"\S+")
 _ASCII_TERM: Final = re.compile(rf"[A-Za-z0-9]+|{_SIGNS.pattern}")
@@ -67,13 +67,13 @@ class Term(msgspec.Struct, frozen=True):
     """A term, and where it stands in a text."""
 
     form: str
-    """What the index compares."""
+    """The normalised form that the index compares."""
     start: int
     end: int
 
 
 class _Forms(dict[int, str]):
-    """What each character becomes, computed when it is first needed.
+    """The normalised form of each character, computed on first use.
 
     A letter becomes a text without spaces, a mark that does not count an empty one.
     What separates, or is a term of its own, has spaces around it.
@@ -105,7 +105,7 @@ def index_text(text: str) -> str:
 
 
 def term_forms(text: str) -> list[str]:
-    """Return what the index has of a text: the forms of its terms, in order."""
+    """Return the normalised terms of a text, in order."""
     return indexed_forms(index_text(text))
 
 
@@ -132,12 +132,11 @@ def has_forms(form: str) -> bool:
 
 @cache
 def _lone_letter() -> re.Pattern[str]:
-    """Return what finds a letter of a script without spaces; to compile it is slow."""
+    """Return a pattern for a letter of a script without spaces; it compiles slowly."""
     return re.compile(_WITHOUT_SPACES)
 
 
 def is_sign(form: str) -> bool:
-    """Whether a term is a sign."""
     return form.startswith(_SIGN)
 
 
@@ -190,7 +189,7 @@ def _spelled(sign: str) -> str:
 
 
 def _is_optional(character: str) -> bool:
-    """Whether people leave a mark out, or see no difference."""
+    """Whether a combining mark is commonly omitted or invisible."""
     place = unicodedata.combining(character)
     return (
         place in _POINTS
@@ -201,7 +200,7 @@ def _is_optional(character: str) -> bool:
 
 
 def _form(character: str) -> str:
-    """Return what a character of a decomposed text becomes."""
+    """Return the normalised form of a character of a decomposed text."""
     if character in _PLAIN_LETTERS:
         return _PLAIN_LETTERS[character]
     kind = unicodedata.category(character)

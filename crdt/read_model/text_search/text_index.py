@@ -26,11 +26,11 @@ from crdt.store.bodies import load_text
 ALL_INDEXED: Final = (
     "DELETE FROM setting WHERE name IN ('unindexed texts', 'texts without spellings')"
 )
-"""Notes that the index has every node."""
+"""SQL that records that the index has every node."""
 NOTE_SUFFIX: Final = ".md"
 _MERGE: Final = "INSERT INTO node_text (node_text, rank) VALUES ('merge', ?)"
 _MERGED_PAGES: Final = 32
-"""Written at once, in about 2 ms."""
+"""Index pages that one merge step writes, in about 2 ms."""
 _CHANGES_IF_NONE: Final = 1
 """SQLite counts the command itself as one (documentation of FTS5, "merge")."""
 _QUEUED_AT_ONCE: Final = 500
@@ -141,7 +141,7 @@ def update_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> No
 
 
 def load_some_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> bool:
-    """Do a short step of what a first search would do; return if more are left."""
+    """Preload a part of the vocabulary; return whether more is left."""
     with _UPDATING:
         return vocabulary.load(partial(_indexed_words, connection, _TERMS_AT_ONCE))
 
@@ -177,7 +177,7 @@ def _words(terms: Iterable[str]) -> Iterator[SpelledWord]:
 
 
 def index_older_texts(connection: apsw.Connection, count: int) -> bool:
-    """Index the newest nodes that an older version indexed otherwise, up to `count`.
+    """Reindex up to `count` nodes that an older version indexed, the newest first.
 
     Writes in the caller's transaction. Returns whether more are left.
     """
@@ -197,7 +197,7 @@ def index_older_texts(connection: apsw.Connection, count: int) -> bool:
 
 
 def lacks_spellings(connection: apsw.Connection) -> bool:
-    """Whether `add_spellings` has something to do."""
+    """Whether nodes indexed by an older version still lack their accented spellings."""
     return connection.execute(_WITHOUT_SPELLINGS).fetchone() is not None
 
 
@@ -247,12 +247,12 @@ def merge_all_texts(connection: apsw.Connection, *, is_first: bool) -> bool:
 
 
 def has_older_texts(connection: apsw.Connection) -> bool:
-    """Whether `index_older_texts` has something to do."""
+    """Whether nodes indexed by an older version still need reindexing."""
     return connection.execute(_UNINDEXED).fetchone() is not None
 
 
 def properties(node: Node) -> list[str]:
-    """Return what a node has besides its texts, a line for each property.
+    """Return a node's properties as searchable lines.
 
     The default type and network are left out: nobody looks for them.
     """
@@ -284,7 +284,7 @@ def _indexed_properties(node: Node) -> str:
 
 
 def value_text(value: Any) -> str:
-    """Return a metadata value as text, without the signs of JSON."""
+    """Return a metadata value as text, without JSON syntax."""
     match value:
         case str():
             return value

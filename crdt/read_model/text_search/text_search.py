@@ -25,7 +25,7 @@ from crdt.read_model.text_search.terms import is_word
 CANDIDATES: Final = 60
 """How many nodes each kind of match contributes to the ranking."""
 MOST_SCORED: Final = 5_000
-"""Of more matches, bm25 scores only the newest."""
+"""Maximum number of matches that bm25 scores; it takes the newest."""
 _MOST_PARTIAL: Final = 1_500
 _BM25: Final = (
     f"iif({IS_WRITTEN} OR node.id IN (SELECT node FROM file_text),"

@@ -15,7 +15,7 @@ from crdt.read_model.text_search.query_words import typed_words
 from crdt.read_model.text_search.text_index import file_name
 
 _COMPARED: Final = 20_000
-"""A near miss is sought among so many nodes, those that changed last."""
+"""Number of recently changed nodes that are searched for a near miss."""
 _LONGEST: Final = 200
 _SIMILAR: Final = 0.75
 

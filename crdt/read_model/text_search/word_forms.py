@@ -15,7 +15,7 @@ _COMPOUNDING: Final = {"danish", "dutch", "finnish", "german", "norwegian", "swe
 _LINKING_LETTERS: Final = ("", "s", "n", "en", "es")
 _SHORTEST_STEM: Final = 3
 _MOST_STEMMED: Final = 1_000
-"""Of the words that start like a stem, the shortest: each takes up to 0.1 ms."""
+"""Limit for the words to stem, the shortest first; each takes up to 0.1 ms."""
 _SHORTEST_PART: Final = 4
 _SHORTEST_PART_ELSEWHERE: Final = 6
 """In English, a short word is inside others mostly by chance: `rate` in `separate`."""
@@ -23,7 +23,7 @@ _LETTERS_FOR_TYPOS: Final = {1: 5, 2: 9}
 
 
 class WordForms:
-    """Answers for one search. Words are terms, so they have no capitals or accents."""
+    """Looks up word forms for one search. Words have no capitals or accents."""
 
     def __init__(self, vocabulary: Vocabulary) -> None:
         self.vocabulary: Final = vocabulary

@@ -19,14 +19,14 @@ from crdt.read_model.text_search.text_index import (
 
 
 class SearchedTexts:
-    """Some texts, of which no match spans two."""
+    """Texts that are searched together; a match cannot span two of them."""
 
     def __init__(self, *texts: str) -> None:
         self.texts = texts
 
     @cached_property
     def terms(self) -> str:
-        """Their terms, with a space before and after each."""
+        """The terms of all texts, with a space before and after each."""
         return "\n".join(f" {' '.join(term_forms(each))} " for each in self.texts)
 
 

@@ -1,4 +1,4 @@
-"""Brings back from the past what another device erased, emptied or deleted bare."""
+"""Restores nodes that another device erased, emptied or deleted without a tombstone."""
 
 from msgspec.structs import replace
 
@@ -30,7 +30,7 @@ from fractality_client.messages import Message
 
 
 def restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
-    """Stage that a node comes back from the trash, or within the grace period."""
+    """Restore a node from the trash, or from an erasure within its grace period."""
     number = batch.index.keys.number(command.key)
     node = batch.node(number)
     if node is not None and is_erased(node):
@@ -107,7 +107,7 @@ def emptied_text(batch: WriteBatch, number: int, *, is_in_trash: bool) -> str | 
 
 
 def trash_lost_node(batch: WriteBatch, number: int, lost: LostNode) -> None:
-    """Stage a node that has lost its entries as it was, and move it to the trash."""
+    """Recreate from history a node whose entries were deleted, and trash it."""
     write_lost(batch.connection, number, None)
     before = replaced_since(batch.connection, number, lost.first_change)
     fields, key = before.fields, batch.index.keys.key(number)

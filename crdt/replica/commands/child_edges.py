@@ -76,7 +76,7 @@ def times_of(batch: WriteBatch, edge: Edge) -> EdgeTimes:
 
 
 def parent_history(batch: WriteBatch, child: str) -> list[Edge]:
-    """Return `edges_to` a node, or none if it has had too many parents for a topic."""
+    """Return all `child` edges to a node; none if they are too many for a topic."""
     index = batch.index
     kind = index.edge_type_number(DEFAULT_EDGE_TYPE)
     incoming = index.edges.incoming(index.keys.number(child))
@@ -87,7 +87,7 @@ def parent_history(batch: WriteBatch, child: str) -> list[Edge]:
 def claims_by_edge(
     batch: WriteBatch, edges: Iterable[Edge]
 ) -> dict[EdgeId, list[PlacementClaim]]:
-    """Return the claims of edges, none for a plain link.
+    """Return the placement claims of `child` edges; a plain link has none.
 
     Devices up to 0.5.0 and programs move a node without claims: they make one edge
     and delete another in the same transaction. Such a move gets its claims here.
@@ -105,18 +105,20 @@ def claims_of(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
 
 
 def placements_of(batch: WriteBatch, edge: Edge) -> set[str]:
-    """Return the placements that an edge holds; a plain link has one of its own."""
+    """Return the ids of the tree positions that an edge claims, or its implicit one."""
     claimed = {claim.placement for claim in claims_of(batch, edge)}
     return claimed or {short_id(edge.id, times_of(batch, edge).revived_ms)}
 
 
 def named_claims(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
-    """Return the claims that an edge must have when it is changed in place."""
+    """Return the placement claims that an edge must have when changed in place."""
     return claims_of(batch, edge) or naming_claims(placements_of(batch, edge))
 
 
 def write_inferred_claims(batch: WriteBatch, children: Iterable[NodeKey]) -> None:
-    """Stage the claims of moves that had none, before other edges get new ones."""
+    """Stage inferred placement claims for moves that had none, before other edges get
+    new ones.
+    """
     for child in children:
         edges = parent_edges(batch, child)
         claims = claims_by_edge(batch, edges)
@@ -161,7 +163,7 @@ def trash_branch(batch: WriteBatch, keys: Collection[NodeKey]) -> None:
 
 
 def mark_branch(batch: WriteBatch, keys: Collection[NodeKey]) -> None:
-    """Stage that nodes which were just deleted went as a branch."""
+    """Mark just deleted nodes as deleted together, as one branch."""
     deletion = new_nonce(batch) if keys else ""
     for key in sorted(keys):
         if (node := batch.node(batch.index.keys.number(key))) is not None:
@@ -180,7 +182,7 @@ class _EdgeHistory:
         self._times = {edge.id: times_of(batch, edge) for edge in self._edges}
 
     def claims(self, edge: Edge) -> list[PlacementClaim]:
-        """Return the claims of an edge that has none in its metadata."""
+        """Infer the placement claims of an edge that has none in its metadata."""
         if edge.id not in self._times:
             return []
         made_ms = self._times[edge.id].made_ms
@@ -191,7 +193,7 @@ class _EdgeHistory:
         return [PlacementClaim(each, stamp, is_move=True) for each in placements]
 
     def _replaced(self, edge: Edge, made_ms: int) -> list[Edge]:
-        """Return the edges that were deleted when this one alone was made."""
+        """Return the edges deleted at `made_ms`, if only `edge` was created then."""
         others = [each for each in self._edges if each.id != edge.id]
         if any(self._times[each.id].made_ms == made_ms for each in others):
             return []

@@ -14,7 +14,9 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 
 def adopt_conflicts(batch: WriteBatch, command: AdoptConflicts) -> Outcome:
-    """Stage the records of a move, and the type of a copy, unless that was done."""
+    """Stage the conflict records, or the status as a conflict copy, that a note brings
+    from another space. This is idempotent.
+    """
     number, node = visible_node(batch, command.key)
     known = node.metadata | written_metadata(batch.node_entries(node.key))
     # A folder that is shared again brings back conflicts that the space still has.

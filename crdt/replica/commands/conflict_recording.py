@@ -119,7 +119,7 @@ def keep_unsettled(
 
 
 def drop_settled(batch: WriteBatch, number: int) -> None:
-    """Stage the removal of the records whose places were edited."""
+    """Stage the removal of conflict records whose passages were edited."""
     node = batch.node(number)
     if node is not None and records_in(node.metadata):
         set_metadata(batch, number, _without_settled(batch, number, node.metadata))
@@ -146,7 +146,7 @@ def write_front(
 
 
 def set_metadata(batch: WriteBatch, number: int, metadata: Metadata) -> None:
-    """Stage other metadata for a node, which keeps its time of change."""
+    """Replace a node's metadata without changing its modification time."""
     node = batch.node(number)
     if node is not None and not is_same(metadata, node.metadata):
         version = next_version(node.version)

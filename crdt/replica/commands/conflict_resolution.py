@@ -72,7 +72,7 @@ def _same(found: Mapping[str, TextConflict], name: str) -> list[str]:
 
 
 def _place(conflict: TextConflict) -> tuple[int, frozenset[str]]:
-    """Return what is equal in all records of a conflict, in either order of sides."""
+    """Return a key that identifies a conflict, whatever the order of its sides."""
     return conflict.start, frozenset(conflict.sides)
 
 

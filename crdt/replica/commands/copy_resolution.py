@@ -50,7 +50,7 @@ def resolve_copy(batch: WriteBatch, number: int, copy: Node, keep: str) -> None:
 
 
 def _take_copy(batch: WriteBatch, copied: int, copy: Node, key: str) -> None:
-    """Give the original what its copy has. Its history keeps what it had."""
+    """Replace the original's content by its conflict copy's; history keeps the old."""
     number, node = visible_node(batch, key)
     names, values = disputed_names(copy), shown_metadata(copy.metadata)
     if names:
@@ -72,18 +72,18 @@ def _replacing_file(batch: WriteBatch, node: Node, copy: Node) -> Metadata:
 
 
 def _resolve_editor_copy(batch: WriteBatch, number: int, copy: Node, keep: str) -> None:
-    """Settle the conflict of one of the editor's files.
+    """Resolve the conflict of one of the editor's files.
 
-    The node only names the copy. Both files are described in the land's node, which no
-    program or phone can write.
+    The node only names the copy. Both files are described in the shared state node,
+    which no program or phone can write.
     """
     origin = origin_of(copy)
     source, item = (origin.source, origin.item) if origin else ("", "")
     original = original_name(item) or ""
     own, target = (EDITOR_FIELD + editor_name(source, e) for e in (item, original))
-    land_number = batch.index.keys.number(SHARED_STATE_KEY)
-    land = batch.node(land_number)
-    fields = {} if land is None else dict(land.metadata)
+    state_number = batch.index.keys.number(SHARED_STATE_KEY)
+    state = batch.node(state_number)
+    fields = {} if state is None else dict(state.metadata)
     match keep, fields.get(own), fields.get(target):
         case "second", {"file": dict(file)}, {"file": dict(present)}:
             chosen = _without(_chosen(batch, present, file), "before")
@@ -103,8 +103,8 @@ def _resolve_editor_copy(batch: WriteBatch, number: int, copy: Node, keep: str) 
             set_metadata(batch, number, copy.metadata | {KEPT_COPY: True})
         case _:
             pass
-    if land is not None:
-        replace_node(batch, land_number, land, metadata=fields)
+    if state is not None:
+        replace_node(batch, state_number, state, metadata=fields)
     delete_node(batch, DeleteNode(copy.key))
 
 

@@ -1,11 +1,11 @@
-"""Makes one node again of what renames and merges on several devices have left.
+"""Rejoins the nodes that concurrent renames and merges (*handovers*) have split.
 
 Rules of this file:
-1. An edit by somebody who did not know of a handover brings the old node back. The
-   device whose handover counts lets the edit follow, and only this one.
-2. If two devices gave a node to different ones, the device whose handover does not
-   count merges its own into the other one, from the last state that both knew.
-3. If nodes have become each other, one of them comes back from the trash.
+1. An edit that is concurrent with a handover revives the old node. Only the device
+   whose handover wins forwards the edit to the successor.
+2. If two devices gave a node different successors, the losing device merges its
+   successor into the winner's, based on the last state that both knew.
+3. If nodes were merged into each other, one of them is restored from the trash.
 """
 
 from collections import Counter
@@ -36,7 +36,7 @@ from crdt.store.sources.given_items import HANDED_OVER, forget_given, given_name
 
 
 def has_crossed(connection: apsw.Connection, index: GraphIndex) -> bool:
-    """Whether `join_crossed` may have something to do."""
+    """Whether concurrent renames or merges may need a repair."""
     for key, taker in _edited(connection, index):
         node = read_node(connection, taker)
         if node and node.key != key and (node.deleted_ms is None or became(node)):
@@ -45,7 +45,7 @@ def has_crossed(connection: apsw.Connection, index: GraphIndex) -> bool:
 
 
 def join_crossed(batch: WriteBatch) -> None:
-    """Stage all that this device has to do about handovers that others did not know."""
+    """Stage this device's repairs of renames and merges with concurrent changes."""
     for key in read_unchecked_keys(batch.connection):
         write_unchecked_key(batch.connection, key, is_unchecked=False)
         _end(batch, batch.handovers.use(key))
@@ -58,16 +58,16 @@ def join_crossed(batch: WriteBatch) -> None:
 def _edited(
     connection: apsw.Connection, index: GraphIndex
 ) -> Iterator[tuple[NodeKey, int]]:
-    """Yield the visible nodes that this device had handed over, and their takers."""
+    """Yield (key, successor) of revived nodes that this device renamed or merged."""
     for key, taker in given_names(connection, HANDED_OVER).items():
         if index.states[index.keys.number(key)] == VISIBLE:
             yield NodeKey(key), taker
 
 
 def _end(batch: WriteBatch, use: KeyUse) -> int:
-    """Return the node at the end of a way, or 0. It may be deleted, or still to come.
+    """Return a key's last successor, or 0. It may be deleted, or yet to arrive.
 
-    If it has gone to the trash for another node of a circle, it comes back.
+    A node that is in the trash because of a cycle of renames is revived.
     """
     end = batch.handovers.end(use)
     number = 0 if end is None else batch.ensure_number(end.key)
@@ -132,7 +132,7 @@ def _pass_edit_on(batch: WriteBatch, key: NodeKey, taker: NodeKey) -> None:
 
 
 def _merge(batch: WriteBatch, giver: int, taker: int) -> None:
-    """Merge a node into another one; `has_crossed` tells if that is visible later."""
+    """Merge `giver` into `taker` if that is visible; otherwise it is retried later."""
     key, into = map(batch.index.keys.key, (giver, taker))
     if giver != taker and batch.is_visible(taker):
         try:

@@ -1,8 +1,8 @@
-"""Makes the derived edges of a node equal to those that its text gives.
+"""Updates the derived edges of a node to match its text.
 
 Rules of this file:
-1. An edge that somebody set on purpose goes only with a link that meant it.
-2. An edge that somebody deleted on purpose comes back only with a new link.
+1. An explicit edge is deleted only when a link that stood for it is removed.
+2. An explicitly deleted edge is recreated only by a new link.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -21,7 +21,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 
 def derive_edges(batch: WriteBatch, command: DeriveEdges) -> Outcome:
-    """Stage the edges of a text, and remove those that it gives no longer."""
+    """Stage the edges for a text's links, and delete those whose links are gone."""
     number, _ = visible_node(batch, command.key)
     others: dict[LinkPlace, tuple[int, Edge]] = {
         (edge.type, edge.target): (at, edge) for at, edge in _outgoing(batch, number)
@@ -69,7 +69,7 @@ def add_target(
 def _may_add(
     batch: WriteBatch, node: AddNode, edge: Edge | None, *, is_new: bool
 ) -> bool:
-    """Whether a target that is not visible is made: a person may have deleted it."""
+    """Whether to create a link's missing target, which a person may have deleted."""
     number = batch.index.keys.number(node.key)
     if batch.is_visible(number):
         return False

@@ -67,14 +67,12 @@ def put_edge(
 
 
 def import_edge(batch: WriteBatch, command: ImportEdge) -> Outcome:
-    """Stage an edge from an export."""
     limits.check_time("created_at", command.created_ms)
     limits.check_version(command.version)
     return put_edge(batch, command, command.created_ms, command.version)
 
 
 def delete_edge(batch: WriteBatch, command: DeleteEdge) -> Outcome:
-    """Stage the deletion of a visible edge."""
     identity = parse_edge_id(command.id)
     number = batch.index.edge_number(identity)
     before = batch.edge(number)
@@ -94,7 +92,7 @@ def remove_edge(batch: WriteBatch, number: int, edge: Edge, metadata: Metadata) 
 
 
 def keep_edges(batch: WriteBatch, source: int) -> None:
-    """Stage the derived edges of a node as set on purpose."""
+    """Turn the derived edges of a node into explicit ones."""
     for number in batch.index.edges.outgoing(source):
         edge = batch.edge(number)
         if edge is not None and not edge.is_deleted and is_derived(edge):

@@ -16,7 +16,7 @@ _FRESH_MS: Final = 60_000
 
 
 def dated_by_file(command: TakeItem, now_ms: int) -> TakeItem:
-    """Return the command for a node that was created no later than its file was saved.
+    """Return the command with a creation time no later than the file's last save.
 
     A node's time of change is never before its creation, and can only advance.
     """

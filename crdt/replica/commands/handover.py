@@ -1,9 +1,9 @@
-"""Says what one node gives to another: for a new key, and for duplicates.
+"""Computes what a renamed or merged node (*giver*) passes to its successor (*taker*).
 
 Rules of this file:
-1. Nothing is taken from the first node, so that it can be restored as it was.
-2. It is noted what was given. Somebody who did not know of it may edit or rename the
-   first node at the same time; `crossed_renames` deals with that.
+1. Nothing is removed from the giver, so that it can be restored as it was.
+2. The passed state is recorded as a merge base. Another device may edit or rename the
+   giver concurrently; `crossed_renames` handles that.
 """
 
 import hashlib
@@ -57,13 +57,13 @@ from crdt.store.sources.given_items import (
 FieldsAndText: TypeAlias = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""
 _READ: Final = 4 * MOST_STATES
-"""Not each change of a node gives it another state."""
+"""Number of changes to read, as not every change gives a node a new state."""
 
 
 def joined_text(batch: WriteBatch, giver: int, taker: int) -> str:
-    """Return the text of the taker, followed by what only the giver says.
+    """Return the text of `taker`, followed by the content that only `giver` has.
 
-    The giver's label is part of that, as there is no other place for it.
+    That includes the label of `giver`, which has no other place.
     """
     held, node = batch.node(giver), batch.node(taker)
     own, given = batch.text(taker), batch.text(giver)
@@ -80,18 +80,18 @@ def joined_text(batch: WriteBatch, giver: int, taker: int) -> str:
 
 
 class Joined(msgspec.Struct, frozen=True):
-    """What a node is after it got all of another one."""
+    """The result of merging one node into another."""
 
     fields: ItemFields
     body: MergedText
     is_again: bool = False
-    """Whether it had got all before, and now gets what was edited since."""
+    """Whether the nodes were merged before, so that only later edits are added."""
 
 
 def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
-    """Return what one visible node is after it got all of another one.
+    """Return the result of merging the node `giver` into `taker`.
 
-    Raises `InvalidError` if that is too much.
+    Raises `InvalidError` if it is too large.
     """
     node, kept = batch.node(giver), batch.node(taker)
     assert node is not None  # noqa: S101  # the caller has checked it
@@ -117,7 +117,7 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
 
 
 def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str | None:
-    """Return the text that a node has given, None if it is not kept any more."""
+    """Return a node's text at its rename or merge, None if it is no longer stored."""
     source = _source(batch.index.keys.key(giver))
     stored = read_given_text(batch.connection, source, given.node)
     if stored is not None:
@@ -127,7 +127,7 @@ def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str | None:
 
 
 def note_handed_over(batch: WriteBatch, giver: int, taker: int) -> None:
-    """Note what a node has given to another one, for `crossed_renames`."""
+    """Record a node's state at its rename or merge, as a base for concurrent edits."""
     node = batch.node(giver)
     if node is None:
         return
@@ -138,7 +138,7 @@ def note_handed_over(batch: WriteBatch, giver: int, taker: int) -> None:
 
 
 def note_base(batch: WriteBatch, giver: int, taker: int, base: FieldsAndText) -> None:
-    """Note that the taker has this state of the giver: it lacks only later changes."""
+    """Record the state of `giver` that its successor `taker` already contains."""
     key, (fields, text) = batch.index.keys.key(giver), base
     given = GivenItem(taker, text_tag(text), pack_fields(fields))
     write_given(batch.connection, (HANDED_OVER, key), given, None, None)
@@ -146,7 +146,7 @@ def note_base(batch: WriteBatch, giver: int, taker: int, base: FieldsAndText) ->
 
 
 def note_unknown_base(batch: WriteBatch, giver: int, taker: int) -> None:
-    """Note that the taker has an unknown state of the giver."""
+    """Record that `taker` succeeds `giver`, without a known merge base."""
     key = batch.index.keys.key(giver)
     given = GivenItem(taker, "", pack_fields(ItemFields("", "", "", {})))
     write_given(batch.connection, (HANDED_OVER, key), given, None, None)
@@ -154,7 +154,7 @@ def note_unknown_base(batch: WriteBatch, giver: int, taker: int) -> None:
 
 
 def move_base(batch: WriteBatch, key: NodeKey, taker: int) -> None:
-    """Note that what a node has given is with another taker now."""
+    """Reassign the merge base of a renamed or merged key to a new successor."""
     given = read_given(batch.connection, HANDED_OVER, key)
     if given is not None and given.node != taker:
         move_given_node(batch.connection, (HANDED_OVER, key), taker)
@@ -162,14 +162,14 @@ def move_base(batch: WriteBatch, key: NodeKey, taker: int) -> None:
 
 
 def new_handover(batch: WriteBatch, giver: int, to: KeyUse) -> NodeHandover:
-    """Return what tells other devices of a handover."""
+    """Return the record that announces a rename or merge to other devices."""
     use = batch.handovers.use(batch.index.keys.key(giver))
     tags = dict.fromkeys(map(state_tag, islice(former_states(batch, giver), _READ)))
     return NodeHandover(use.generation, *to, batch.client_id, [*tags][:MOST_STATES])
 
 
 def former_states(batch: WriteBatch, number: int) -> Iterator[FieldsAndText]:
-    """Yield what a node holds, and what it held before, the latest first."""
+    """Yield a node's present and earlier fields and text, the latest first."""
     node = batch.node(number)
     if node is None:
         return
@@ -183,7 +183,7 @@ def former_states(batch: WriteBatch, number: int) -> Iterator[FieldsAndText]:
 
 
 def state_tag(state: FieldsAndText) -> str:
-    """Return a short name for what a node held."""
+    """Return a short hash of a node's fields and text."""
     fields, text = state
     return hashlib.sha256(pack_fields(fields) + text.encode()).hexdigest()[:8]
 
@@ -194,7 +194,7 @@ def note_merged_node(
     entries: Entries,
     written: Entries,
 ) -> None:
-    """Note what it means for handovers that another device wrote entries of a node.
+    """Update the records of renames and merges after a remote change to a node.
 
     `change` is the node before and after, and `entries` are all that it has now.
     """
@@ -215,10 +215,10 @@ def note_merged_node(
 
 
 def _note_other_taker(batch: WriteBatch, key: NodeKey, to: NodeKey) -> None:
-    """Note that a node in the trash names the node `to`, as another device gave it all.
+    """Record that another device renamed or merged `key` into `to`.
 
-    If this device gave it to a third one, that one becomes `to` as well. This is for
-    handovers without entries, which devices up to 0.5.0 have made.
+    If this device chose another successor, that will be merged into `to`, too. This is
+    for devices up to 0.5.0, which write no handover entries.
     """
     store = batch.connection
     given = read_given(store, HANDED_OVER, key)
@@ -243,10 +243,10 @@ def _fields(node: Node | FieldsBefore) -> ItemFields:
 def given_edges(
     batch: WriteBatch, giver: int, taker: int, *, is_again: bool = False
 ) -> Iterator[PutEdge]:
-    """Yield the edges of the giver as the taker gets them.
+    """Yield the commands that copy the edges of `giver` to its successor `taker`.
 
-    Left out are those that the taker has already, and those between the two nodes; if
-    it gets them again, also those that it has lost since.
+    Edges that the successor has and edges between the two are skipped. With `is_again`,
+    so are edges that it has lost since.
     """
     edges, keys = batch.index.edges, batch.index.keys
     for number in sorted({*edges.outgoing(giver), *edges.incoming(giver)}):

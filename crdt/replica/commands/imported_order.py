@@ -32,7 +32,7 @@ def without_renumbering(
     before: Mapping[LinkPlace, ItemLink],
     now: Mapping[LinkPlace, ItemLink],
 ) -> LinkChanges:
-    """Return the changes of an item without those of nothing but a child's `order`."""
+    """Return an item's link changes, except mere changes of a child's `order`."""
 
     def is_renumbered(at: LinkPlace) -> bool:
         old, new = before.get(at), now[at]

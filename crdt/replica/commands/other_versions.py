@@ -28,18 +28,18 @@ def write_other_version(
     *,
     disputed: Sequence[str] = (),
 ) -> None:
-    """Stage a node with the fields of `node` and a text, linked from node `number`.
+    """Stage a conflict copy of node `number`, with the fields of `node` and `text`.
 
-    If that comes from a note, so does the new one: it gets a file beside the other.
-    Its name follows from `mark`, or else from the text. `disputed` are the properties
-    for which it is made, if it is not for its text.
+    A note's copy gets a file beside the original; other copies get an edge. The name is
+    derived from `mark`, or else from the text. `disputed` names the conflicting
+    properties, if the conflict is not in the text.
     """
     for part in _parts(text):
         _write(batch, number, node, part, mark or part, disputed=disputed)
 
 
 def write_other_file(batch: WriteBatch, node: Node, file: Any) -> None:
-    """Stage a copy of an attachment with the description `file`, if that is another."""
+    """Stage a conflict copy of an attachment, if `file` describes a different file."""
     origin, now = origin_of(node), batch.now_ms
     match file, node.metadata.get("file"):
         case {"hash": str(own)}, {"hash": present} if origin and own != present:

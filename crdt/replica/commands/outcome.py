@@ -15,6 +15,6 @@ class Outcome(msgspec.Struct, frozen=True):
     unlinked: tuple[str, ...] = ()
     """Keys of nodes to which an item of a source links no longer."""
     step: int | None = None
-    """The step that undoes it, for commands that tell."""
+    """The step to undo, for commands that report it."""
     tag: str = ""
     """The tag of the text after small edits."""

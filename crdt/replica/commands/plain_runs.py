@@ -44,7 +44,7 @@ from crdt.store.shards import Entry
 from crdt.yjs.profile import EDGES, NODES
 
 LEAST_RUN: Final = 16
-"""Fewer commands take less time one by one."""
+"""Minimum number of commands for the bulk path; fewer are faster one by one."""
 _CREATIONS: Final = PutNode, PutEdge
 Item = TypeVar("Item")
 _EdgeName: TypeAlias = tuple[NodeKey, str, NodeKey]
@@ -101,7 +101,7 @@ def _create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] |
 
 
 def _in_order(run: Sequence[Executable], found: list[Item], nodes: int) -> list[Item]:
-    """Return what stands for the nodes and then for the edges, as the run has them."""
+    """Put results that list `nodes` nodes and then the edges into command order."""
     of_nodes, of_edges = iter(found[:nodes]), iter(found[nodes:])
     return [next(of_nodes if isinstance(each, PutNode) else of_edges) for each in run]
 
@@ -158,7 +158,7 @@ def _are_valid(nodes: Iterable[PutNode], edges: Iterable[PutEdge]) -> bool:
 
 
 def _are_new(index: GraphIndex, keys: Sequence[NodeKey]) -> bool:
-    """Whether no node has these keys, and they are only those of plain nodes."""
+    """Whether all keys are distinct, unused and not reserved."""
     distinct = dict.fromkeys(keys)
     return (
         len(distinct) == len(keys)

@@ -49,7 +49,7 @@ from fractality_client.messages import Message
 
 
 def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
-    """Stage a node with the new key, which gets all that the old one has."""
+    """Stage a node under a new key, with all content of the old one."""
     number, node = visible_node(batch, command.key)
     if batch.is_visible(batch.index.keys.number(command.to)):
         message = Message(
@@ -75,7 +75,7 @@ def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
 
 
 def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
-    """Stage that a node gets all that another one has."""
+    """Stage the merge of one node into another."""
     number, node = visible_node(batch, command.key)
     into, kept = visible_node(batch, command.into)
     if number == into:
@@ -117,9 +117,9 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
 def _hand_over(
     batch: WriteBatch, giver: int, to: KeyUse, text: str, *, is_again: bool = False
 ) -> None:
-    """Stage all that a node holds for another one, and move the first to the trash.
+    """Copy a node's content to its successor, and move the node to the trash.
 
-    `text` is what the other one has then.
+    `text` is the successor's resulting text.
     """
     giver_key, taker_key = batch.index.keys.key(giver), to.key
     taker = batch.index.keys.number(taker_key)

@@ -1,8 +1,8 @@
-"""Takes what changed in an item of a source into its node.
+"""Applies the changes in an item of a source to its node.
 
 Rules of this file:
-1. What the item said last is noted in the same transaction as what it changes.
-2. A trial returns the same outcome and changes nothing.
+1. The item's new merge base is stored in the same transaction as its changes.
+2. A dry run returns the same outcome and changes nothing.
 3. A refused command has staged nothing, as in `crdt.replica.commands.execution`.
 """
 
@@ -144,7 +144,7 @@ def _take_item(batch: WriteBatch, command: TakeItem) -> Outcome:
 
 
 def _present_links(batch: WriteBatch, number: int) -> dict[LinkPlace, ItemLink]:
-    """Return the edges of a deleted note: a new one keeps only those that it gives."""
+    """Return a deleted note's edges, so that a new note can drop those it lacks."""
     edges = (batch.edge(each) for each in batch.index.edges.outgoing(number))
     return {
         (edge.type, edge.target): ItemLink(edge.weight, edge.metadata)
@@ -154,7 +154,7 @@ def _present_links(batch: WriteBatch, number: int) -> dict[LinkPlace, ItemLink]:
 
 
 def _as_written(batch: WriteBatch, command: TakeItem, node: ImportNode) -> GivenItem:
-    """Note what an export said, as if the item had been read then, and return it."""
+    """Record an exported node as the item's merge base, and return that base."""
     number = batch.index.keys.number(node.key)
     given = GivenItem(number, command.written_text, pack_fields(_fields(node)))
     if not command.is_trial:
@@ -192,7 +192,7 @@ def _make(batch: WriteBatch, command: TakeItem) -> Outcome:
 def _change(
     batch: WriteBatch, command: TakeItem, given: GivenItem | None, node: Node
 ) -> Outcome:
-    """Write what changed in the item since it was read last."""
+    """Apply to a node the changes in its item since the item was last read."""
     number = batch.index.keys.number(node.key)
     present, tag = _fields(node), text_tag(command.text)
     if given is None:
@@ -342,7 +342,7 @@ def _tag(batch: WriteBatch, number: int) -> str:
 
 
 def _is_changed_here(batch: WriteBatch, given: GivenItem, node: Node) -> bool:
-    """Whether a node has other fields or another text than its item gave."""
+    """Whether a node's fields or text differ from its item as last read."""
     has_same_text = _tag(batch, given.node) == given.tag
     return not has_same_text or not is_same(given.fields, _fields(node))
 
@@ -364,7 +364,7 @@ def _take_links(batch: WriteBatch, command: TakeLinks) -> Outcome:
         return outcome
     changes = LinkChanges(new, changes.removed)
     if command.is_note:
-        outcome = derive_edges(batch, _deriving(command, now, changes))
+        outcome = derive_edges(batch, _derive_command(command, now, changes))
     elif (new or left) and is_rearranged(batch, command.key, before):
         _change_links(batch, command, without_renumbering(changes, before, now))
         follow_order(batch, command.key, before, now)
@@ -379,10 +379,10 @@ def _take_links(batch: WriteBatch, command: TakeLinks) -> Outcome:
     return outcome
 
 
-def _deriving(
+def _derive_command(
     command: TakeLinks, now: Mapping[LinkPlace, ItemLink], changes: LinkChanges
 ) -> DeriveEdges:
-    """Return what gives a note its edges, but for those that were there before."""
+    """Return the command that derives a note's edges, except pre-existing ones."""
     shared = {at for at, link in now.items() if link.is_shared}
     return DeriveEdges(
         key=command.key,
@@ -415,7 +415,7 @@ def _given_links(
     number: int,
     before: Mapping[LinkPlace, ItemLink],
 ) -> dict[LinkPlace, ItemLink]:
-    """Return the edges that an item gives now, but for those to nodes in the trash."""
+    """Return an item's current edges, except those to nodes in the trash."""
     missing = {each.key for each in command.missing}
     has_edges = bool(batch.index.edges.outgoing(number))
     now: dict[LinkPlace, ItemLink] = {}

@@ -1,9 +1,10 @@
-"""Merges whole texts with what was written meanwhile.
+"""Merges whole texts with concurrent edits.
 
 Rules of this file:
-1. The past of a node has the text that a writer read, as long as it is kept. The
-   writer's changes are those between this text and the new one.
-2. The last text from a file is noted. So only what has changed there since is written.
+1. The merge base is the text that the writer read, as long as the node's history has
+   it.
+2. The last text from a file is recorded, so that only later changes in the file are
+   applied.
 """
 
 import zlib
@@ -76,7 +77,7 @@ def _given(
     given: tuple[str, bytes | None],
     present: str,
 ) -> str | None:
-    """Return the text that a source gave last, by its tag and, if stored, its bytes."""
+    """Return a source's last imported text, from its (tag, stored bytes or None)."""
     tag, packed = given
     if packed is not None:
         return zlib.decompress(packed).decode()
@@ -91,7 +92,7 @@ def had_text(connection: apsw.Connection, number: int, text: str) -> bool:
 def note_given_text(
     connection: apsw.Connection, source: str, number: int, tag: str
 ) -> None:
-    """Note that a source gave a node the text with this tag."""
+    """Record the tag of the text that a node last imported from a source."""
     connection.execute(
         "INSERT OR IGNORE INTO given_text (source, node, tag) VALUES (?, ?, ?)",
         (source_hash(source), number, tag),
@@ -101,7 +102,7 @@ def note_given_text(
 def write_given_text(
     connection: apsw.Connection, source: str, number: int, text: str
 ) -> None:
-    """Note which text a file gave last, whatever was known of it."""
+    """Store the full text that a node last imported from a source."""
     connection.execute(
         "INSERT OR REPLACE INTO given_text (source, node, tag, text)"
         " VALUES (?, ?, ?, ?)",
@@ -112,7 +113,7 @@ def write_given_text(
 def read_given_text(
     connection: apsw.Connection, source: str, number: int
 ) -> str | None:
-    """Return the text that `write_given_text` noted, None if it is forgotten."""
+    """Return the text that `write_given_text` stored, None if it is gone."""
     query = "SELECT text FROM given_text WHERE source = ? AND node = ?"
     packed = connection.execute(query, (source_hash(source), number)).get
     return None if packed is None else zlib.decompress(packed).decode()
@@ -121,7 +122,7 @@ def read_given_text(
 def move_given_text(
     connection: apsw.Connection, source: str, number: int, to: int
 ) -> None:
-    """Note that what a source gave to one node is another one's now."""
+    """Reassign the record of a source's last imported text to the node `to`."""
     connection.execute(
         "UPDATE OR REPLACE given_text SET node = ? WHERE source = ? AND node = ?",
         (to, source_hash(source), number),
@@ -131,7 +132,7 @@ def move_given_text(
 def copy_given_text(
     connection: apsw.Connection, given: tuple[str, int], to: tuple[str, int]
 ) -> None:
-    """Note that a source gave a node what another one gave; both are (source, node)."""
+    """Copy the record of a last imported text from one (source, node) to another."""
     connection.execute(
         "INSERT OR REPLACE INTO given_text (source, node, tag, text)"
         " SELECT ?, ?, tag, text FROM given_text WHERE source = ? AND node = ?",
@@ -142,7 +143,7 @@ def copy_given_text(
 def forget_given_text(
     connection: apsw.Connection, number: int, source: str | None = None
 ) -> None:
-    """Forget the text that one source, or each source, gave to a node."""
+    """Delete the record of a node's last imported text, for one source or all."""
     connection.execute(
         "DELETE FROM given_text WHERE node = ? AND source = coalesce(?, source)",
         (number, source and source_hash(source)),
@@ -169,12 +170,12 @@ def checked_merge(read: str, written: str, present: str) -> MergedText:
 
 
 def checked_versions(written: str, present: str) -> MergedText:
-    """Return both of two texts without a known base. Raises `InvalidError` likewise."""
+    """Combine two texts without a merge base; raise `InvalidError` if too long."""
     merged = both_versions(present, written)
     check_body(merged.text)
     return merged
 
 
 def merged_texts(read: str, written: str, present: str) -> str:
-    """Return only the text of `checked_merge`."""
+    """Return the text of a three-way merge, see `checked_merge`."""
     return checked_merge(read, written, present).text

@@ -33,7 +33,7 @@ _Parents: TypeAlias = Callable[[NodeKey], Sequence[Edge]]
 
 
 def break_cycles(batch: WriteBatch, keys: Iterable[NodeKey]) -> None:
-    """Stage that no accidental cycle is left above some visible nodes."""
+    """Revert concurrent moves that formed a cycle among the ancestors of `keys`."""
     starts = [*keys]
     # A repair closes no cycle and removes an edge of one, so this ends.
     while moves := _closing_moves(batch, starts):
@@ -85,7 +85,7 @@ def _closing_moves(batch: WriteBatch, starts: Sequence[NodeKey]) -> list[Edge]:
 
 
 def _ancestors(starts: Iterable[NodeKey], parents: _Parents) -> Iterator[NodeKey]:
-    """Yield some nodes and all above them, each once, the nearest first."""
+    """Yield `starts` and their ancestors, each once, the nearest first."""
     waiting = deque(dict.fromkeys(starts))
     seen = set(waiting)
     while waiting:
@@ -110,7 +110,7 @@ def _cyclic_edges(parents: Mapping[NodeKey, Sequence[Edge]]) -> list[Edge]:
 
 
 def _former_ancestor(batch: WriteBatch, move: Edge) -> NodeKey | None:
-    """Return the nearest node that was above a moved one, and is not below it now."""
+    """Return a moved node's nearest former ancestor that is not now its descendant."""
     parents = cache(partial(parent_edges, batch))
     placements = placements_of(batch, move)
 

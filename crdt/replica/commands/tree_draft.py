@@ -52,7 +52,6 @@ class SiblingList:
             self.insert(key, msgspec.UNSET)
 
     def __iter__(self) -> Iterator[NodeKey]:
-        """Yield the keys in order."""
         key = self._next[None]
         while key is not None:
             yield key
@@ -72,7 +71,6 @@ class SiblingList:
         self._previous[key], self._next[key] = before, following
 
     def remove(self, key: NodeKey) -> None:
-        """Remove a key that is in the list."""
         before, following = self._previous.pop(key), self._next.pop(key)
         self._next[before], self._previous[following] = following, before
 
@@ -292,7 +290,7 @@ class TreeDraft:
 def _reached(
     start: NodeKey, following: Callable[[NodeKey], Iterable[NodeKey]]
 ) -> Iterator[NodeKey]:
-    """Yield a node and all that follow from it, each once and without reading ahead."""
+    """Lazily yield `start` and all nodes reachable from it, each once."""
     seen, waiting = set[NodeKey](), [iter((start,))]
     while waiting:
         key = next(waiting[-1], None)

@@ -58,7 +58,7 @@ class _PlannedEdge(msgspec.Struct, frozen=True):
 
 
 def edit_tree(batch: WriteBatch, command: EditTree) -> Outcome:
-    """Stage edits as a step of their own; the outcome names it."""
+    """Stage tree edits as one undo step, whose number is in the outcome."""
     if not stage_edits(batch, command):
         return Outcome(command.root, is_changed=False)
     batch.past.write()
@@ -66,7 +66,7 @@ def edit_tree(batch: WriteBatch, command: EditTree) -> Outcome:
 
 
 def move_nodes(batch: WriteBatch, command: MoveNodes) -> Outcome:
-    """Stage that nodes leave all their parents, and become the last children of one."""
+    """Detach nodes from all their parents, and append them to a new parent."""
     edits = [MoveTopic(key, None, command.parent) for key in command.keys]
     is_changed = stage_edits(batch, EditTree(root=command.parent, edits=edits))
     return Outcome(command.parent, is_changed=is_changed)
@@ -137,7 +137,7 @@ class _EdgePlanner:
         ]
         known = [*self._above, *(e for each in arrivals.values() for e in each.stored)]
         claimed = claims_by_edge(batch, known).values()
-        # Above all that it follows, whatever the clocks say.
+        # Later than all claims that it supersedes, whatever the clocks say.
         self._stamp = next_stamp(
             [
                 *(edge.created_ms for edge in known),
@@ -148,7 +148,6 @@ class _EdgePlanner:
         self._nonce = new_nonce(batch)
 
     def planned(self) -> list[_PlannedEdge]:
-        """Return the edges to write."""
         found = {
             each.ends: each
             for parent in self._draft.rearranged
@@ -168,7 +167,7 @@ class _EdgePlanner:
                 yield child, edge
 
     def _stored_above(self, keys: Iterable[NodeKey]) -> Iterator[Edge]:
-        """Yield the edges above some nodes that stay where they are."""
+        """Yield the unchanged `child` edges among the ancestors of `keys`."""
         waiting = [*dict.fromkeys(keys)]
         seen = set(waiting)
         while waiting:
@@ -263,5 +262,5 @@ class _EdgePlanner:
 
 
 def _stays(ends: tuple[NodeKey, NodeKey], edge: DraftEdge) -> bool:
-    """Whether an edge of a draft is a stored one that got no other placement."""
+    """Whether a draft edge is exactly the stored edge between the same nodes."""
     return [(each.source, each.target) for each in edge.stored] == [ends]

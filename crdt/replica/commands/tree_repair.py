@@ -87,7 +87,7 @@ def _keep_latest_moves(batch: WriteBatch, key: NodeKey) -> None:
 
 
 def _restore_parents(batch: WriteBatch, key: NodeKey) -> list[NodeKey]:
-    """Restore the parents of a visible node that went with a branch; return them."""
+    """Restore and return a visible node's parents that were deleted with a branch."""
     restored: list[NodeKey] = []
     for edge in parent_history(batch, key):
         if not edge.is_deleted and _is_parent_needed(batch, edge):

@@ -25,7 +25,7 @@ from fractality_client.messages import Message
 
 
 def undo(batch: WriteBatch, plan: UndoPlan) -> None:
-    """Stage what a plan says, and note its steps as undone."""
+    """Stage an undo plan, and mark its steps as undone."""
     with undoing_in_trees(batch, plan):
         _stage_plan(batch, plan)
     batch.connection.executemany(

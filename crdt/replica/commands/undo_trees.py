@@ -22,7 +22,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 @contextmanager
 def undoing_in_trees(batch: WriteBatch, plan: UndoPlan) -> Iterator[None]:
-    """After the block has staged a plan, stage what trees need beside it."""
+    """After the block has staged an undo, stage its tree claims and repairs."""
     deleted = [*_deleted_edges(batch, plan)]
     removed = (batch.node(number) for number in plan.removed)
     toggled = [node for node in removed if node and node.type == TOPIC_TYPE]
@@ -63,7 +63,9 @@ def _is_in_branch(batch: WriteBatch, node: Node) -> bool:
 
 
 def _claim_again(batch: WriteBatch, deleted: Edge, present: set[EdgeId]) -> None:
-    """Give an edge that is back new claims; `present` has the edges before the undo."""
+    """Give a restored `child` edge new placement claims. `present` has the edges before
+    the undo.
+    """
     edges = edges_to(batch, deleted.target)
     is_move = any(edge.is_deleted and edge.id in present for edge in edges)
     stamps = (claim.stamp for edge in edges for claim in claims_of(batch, edge))

@@ -34,7 +34,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 
 def delete_map(batch: WriteBatch, command: DeleteMap | TrashMoved) -> Outcome:
-    """Stage that a node goes to the trash with its own topics."""
+    """Move a node to the trash with the mind map topics that belong only to it."""
     key = command.key
     if _deletions(batch, key):  # it has gone with a parent
         return Outcome(key, is_changed=False)
@@ -70,7 +70,7 @@ def restore_with_map(batch: WriteBatch, key: NodeKey) -> tuple[Outcome, list[Nod
 
 
 def keep_subtopics(batch: WriteBatch, command: KeepSubtopics) -> Outcome:
-    """Stage that the children of a topic go below a new one with the same label."""
+    """Move the children of a topic below a new topic with the same label."""
     node = batch.node(batch.index.keys.number(command.key))
     unchanged = Outcome(command.key, is_changed=False)
     if node is None or node.type != TOPIC_TYPE or node.deleted_ms is not None:

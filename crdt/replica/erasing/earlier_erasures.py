@@ -28,7 +28,7 @@ _SHARDS_AT_ONCE: Final = 256
 
 
 def search_shards(writer: GraphWriter, now_ms: int) -> bool:
-    """Note the markers in some shards as pending; return whether there was work."""
+    """Queue the erasures found in the next shards; return whether there was work."""
     store, shards = writer.connection, writer.shards
     first = read_searched_shards(store)
     if first >= SHARD_COUNT:

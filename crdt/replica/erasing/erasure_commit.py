@@ -53,7 +53,7 @@ def stage_erasure(batch: WriteBatch, nodes: Iterable[Node], kind: ErasureKind) -
 
 
 def stage_new_bases(batch: WriteBatch, shard: ShardNumber) -> None:
-    """Stage that no node of a shard holds a label or a property that it has lost."""
+    """Rewrite a shard's nodes without their superseded labels and properties."""
     before = batch.held_entries(shard)
     content = shard_content(before, shard, batch.keys.shard_secret)
     held = _flat(content)

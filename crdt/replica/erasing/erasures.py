@@ -54,7 +54,7 @@ from crdt.vectors import VersionVector, merged
 from fractality_client.messages import Message
 
 AT_ONCE: Final = 50
-"""So many nodes are erased or scrubbed in one transaction."""
+"""Number of nodes that one transaction erases or scrubs."""
 _EXPIRED_EVERY_MS: Final = 7 * 24 * 3600 * 1000
 """The whole store is scrubbed at most this often for what expired in the trash."""
 
@@ -65,7 +65,7 @@ class ScrubState(Enum):
     IDLE = auto()
     WORKING = auto()
     WAITING = auto()
-    """For a reader to end."""
+    """The scrub waits for a database reader to finish."""
 
 
 class ErasureState(msgspec.Struct, frozen=True):
@@ -126,13 +126,13 @@ class Erasures:
                     stage_new_bases(batch, shard)
 
     def erase_region_words(self, now_ms: int) -> None:
-        """Take words out of the names of regions that no label has any more."""
+        """Remove words that no label has any more from the names of regions."""
         if self._writer.refusal is not None:
             return  # the device that erased has done it
         with store_errors():
-            land = drop_unused_words(self._writer, now_ms)
-        if land is not None:
-            self._erase([land], ErasureKind.VERSIONS, now_ms)
+            state = drop_unused_words(self._writer, now_ms)
+        if state is not None:
+            self._erase([state], ErasureKind.VERSIONS, now_ms)
 
     def search_earlier(self, now_ms: int) -> bool:
         """Look for some erasures that an older release merged; return if it did."""
@@ -187,7 +187,7 @@ class Erasures:
                     write_pending(store, number, replace(pending, is_confirmed=True))
 
     def step(self, now_ms: int, *, scrubs_expired: bool = True) -> ScrubState:
-        """Do a short step of what is due."""
+        """Do one short step of the scrubbing that is due."""
         with store_errors():
             if not self._due:
                 arriving = self._close_ranges()
@@ -251,9 +251,9 @@ class Erasures:
                 write_pending(store, batch.index.keys.number(node.key), own)
 
     def _close_ranges(self) -> Collection[int]:
-        """Note which changes and envelopes belong to the erasures that have arrived.
+        """Record the last change and envelopes that each new erasure covers.
 
-        Returns the nodes of those of which a checkpoint may bring more.
+        Returns the nodes whose range stays open, as a checkpoint is being installed.
         """
         store = self._connection
         found = all_pending(store).items()
@@ -342,7 +342,7 @@ class Erasures:
 
 
 def _is_outlived(node: Node, pending: PendingErasure) -> bool:
-    """Whether a concurrent edit has brought a node back, and nobody has answered."""
+    """Whether a concurrent edit revived an erased node, and nobody has decided."""
     is_whole = pending.kind is not ErasureKind.VERSIONS
     return is_whole and has_outlived_erasure(node) and not pending.is_confirmed
 

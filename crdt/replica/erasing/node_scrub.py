@@ -98,7 +98,7 @@ def _file_of(metadata: Metadata) -> str | None:
 
 
 def _forget_sources(connection: apsw.Connection, number: int, node: Node) -> None:
-    """Forget what files said of a node."""
+    """Delete the merge bases that imports stored for a node."""
     connection.execute("DELETE FROM given_text WHERE node = ?", (number,))
     connection.execute("DELETE FROM given_item WHERE node = ?", (number,))
     connection.execute(
@@ -111,7 +111,7 @@ def _forget_sources(connection: apsw.Connection, number: int, node: Node) -> Non
 def _keep_shown_of_sources(
     connection: apsw.Connection, number: int, node: Node
 ) -> None:
-    """Cut what files said of a node down to what it shows.
+    """Trim the stored copies of a node's imported files to its current content.
 
     These are the bases of later merges. With fewer lines in the base, a merge keeps
     more lines of both sides, so no edit is lost.

@@ -1,4 +1,4 @@
-"""Takes the words of erased labels out of the names of the land's regions."""
+"""Removes the words of erased labels from the region names of the graph view."""
 
 from typing import Final
 
@@ -18,14 +18,14 @@ _AND: Final = ", "
 
 
 def drop_unused_words(writer: GraphWriter, now_ms: int) -> Node | None:
-    """Write the plan without words that no label has.
+    """Remove words that no label has from the generated region names.
 
-    Returns the node of the land if it has changed.
+    Returns the shared state node if it has changed.
     """
     store, number = writer.connection, writer.index.keys.number(SHARED_STATE_KEY)
-    land = read_node(store, number)
+    state = read_node(store, number)
     # Without the names that the person gave.
-    plan = decode_plan({"plan": land and land.metadata.get("plan")})
+    plan = decode_plan({"plan": state and state.metadata.get("plan")})
     regions = [
         replace(each, name=_AND.join(_used(store, each.name.split(_AND))))
         for each in plan.regions

@@ -25,7 +25,7 @@ _SCRUBBED: Final = (Event("store.scrubbed", ""),)
 
 
 class StoreScrub:
-    """The passes over one store."""
+    """Runs the passes that remove remains of erased content from one store."""
 
     def __init__(
         self, database: Database, writer: GraphWriter, chains: ChainStore

@@ -28,7 +28,7 @@ from crdt.store.erasures import (
 from crdt.store.text_versions import note_unmerged
 
 GRACE_MS: Final = 7 * DAY_MS
-"""So long after it heard of an erasure, a device can bring the content back."""
+"""How long a device can restore erased content after it learned of the erasure."""
 
 
 def note_erasure(
@@ -37,7 +37,7 @@ def note_erasure(
     entries: Entries,
     created: Collection[str],
 ) -> None:
-    """Note what new entries mean for erasures, before the node itself is staged.
+    """Record a pending erasure that new entries imply, before the node is staged.
 
     `change` is the node before and after, and `created` are the new suffixes.
     """
@@ -100,6 +100,6 @@ def _note_kept(batch: WriteBatch, number: int, entries: Entries) -> None:
 
 
 def _begin_step(batch: WriteBatch) -> int:
-    """Write the past until now; return the id of the next change."""
+    """Write the staged history; return the id of the next change."""
     batch.past.write()
     return newest_change(batch.connection) + 1

@@ -1,14 +1,13 @@
-"""Sums up what edges count for that wait for a node, while a checkpoint is installed.
+"""Sums the digest elements of edges that wait for a node during a checkpoint.
 
-An edge often comes before the node at its other end. It counts when both are visible.
-Without these sums, it would be read from the store and hashed once more then.
+An edge often arrives before one of its nodes, and counts once both are visible. Without
+these sums, it would then be read and hashed again.
 
 Rules of this file:
-1. A sum has all edges between its node, which is hidden, and visible ones, from a
-   certain edge on. The edges before that are looked at one by one.
-2. Whoever changes an edge or shows or hides a node in any other way than by
-   `new_content` says so by `forget`. Then all edges of the node are looked
-   at one by one.
+1. A hidden node's sum covers all its edges with visible nodes, from a certain edge
+   number on. Earlier edges are read one by one.
+2. Code outside `new_content` that changes an edge or a node's visibility must call
+   `forget`. All edges of the node are then read one by one.
 """
 
 import sys
@@ -18,12 +17,12 @@ from typing import Final
 import msgspec
 
 _MOST: Final = 600_000
-"""So many sums take about 100 MB. A million nodes with two edges each need 330,000."""
+"""Limit for the sums, about 100 MB. A million nodes of two edges each need 330,000."""
 _COUNT_BITS: Final = 32
 
 
 class AwaitedNodes(msgspec.Struct):
-    """The sums, by node number."""
+    """For each node yet to arrive, the count and digest sum of its waiting edges."""
 
     _first_edge: int | None = None
     """None while no checkpoint is installed: then there are no sums."""
@@ -40,13 +39,13 @@ class AwaitedNodes(msgspec.Struct):
         return self._first_edge is not None
 
     def begin(self, first_edge: int) -> None:
-        """Begin anew with the edges from this number on."""
+        """Reset the sums, to cover the edges from this number on."""
         self._first_edge = first_edge
         self._sums = {}
         self._forgotten = set()
 
     def end(self) -> None:
-        """Keep no sums any more."""
+        """Discard the sums, and stop collecting them."""
         self.begin(0)
         self._first_edge = None
 
@@ -58,7 +57,7 @@ class AwaitedNodes(msgspec.Struct):
                 sums[node] = sums.get(node, 0) + (element << _COUNT_BITS | 1)
 
     def forget(self, nodes: Iterable[int]) -> None:
-        """Note that the sums of some nodes may be wrong from now on."""
+        """Invalidate the edge sums of these nodes."""
         if self.is_used:
             self._forgotten.update(nodes)
 

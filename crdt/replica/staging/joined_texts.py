@@ -1,7 +1,7 @@
-"""Puts apart what met in a text when changes of two devices merged.
+"""Separates words and lines that ran together when concurrent changes merged.
 
-`crdt.yjs.seams` says what that is. Each device that merges such changes writes the same
-separators, with the same ids, so the text has them once.
+See `crdt.yjs.seams`. Each device that merges such changes writes the same separators,
+with the same ids, so the text has them once.
 """
 
 from collections.abc import Iterable
@@ -17,12 +17,13 @@ from crdt.store.bodies import load_text
 from crdt.yjs.text_difference import applied, difference, rebased
 
 MAX_CHARACTERS: Final = 4 * 1024 * 1024
-"""When the texts of a merge have so many, the others stay as they are. Else one
-envelope with many small changes of a long text would fill the memory."""
+"""Limit for the texts to separate in one merge; further ones stay as they are.
+Otherwise one envelope with many small changes of a long text would fill the memory.
+"""
 
 
 class JoinedText(msgspec.Struct, frozen=True):
-    """What a text was after a merge, and what it should be."""
+    """A merged text, before and after the missing separators are inserted."""
 
     node: NodeKey
     text: str
@@ -32,7 +33,7 @@ class JoinedText(msgspec.Struct, frozen=True):
 def separations(
     connection: apsw.Connection, index: GraphIndex, joined: Iterable[JoinedText]
 ) -> list[PutBody]:
-    """Return what puts these texts apart, also if they have changed since."""
+    """Return commands that insert missing separators, even in texts changed since."""
     texts: dict[NodeKey, str] = {}
     for each in joined:
         number = index.keys.number(each.node)

@@ -26,11 +26,11 @@ from crdt.index.graph_index import TRASHED
 from crdt.read_model.past.node_past import DELETED_BY_SOMEBODY
 
 SHARE: Final = 4
-"""More than one in so many nodes"""
+"""A mass deletion affects more than one in this many nodes."""
 AT_LEAST: Final = 20
-"""and at least so many, deleted"""
+"""Minimum number of nodes in a mass deletion."""
 WITHIN_MS: Final = 60_000
-"""within this time, are held."""
+"""The window in which deletions count together."""
 ANSWER_MS: Final = 3600 * 1000
 _MAX_KNOWN: Final = 1_000_000
 _SETTING: Final = "mass deletions"
@@ -49,9 +49,9 @@ class HeldDeletion(msgspec.Struct, frozen=True, array_like=True):
     nodes: int
     """How many nodes the device has deleted, as far as is known."""
     all_nodes: int
-    """How many there were."""
+    """How many nodes there were before the deletions."""
     since_ms: int
-    """When the first of them can have been."""
+    """The earliest possible time of the first deletion."""
 
 
 class _Question(msgspec.Struct, frozen=True, array_like=True):
@@ -67,7 +67,7 @@ class _Answer(msgspec.Struct, frozen=True, array_like=True):
 
 
 class _Stored(msgspec.Struct, frozen=True, array_like=True):
-    """What a restart must not change."""
+    """The persistent state: questions, answers and nodes to restore."""
 
     questions: dict[DeviceId, _Question] = {}
     answers: dict[DeviceId, _Answer] = {}
@@ -76,7 +76,7 @@ class _Stored(msgspec.Struct, frozen=True, array_like=True):
 
 
 class MassDeletions:
-    """Decides which deletions wait, and knows the answers."""
+    """Detects mass deletions that need confirmation, and stores the answers."""
 
     def __init__(self, connection: apsw.Connection, *, is_shared: bool) -> None:
         self._is_shared = is_shared
@@ -107,10 +107,10 @@ class MassDeletions:
         visible: int,
         now_ms: int,
     ) -> HeldDeletion | None:
-        """Return what is wrong with envelopes that delete these nodes.
+        """Return the mass deletion that needs confirmation, or None.
 
-        `author` is their device and its local number, `visible` how many nodes are
-        visible after them.
+        `author` is the deleting device with its local number. `visible` counts the
+        nodes after the deletions.
         """
         answer = self._stored.answers.get(author[0])
         if answer is not None and now_ms < answer.until_ms:
@@ -125,7 +125,7 @@ class MassDeletions:
         return HeldDeletion(most, everything, first_ms - WITHIN_MS)
 
     def hold(self, device: DeviceId, sequence: int, deletion: HeldDeletion) -> None:
-        """Note that a device's envelopes wait from this one on."""
+        """Record that a device's envelopes from `sequence` on await confirmation."""
         question = _Question(sequence, deletion)
         self._change(questions={**self._stored.questions, device: question})
 
@@ -146,7 +146,7 @@ class MassDeletions:
             self.drop((device,))
 
     def drop(self, devices: Container[DeviceId]) -> None:
-        """Drop the questions about these devices."""
+        """Drop the open questions about mass deletions by these devices."""
         questions = self._stored.questions
         left = {key: each for key, each in questions.items() if key not in devices}
         if len(left) < len(questions):

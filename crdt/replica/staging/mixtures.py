@@ -6,19 +6,19 @@ memory: after a crash, the history may get one.
 
 
 class Mixtures:
-    """A hash of each such text, by the number of its node."""
+    """Hashes of interim Yjs merges that await a three-way merge, by node number."""
 
     def __init__(self) -> None:
         self._hashes: dict[int, int] = {}
 
     def add(self, number: int, text: str) -> None:
-        """Note that a node now has such a text."""
+        """Record that a node's text is an interim Yjs merge."""
         self._hashes[number] = hash(text)
 
     def holds(self, number: int, text: str) -> bool:
-        """Whether a text is the one that was noted."""
+        """Whether `text` is the node's recorded interim merge."""
         return number in self._hashes and self._hashes[number] == hash(text)
 
     def forget(self, number: int) -> None:
-        """Note that a node is merged."""
+        """Forget a node's interim text after its three-way merge."""
         self._hashes.pop(number, None)

@@ -159,7 +159,7 @@ def _count_revealed(batch: WriteBatch, numbers: Sequence[int]) -> None:
 def stage_edges(
     batch: WriteBatch, edges: Sequence[Edge], numbers: dict[str, int]
 ) -> None:
-    """Stage edges. `numbers` has those of nodes, and gets more."""
+    """Stage new edges. `numbers` maps keys to node numbers, and is extended."""
     unknown = [key for e in edges for key in (e.source, e.target) if key not in numbers]
     if unknown:
         # A checkpoint brings the nodes of these ghosts in the order of their shards. So

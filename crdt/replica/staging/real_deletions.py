@@ -1,9 +1,9 @@
-"""Tells what a person deleted from what went to the trash and took nothing with it.
+"""Distinguishes real deletions from moves to the trash that lose no content.
 
-Placeholders and tags are set aside when nothing links to them, and a renamed node or a
-duplicate lives on in another one. The author of an envelope marks such nodes, but may
-lie. So a mark counts only if what this device held of the node bears it out. A node
-that lost its entries or its whole text counts as deleted, too.
+Unused placeholders and tags are trashed, and a renamed or merged node has a successor.
+An envelope's author marks such nodes, but may lie. So a mark counts only if this
+device's copy of the node confirms it. A node that lost its entries or its whole text
+counts as deleted, too.
 """
 
 from collections import Counter
@@ -18,9 +18,10 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 
 def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Deletion]:
-    """Return which of the nodes that the present step moved to the trash are deleted.
+    """Return the real deletions among the nodes that the present step trashed.
 
-    Those that are deleted in spite of a mark are noted, so that the trash lists them.
+    Nodes that are falsely marked as renamed or unused are recorded, so that the trash
+    lists them.
     """
     once = {each.key: each for each in trashed}
     return [each for each in once.values() if _is_deleted(batch, each)]
@@ -51,9 +52,9 @@ def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:
 
 
 def _lives_on(batch: WriteBatch, number: int, node: Node) -> bool:
-    """Whether a node has become one that is like what it was before this step.
+    """Whether a node's successor resembles the node as it was before this step.
 
-    To be a part of it is not enough: a device could merge all nodes into one, and then
+    Containing it is not enough: a device could merge all nodes into one, and then
     delete only that one.
     """
     taker = batch.heir(node)
@@ -81,5 +82,5 @@ def _words(text: str, label: str) -> Counter[str]:
 
 
 def _is_mostly_in(words: Counter[str], others: Counter[str]) -> bool:
-    """Not all words need be there: links may have followed other new keys meanwhile."""
+    """Whether most `words` are in `others`. Links may have been renamed meanwhile."""
     return 4 * (words - others).total() <= words.total()

@@ -58,7 +58,7 @@ class _Step(msgspec.Struct):
 
     @property
     def place(self) -> tuple[int, int]:
-        """Where it begins: the numbers of the next new node and edge."""
+        """The start of the step: the numbers of the next new node and edge."""
         return self.first_node, self.first_edge
 
     def replaced(self, number: int) -> _Replaced:
@@ -69,7 +69,7 @@ class _Step(msgspec.Struct):
 
 
 class StagedPast(msgspec.Struct, eq=False):
-    """The steps of one write batch."""
+    """Collects the node history and undo steps of one write batch."""
 
     connection: apsw.Connection
     index: GraphIndex
@@ -126,7 +126,9 @@ class StagedPast(msgspec.Struct, eq=False):
     def note_edited_text(
         self, number: int, before: str, after: str, *, is_typed: bool
     ) -> None:
-        """Do the same for an edit that may be recorded together with earlier ones."""
+        """Record a body edit that may be combined with earlier ones. A large deletion
+        gets a version of its own.
+        """
         step = self._step()
         is_first = number < step.new_from and step.replaced(number).text is None
         self.note_text(number, before, is_typed=is_typed)
@@ -191,7 +193,7 @@ class StagedPast(msgspec.Struct, eq=False):
         return edge_made_in(self.connection, number)
 
     def note_lost(self, number: int) -> None:
-        """Note that an edit by this device lost against one at the same time."""
+        """Record that a local edit lost against a concurrent one."""
         self._step().replaced(number).is_lost = True
 
     def write(self) -> None:
@@ -260,7 +262,7 @@ class StagedPast(msgspec.Struct, eq=False):
             last = text
 
     def _is_kept(self, device: int, number: int, replaced: _Replaced) -> bool:
-        """Whether it is more than further letters of a text that somebody types."""
+        """Whether a change needs a history entry, unlike continued typing."""
         is_only_typed = replaced.is_typed and not (
             replaced.fields or replaced.edges or replaced.was_absent or replaced.is_lost
         )

@@ -605,7 +605,6 @@ class WriteBatch:
             self.origins[number] = self.origin
 
     def held_entries(self, shard: ShardNumber) -> AllEntries:
-        """Return all entries of a shard."""
         return self.shards.thaw(shard).entries()
 
     def node_entries(self, key: NodeKey) -> Entries:

@@ -65,7 +65,7 @@ def write_published(
 def move_published(
     connection: apsw.Connection, former: NodeKey, present: NodeKey
 ) -> None:
-    """Note that another node has what was published from a node, in every circle."""
+    """Reassign a node's posts in all circles to the node `present`."""
     connection.execute(
         "UPDATE circle_ledger SET node_key = ? WHERE node_key = ?", (present, former)
     )

@@ -78,7 +78,7 @@ def read_relay_receipt(connection: apsw.Connection, circle: CircleId) -> str:
 def write_relay_receipt(
     connection: apsw.Connection, circle: CircleId, receipt: str
 ) -> None:
-    """Store the code with which the relay takes a circle again after losing it."""
+    """Store the code with which a relay accepts a circle again after losing it."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_receipt_name(circle), receipt.encode()),

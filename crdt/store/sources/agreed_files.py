@@ -15,7 +15,7 @@ from crdt.unicode_forms import normalized
 
 
 class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
-    """What an attachment in a folder and its node were when they agreed last."""
+    """The last synced state of an attachment's file and its node."""
 
     node: NodeKey
     path: str
@@ -28,7 +28,7 @@ class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
 
 
 def convert_agreed_files(connection: apsw.Connection, folder: int) -> None:
-    """Move these rows of a folder into its baseline, in the caller's transaction."""
+    """Move legacy attachment rows into the baseline, in the caller's transaction."""
     query = "DELETE FROM agreed_file WHERE folder = ? RETURNING state"
     entries: list[BaselineEntry] = []
     for (state,) in connection.execute(query, (folder,)):

@@ -15,13 +15,13 @@ _KEPT: Final = 100
 
 
 def read_folder_deletions(connection: Connection) -> list[int]:
-    """Return the times of the last ones."""
+    """Return the times of the latest deletions of whole folders."""
     value = connection.execute("SELECT value FROM setting WHERE name = ?", (_NAME,)).get
     return [] if value is None else msgspec.msgpack.decode(value, type=list[int])
 
 
 def add_folder_deletions(connection: Connection, times: Iterable[int]) -> None:
-    """Add some times, in the caller's transaction."""
+    """Record the times of folder deletions, in the caller's transaction."""
     kept = [*read_folder_deletions(connection)[-_KEPT:], *times]
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",

@@ -1,7 +1,7 @@
-"""Stores what the items of folders and files said when they were last read.
+"""Stores each imported item as it was last read: the merge base for the next import.
 
-So a later reading finds what changed there. An undo of an import brings back what was
-known before it: else the next import would take its changes for known.
+Undoing an import restores the previous bases. Otherwise the next import would consider
+the undone changes already applied.
 """
 
 import hashlib
@@ -15,7 +15,7 @@ from crdt.graph.items import ItemFields, ItemLink, LinkPlace
 from crdt.graph.records import pack_record
 
 HANDED_OVER: Final = ".fractality/handed over"
-"""The source of nodes that became another one: an item is the key that they had."""
+"""The pseudo-source for renamed or merged nodes; its items are their former keys."""
 _Columns: TypeAlias = tuple[int, bytes, str, bytes, bytes]
 """node, content, tag, fields, links"""
 _FORMER: Final = msgspec.msgpack.Decoder(_Columns)
@@ -27,12 +27,12 @@ _LINKS_IN_JSON: Final = msgspec.json.Decoder(_Links)
 
 
 class GivenItem(msgspec.Struct, frozen=True):
-    """What an item said; its text is in table `given_text`."""
+    """An item as it was last read; its text is in table `given_text`."""
 
     node: int
     """Number of the node."""
     tag: str
-    """The tag of its text, see `crdt.read_model.past.node_past.text_tag`."""
+    """The tag of its text, see `crdt.graph.commands.text_tag`."""
     packed_fields: bytes
     packed_links: bytes = b""
     """Empty as long as they are not known."""
@@ -41,7 +41,7 @@ class GivenItem(msgspec.Struct, frozen=True):
 
     @property
     def columns(self) -> _Columns:
-        """What table `given_item` has of it, also as the former state."""
+        """The item's columns in table `given_item`, also used for its former state."""
         return (
             self.node,
             self.content,
@@ -52,13 +52,13 @@ class GivenItem(msgspec.Struct, frozen=True):
 
     @property
     def fields(self) -> ItemFields:
-        """All but the text and the links."""
+        """The item's fields, without its text and links."""
         is_json = self.packed_fields.startswith(b"[")  # see `pack_record`
         return (_FIELDS_IN_JSON if is_json else _FIELDS).decode(self.packed_fields)
 
     @property
     def links(self) -> dict[LinkPlace, ItemLink]:
-        """The edges that it gave."""
+        """The edges that the item defined."""
         if not self.packed_links:
             return {}
         is_json = self.packed_links.startswith(b"[")
@@ -67,16 +67,16 @@ class GivenItem(msgspec.Struct, frozen=True):
 
 
 class ReadSource(msgspec.Struct, frozen=True):
-    """What is known of a folder or file on this device."""
+    """The record of the last import of a folder or file on this device."""
 
     source: str
-    """The name of the source that it is."""
+    """The source's name."""
     digest: str
-    """Of all that it held when it was read; empty if not all of it was taken."""
+    """A digest of its whole content when read; empty if the import was incomplete."""
 
 
 def read_source_at(connection: apsw.Connection, place: str) -> ReadSource | None:
-    """Return what was read at a path of this device."""
+    """Return the record of the last import from a local path."""
     row = connection.execute(
         "SELECT source, digest FROM read_source WHERE place = ?", (source_hash(place),)
     ).fetchone()
@@ -86,7 +86,7 @@ def read_source_at(connection: apsw.Connection, place: str) -> ReadSource | None
 def write_read_source(
     connection: apsw.Connection, place: str, read: ReadSource, request: bytes | None
 ) -> None:
-    """Store what was read at a path of this device."""
+    """Store the record of an import from a local path."""
     connection.execute(
         "INSERT OR REPLACE INTO read_source (place, source, digest, request)"
         " VALUES (?, ?, ?, ?)",
@@ -110,7 +110,7 @@ def pack_links(links: Mapping[LinkPlace, ItemLink]) -> bytes:
 
 
 def read_given(connection: apsw.Connection, source: str, item: str) -> GivenItem | None:
-    """Return what an item said, None if this device never read it."""
+    """Return an item as it was last read, None if this device never read it."""
     row = connection.execute(
         "SELECT node, tag, fields, links, content FROM given_item"
         " WHERE source = ? AND item = ?",
@@ -143,7 +143,7 @@ def write_given(
     former: GivenItem | None,
     request: bytes | None,
 ) -> None:
-    """Store what an item says, and what it said before this import.
+    """Store an item's new merge base, and its base from before this import.
 
     `place` is (source, item).
     """
@@ -164,9 +164,9 @@ def write_given_links(
     packed_links: bytes,
     request: bytes | None,
 ) -> bool:
-    """Store the links of an item whose other parts this import has stored.
+    """Update an item's links if this import has stored the item; return whether it has.
 
-    Returns whether it has: else what was known before must be stored, too.
+    If not, the caller must also store the item's former state.
     """
     connection.execute(
         "UPDATE given_item SET links = ? WHERE source = ? AND item = ? AND request = ?",
@@ -200,7 +200,7 @@ def forget_given(connection: apsw.Connection, source: str, item: str) -> None:
 
 
 def undo_reading(connection: apsw.Connection, step: int) -> None:
-    """Bring back what was known before the import to which a step belongs."""
+    """Restore the items' merge bases from before the import that a step belongs to."""
     rows: list[tuple[Any, ...]] = connection.execute(
         "SELECT source, item, node, former FROM given_item WHERE request ="
         " (SELECT request FROM step WHERE id = ?)",

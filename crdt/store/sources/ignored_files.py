@@ -18,7 +18,7 @@ class IgnoredEntry(msgspec.Struct, frozen=True, array_like=True):
 
 
 class IgnoreRecord(msgspec.Struct, omit_defaults=True):
-    """The thread of the folder changes it; other threads read `by_inode`."""
+    """A source's ignored files. The folder's thread writes; others read `by_inode`."""
 
     by_path: dict[str, IgnoredEntry] = {}
     by_inode: dict[int, IgnoredEntry] = {}

@@ -17,10 +17,10 @@ MOST_BASES: Final = 32
 def keep_base(
     connection: apsw.Connection, folder: int, node: NodeKey, state: bytes, now_ms: int
 ) -> None:
-    """Add a version, in the caller's transaction.
+    """Store a file's version as a merge base, in the caller's transaction.
 
-    Of too many, the one goes that lasted the shortest for its age: another device is
-    least likely to have left with it.
+    Above the limit, the version that lasted the shortest for its age is dropped, as
+    another device is least likely to have gone offline with it.
     """
     connection.execute(
         "INSERT OR IGNORE INTO merge_base (node, folder, state, since_ms)"
@@ -49,7 +49,7 @@ def read_bases(connection: apsw.Connection, folder: int, node: NodeKey) -> list[
 
 
 def base_files(connection: apsw.Connection) -> set[str]:
-    """Return the hashes of all versions."""
+    """Return the file hashes of all merge bases."""
     rows = connection.execute("SELECT substr(state, 1, 32) FROM merge_base")
     return {digest.hex() for (digest,) in rows}
 

@@ -17,7 +17,7 @@ class NoteRules(msgspec.Struct, frozen=True):
     seen: dict[DeviceId, bool] = {}
     """Whether a device has the present rules, as far as that is known."""
     waiting: list[DeviceId] = []
-    """The devices of which it is not known that they have."""
+    """The devices that are not known to have the present rules."""
     applied: Literal["legacy", "present"] | None = None
     """The rules by which all notes were read last, None if only 0.5.0 has."""
     is_mixed: bool = False
@@ -48,7 +48,7 @@ def write_note_rules(connection: apsw.Connection, rules: NoteRules) -> None:
 
 
 def write_version(connection: apsw.Connection, device: DeviceId, version: str) -> None:
-    """Store what pairing has told of another device, in the caller's transaction."""
+    """Store the release a device reported in pairing, in the caller's transaction."""
     rules = read_note_rules(connection) or NoteRules()
     seen = {**rules.seen, device: is_upgraded(version)}
     write_note_rules(connection, msgspec.structs.replace(rules, seen=seen))

@@ -1,7 +1,7 @@
-"""Stores which folders are kept in step with the graph, and what was last agreed there.
+"""Stores the notes folders and their baselines.
 
-An agreement says what a file and its node were when both held the same. Later the side
-that differs from it is the one that was changed.
+A baseline entry is the last synced state of a file and its node. The side that later
+differs from it is the one that changed.
 """
 
 import hashlib
@@ -18,7 +18,7 @@ DIGEST_BYTES: Final = 16
 NOTE_ID: Final = "(SELECT id FROM agreed_note WHERE folder = ? AND node = ?)"
 """In SQL, the value of the column `note` of `agreed_content`."""
 _OF_FILES: Final = ("agreed_note", "merge_base")
-"""A trigger deletes the contents with their agreement."""
+"""Tables with rows per file. A trigger deletes contents with their baseline entry."""
 
 
 class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
@@ -34,17 +34,17 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     inode: int = 0
     """The number of the folder itself on its disk."""
     has_new_thoughts: bool = False
-    """Whether thoughts without a source get a note here, too."""
+    """Whether nodes without a source also get a file here."""
     is_paused: bool = False
     is_joining: bool = False
-    """Whether its files were never looked at, so that they may be an old copy."""
+    """Whether its files were never scanned, so that they may be an old copy."""
     is_restored: bool = False
     """Whether it came from a backup; it is paused then, and its baseline is old."""
     added_ms: int = 0
     syncs_settings: bool = False
-    """Whether the editor's settings sync on this device,"""
+    """Whether the editor's settings sync on this device."""
     syncs_plugins: bool = False
-    """and whether its plugins do."""
+    """Whether the editor's plugins sync on this device."""
     settings_since_ms: int = 0
     """When the device opted in to the settings; 0 if that is not known."""
     plugins_since_ms: int = 0
@@ -62,7 +62,7 @@ YOUNG: Final = -1
 
 
 class FileMark(msgspec.Struct, frozen=True, array_like=True):
-    """By these a file shows that it was changed, without being read."""
+    """The stat fields that show whether a file changed, without reading it."""
 
     size: int
     time_ns: int
@@ -73,28 +73,28 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
     the file may change again, and keep its time."""
 
     def proves(self, other: "FileMark | None") -> bool:
-        """Whether a file with the other mark has the bytes that it had with this."""
+        """Whether the stat `other` proves that the file's content is unchanged."""
         return self == other and self.touched_ns != YOUNG
 
     def is_still(self, later: "FileMark | None") -> bool:
-        """Whether a later mark is this one, but that the file is no longer young."""
+        """Whether a later stat is equal, ignoring the change time of a `YOUNG` file."""
         return self == later or (self.touched_ns == YOUNG and self.is_renamed(later))
 
     def is_renamed(self, other: "FileMark | None") -> bool:
-        """Whether another mark is this one, but for what a new name changes."""
+        """Whether another stat is equal but for the change time, as after a rename."""
         return other == FileMark(
             self.size, self.time_ns, self.inode, other.touched_ns if other else 0
         )
 
 
 UNMARKED: Final = FileMark(-1, 0, 0)
-"""Differs from every file, so that it is read."""
+"""A stat that matches no file, and so forces a read."""
 IGNORED: Final = FileMark(-2, 0, 0)
-"""The same for a file that was ignored since it was last read."""
+"""A stat that forces a read of a file that was ignored since its last read."""
 
 
 class PlannedWrite(msgspec.Struct, frozen=True, array_like=True):
-    """What is just being done to a file. After a kill it shows how far that came."""
+    """A file write in progress, recorded for crash recovery."""
 
     temporary: str
     """The file with the new bytes, later the one that they replace, and then gone."""
@@ -104,14 +104,14 @@ class PlannedWrite(msgspec.Struct, frozen=True, array_like=True):
 
 
 class AgreedModes(msgspec.Struct, frozen=True, array_like=True):
-    """The shared modes that a file and its node had last; a umask makes them differ."""
+    """The last synced permissions of a file and its node; a umask makes them differ."""
 
     file: int
     node: int
 
 
 class BaselineEntry(msgspec.Struct, frozen=True, array_like=True):
-    """What a file and its node were when they agreed last."""
+    """The last synced state of a file and its node."""
 
     node: NodeKey
     item: str
@@ -165,14 +165,14 @@ def update_notes_folder(
 
 
 def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
-    """Forget a folder, with all that was agreed there."""
+    """Delete the settings and the baseline of a notes folder."""
     connection.execute("DELETE FROM notes_folder WHERE id = ?", (number,))
     for table in (*_OF_FILES, "agreed_file", "agreed_folder"):
         connection.execute(f"DELETE FROM {table} WHERE folder = ?", (number,))
 
 
 def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]:
-    """Return what was last agreed on each file of a folder."""
+    """Return the baseline entries of a notes folder."""
     rows = connection.execute(
         "SELECT node, state FROM agreed_note WHERE folder = ? ORDER BY node", (folder,)
     )
@@ -180,7 +180,7 @@ def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]
 
 
 def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> bool:
-    """Whether a folder had the file with this description when it agreed last."""
+    """Whether any folder's baseline has the attachment with this description."""
     rows = connection.execute(
         "SELECT state FROM agreed_note"
         " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?",
@@ -193,7 +193,7 @@ def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> 
 def read_content(
     connection: apsw.Connection, folder: int, note: BaselineEntry
 ) -> bytes | None:
-    """Return the bytes that the file of a note had when it was agreed on."""
+    """Return the last synced bytes of a note's file."""
     row = connection.execute(
         f"SELECT content FROM agreed_content WHERE note = {NOTE_ID} AND digest = ?",
         (folder, note.node, note.digest),
@@ -207,7 +207,7 @@ def write_agreed(
     notes: Iterable[BaselineEntry],
     contents: Sequence[tuple[NodeKey, bytes]] = (),
 ) -> None:
-    """Store agreements, and new `contents` of files that they name by their digests."""
+    """Store baseline entries, and the new `contents` to which their digests refer."""
     notes = list(notes)
     connection.executemany(
         "INSERT INTO agreed_note (folder, node, state) VALUES (?1, ?2, ?3)"
@@ -230,7 +230,7 @@ def write_agreed(
 
 
 def _encode(note: BaselineEntry) -> bytes:
-    """Leave out the key, which the row has, and a path that equals the item."""
+    """Encode an entry, omitting its key (in the row) and a path equal to its item."""
     path = "" if note.path == note.item else note.path
     return msgspec.msgpack.encode(msgspec.structs.replace(note, node="", path=path))
 
@@ -243,7 +243,7 @@ def _decode(node: str, state: bytes) -> BaselineEntry:
 def forget_agreed(
     connection: apsw.Connection, folder: int, nodes: Iterable[NodeKey]
 ) -> None:
-    """Forget what was agreed on some notes."""
+    """Delete the baseline entries of these nodes."""
     places = [(folder, node) for node in nodes]
     for table in _OF_FILES:
         connection.executemany(
@@ -252,7 +252,7 @@ def forget_agreed(
 
 
 def read_agreed_folders(connection: apsw.Connection, folder: int) -> set[str]:
-    """Return the empty subfolders that both sides had when they agreed last."""
+    """Return the empty subfolders in a notes folder's baseline."""
     query = "SELECT path FROM agreed_folder WHERE folder = ?"
     return {path for (path,) in connection.execute(query, (folder,))}
 
@@ -260,7 +260,7 @@ def read_agreed_folders(connection: apsw.Connection, folder: int) -> set[str]:
 def write_agreed_folders(
     connection: apsw.Connection, folder: int, paths: Iterable[str]
 ) -> None:
-    """Replace these subfolders, in the caller's transaction."""
+    """Replace the empty subfolders in a baseline, in the caller's transaction."""
     connection.execute("DELETE FROM agreed_folder WHERE folder = ?", (folder,))
     connection.executemany(
         "INSERT INTO agreed_folder VALUES (?, ?)", [(folder, path) for path in paths]

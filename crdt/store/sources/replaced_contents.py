@@ -19,7 +19,7 @@ from crdt.store.sources.notes_folders import DIGEST_BYTES, NOTE_ID, BaselineEntr
 _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
 _CHECKS: Final = 32
-"""So often they are added up, on average, until they reach that limit."""
+"""Average number of size checks before a note's contents reach `_MOST_BYTES`."""
 _IS_REPLACED: Final = f"length(digest) > {DIGEST_BYTES}"
 _TIME: Final = f"substr(digest, {DIGEST_BYTES + 1})"
 _OF_NOTE: Final = f"FROM agreed_content WHERE note = {NOTE_ID} AND {_IS_REPLACED}"
@@ -28,7 +28,7 @@ _OF_NOTE: Final = f"FROM agreed_content WHERE note = {NOTE_ID} AND {_IS_REPLACED
 def keep_replaced(
     connection: apsw.Connection, folder: int, note: BaselineEntry, now_ms: int
 ) -> None:
-    """Keep the agreed content of a note, in the caller's transaction."""
+    """Save a note's last synced content as replaced, in the caller's transaction."""
     place = folder, note.node
     added = connection.execute(
         "INSERT OR IGNORE INTO agreed_content (note, digest, content)"
@@ -85,7 +85,7 @@ def expired_replaced(
 
 
 def delete_replaced(connection: apsw.Connection, rows: Iterable[int]) -> None:
-    """Delete some rows, in the caller's transaction."""
+    """Delete replaced file contents by row id, in the caller's transaction."""
     connection.executemany(
         "DELETE FROM agreed_content WHERE rowid = ?", [(each,) for each in rows]
     )

@@ -21,7 +21,7 @@ class WaitingFolder(msgspec.Struct, frozen=True):
 
 
 def read_waiting_folders(connection: apsw.Connection) -> dict[str, WaitingFolder]:
-    """Return them by their marks."""
+    """Return the notes folders that wait for their baseline, by `NotesFolder.mark`."""
     value = connection.execute("SELECT value FROM setting WHERE name = ?", (_NAME,)).get
     if value is None:
         return {}
@@ -31,7 +31,7 @@ def read_waiting_folders(connection: apsw.Connection) -> dict[str, WaitingFolder
 def write_waiting_folders(
     connection: apsw.Connection, folders: Mapping[str, WaitingFolder]
 ) -> None:
-    """Replace them, in the caller's transaction."""
+    """Replace the folders that wait for their baseline, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_NAME, msgspec.msgpack.encode(folders)),
