@@ -1,6 +1,6 @@
-"""Tells the encoding of a text that does not say it.
+"""Guesses the encoding of a text that does not declare it.
 
-Rule: only Unicode can be known. All else is a guess, and the person is told of it.
+Rule: only Unicode can be detected reliably. Any other guess is reported to the person.
 """
 
 import re
@@ -12,14 +12,14 @@ from fractality_client.messages import Message
 
 _EAST_ASIAN: Final = ("gb18030", "cp932", "cp949", "cp950")
 OF_FILES: Final = ("cp1252", "cp1251", *_EAST_ASIAN, "cp1253", "cp1255", "cp1256")
-"""What Windows saves texts in; the first is for Latin letters."""
+"""The code pages of Windows text files; the first is for Latin scripts."""
 OF_NAMES: Final = ("cp850", "cp866", *_EAST_ASIAN)
-"""The same for names in ZIP files."""
+"""The code pages of file names in ZIP files."""
 _SAMPLE_BYTES: Final = 64 * 1024
 _OTHER: Final = re.compile(rb"[\x80-\xff]")
 _IDEOGRAPH: Final = re.compile("[\u4e00-\u9fff]")
 _RUN: Final = re.compile(rb"[\x80-\xff]{3,}|(?:[\x80-\xff]{1,2}[@-~]){3,}")
-"""Latin scripts have their own letters here and there; others have words of them."""
+"""A run of non-ASCII characters, which is typical of non-Latin scripts."""
 
 
 def checked(encoding: str) -> str:

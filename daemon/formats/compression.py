@@ -14,7 +14,7 @@ from fractality_client.messages import Message
 
 ALWAYS_UNPACKED_BYTES: Final = 512 * 1024 * 1024
 MAX_RATIO: Final = 100
-"""How many times its own size an archive may hold, if that is more."""
+"""Maximum ratio of unpacked to packed size, beyond `ALWAYS_UNPACKED_BYTES`."""
 _CHUNK_BYTES: Final = 64 * 1024
 COMPRESSIONS: Final[Mapping[str, Callable[[IO[bytes]], io.BufferedIOBase]]] = {
     ".gz": lambda source: gzip.GzipFile(fileobj=source),
@@ -51,7 +51,7 @@ def decompressed(chunks: Iterable[bytes], suffix: str, name: str) -> Iterator[by
                 yield chunk
     except (EOFError, OSError, lzma.LZMAError, zlib.error) as error:
         if isinstance(error, OSError) and error.errno is not None:
-            raise  # of the disk; gzip and bz2 give no number
+            raise  # a disk error; those of gzip and bz2 have no errno
         raise damaged(name) from error
 
 

@@ -55,7 +55,7 @@ class HeldEdges:
             yield command
 
     def take(self, edge: EdgeCommand, place: str) -> Iterator[RecordFailure]:
-        """Hold an edge, and yield what of it cannot be kept.
+        """Queue an edge, and yield a failure for each part that cannot be kept.
 
         Raises `InvalidError` if there are too many.
         """
@@ -77,7 +77,7 @@ class HeldEdges:
                     self._triples.add((part.source, part.type, part.target))
 
     def drain(self) -> Iterator[Imported]:
-        """Yield the edges in order, each after a node for an end that had none."""
+        """Yield the edges in order, each after a stub node for any missing end."""
         self._nodes.sort()
         self._triples.sort()
         numbers: dict[int, int] = {}

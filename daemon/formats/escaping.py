@@ -115,7 +115,7 @@ def with_fixed_indent(line: str) -> str:
 
 
 def _address(word: str, *, is_followed: bool, is_in_link: bool) -> str:
-    """A bare address becomes a link, in which a backslash would be shown."""
+    """Escape a bare URL. It becomes an autolink, which would show backslashes."""
     plain = _SIGN.sub(r"\\\g<0>", word)
     if plain == word and not is_followed:
         return word

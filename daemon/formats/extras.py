@@ -21,7 +21,7 @@ _Name = Annotated[str, msgspec.Meta(min_length=1, max_length=4096)]
 _Tag = Annotated[str, msgspec.Meta(max_length=64)]
 _Tags = Annotated[list[_Tag], msgspec.Meta(max_length=64)]
 _FILE_FIELDS: Final = ("private", "executable", "time", "former", "replaced")
-"""These are metadata of the program with the same names, after `PROGRAM`."""
+"""Stored as internal metadata under the same names, prefixed with `PROGRAM`."""
 
 
 class _OriginFields(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -49,7 +49,7 @@ _NAMES: Final = frozenset(_Fields.__struct_fields__)
 
 
 def fields_of(exported: ExportedNode) -> dict[str, Any]:
-    """Return what the line of a node has beside the fields that all have."""
+    """Return the optional fields of a node's line in an export."""
     fields: dict[str, Any] = {}
     if exported.origin is not None:
         fields["origin"] = msgspec.to_builtins(exported.origin) | _file_fields(exported)
@@ -63,7 +63,7 @@ def fields_of(exported: ExportedNode) -> dict[str, Any]:
 
 
 def _file_fields(exported: ExportedNode) -> dict[str, Any]:
-    """Return those that can be read again: another device may have written anything."""
+    """Return the node's valid `_FILE_FIELDS`; another device may have written junk."""
     found = {
         n: exported.own[PROGRAM + n]
         for n in _FILE_FIELDS

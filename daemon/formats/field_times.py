@@ -1,4 +1,4 @@
-"""Finds when something was made and changed among the fields that people gave it."""
+"""Finds creation and modification times in user-defined fields."""
 
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
@@ -16,10 +16,10 @@ _UPDATED: Final = (
 def times(
     fields: Mapping[str, Any], name: str, modified_ms: int
 ) -> tuple[int, int] | None:
-    """Return when a note was made and changed, in Unix milliseconds.
+    """Return a note's creation and modification times, in Unix milliseconds.
 
-    What the front matter does not say is the day that the note is named by, or
-    `modified_ms`, the time of the file. None if that is 0, too.
+    Without a field, the creation time is the date in `name`, and both fall back to the
+    file's `modified_ms`. Returns None if no time is known.
     """
     named = by_plain_names(fields)
     day = read_time(name) if name[:1].isdigit() and read_day(name) else None
@@ -34,7 +34,7 @@ def _first_time(named: Mapping[str, Any], names: Iterable[str]) -> int:
 
 
 def by_plain_names(fields: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the fields by names in small letters, with spaces for other signs."""
+    """Return the fields with lower-case names, and spaces in place of punctuation."""
     return {_plain(name): value for name, value in fields.items()}
 
 

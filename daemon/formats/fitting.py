@@ -1,7 +1,7 @@
-"""Makes what other programs wrote fit the limits of the graph.
+"""Adapts imported nodes and edges to the limits of the graph.
 
-Rule: one odd field costs neither the node nor the other fields. It is changed as little
-as possible; what then cannot be kept is named, with its place and the reason.
+Rule: an invalid field loses neither the node nor its other fields. It is changed as
+little as possible; any loss is reported with its position and the reason.
 """
 
 import hashlib
@@ -60,7 +60,7 @@ def fitting_key(text: str) -> NodeKey:
 
 
 def fitted_node(node: NodeCommand, text: str, place: str) -> Iterator[Imported]:
-    """Yield the commands for a node and its body, and what could not be kept.
+    """Yield the commands for a node and its body, and a failure for each lost part.
 
     `place` is where the node stands in the file, such as `line 12`.
     """
@@ -86,7 +86,7 @@ def node_commands(node: NodeCommand, text: str) -> Iterator[NodeCommand | PutBod
 
 
 def fitted_edge(edge: EdgeCommand, place: str) -> Iterator[EdgeCommand | RecordFailure]:
-    """Yield the command for an edge, and what of it could not be kept."""
+    """Yield the command for an edge, and a failure for each lost part."""
     try:
         check_key(edge.source)
         check_key(edge.target)
@@ -99,7 +99,7 @@ def fitted_edge(edge: EdgeCommand, place: str) -> Iterator[EdgeCommand | RecordF
 
 
 def _mended_node(node: NodeCommand, text: str) -> tuple[NodeCommand, str, list[str]]:
-    """Return a node and its body, both within their limits, and what they lost."""
+    """Return a node and its body within their limits, and messages on any losses."""
     key = fitting_key(node.key)
     metadata = _mended_metadata(node.metadata)
     if key != node.key:
@@ -131,7 +131,7 @@ def _mended_node(node: NodeCommand, text: str) -> tuple[NodeCommand, str, list[s
 
 
 def _mended_edge(edge: EdgeCommand) -> tuple[EdgeCommand, list[str]]:
-    """Return an edge within its limits, and what it lost."""
+    """Return an edge within its limits, and messages on any losses."""
     metadata = _mended_metadata(edge.metadata)
     kind = _mended_name(edge.type, "type", DEFAULT_EDGE_TYPE, metadata)
     metadata, too_long = _shortened(metadata)
@@ -171,7 +171,7 @@ def _mended_metadata(metadata: dict[str, Any]) -> dict[str, Any]:
 
 
 def _shortened(metadata: dict[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the fields for which there is room, and the longest, which are not."""
+    """Split metadata into the fields that fit the limit, and the longest remainder."""
     sizes = {name: len(_encode({name: value})) for name, value in metadata.items()}
     room = MAX_METADATA_BYTES
     too_long: dict[str, Any] = {}
@@ -184,7 +184,7 @@ def _shortened(metadata: dict[str, Any]) -> tuple[dict[str, Any], dict[str, Any]
 
 
 def _taken_text(fields: dict[str, Any]) -> str:
-    """Remove the longest text from `fields` and return it; JSON is no text."""
+    """Remove and return the longest string in `fields` that does not look like JSON."""
     for name, value in reversed(fields.items()):
         if isinstance(value, str) and not value.lstrip().startswith(("[", "{")):
             del fields[name]

@@ -13,7 +13,7 @@ from typing import Final
 
 MARKER_FILE: Final = ".fractality-space"
 NOT_SHARED: Final = " (not shared)"
-"""Ends the name of the personal folder beside it, for notes that did not cross."""
+"""Name suffix of the sibling personal folder, for notes that were not shared."""
 _ID_CHARACTERS: Final = 26
 _ID: Final = re.compile(rb"[a-z2-7]{%d}" % _ID_CHARACTERS)
 

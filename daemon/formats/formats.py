@@ -41,8 +41,9 @@ class FormatReader(msgspec.Struct, frozen=True):
 
     read: Callable[[Iterable[bytes]], Iterator[Imported]]
     read_again: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]]
-    """Reads only what is not known, if the format can tell; also pictures and other
-    files, if the format has them."""
+    """Reads only new or changed items, if the format allows that, and also attachments,
+    if it has any.
+    """
 
     def gzipped(self, name: str) -> "FormatReader":
         """Return the reader for the same format, compressed by gzip."""
@@ -113,13 +114,13 @@ _FOREIGN: Final = {
 
 
 NOTE_FORMATS: Final = ("markdown", "enex", "jex")
-"""The formats that give notes, of which other programs' are converted."""
+"""The formats that yield notes; other apps' formats are converted to Markdown."""
 
 
 def reader_of(
     name: str, reading: ReadOptions, options: ConversionOptions | None = None
 ) -> FormatReader:
-    """Return what reads one file, also of a format that is never written."""
+    """Return the reader for a format name, including import-only formats."""
     if name in NOTE_FORMATS:
         return _with_files(
             partial(_read_notes, name, reading, options or ConversionOptions())

@@ -99,7 +99,7 @@ def _document(graph: ExportedGraph) -> Iterator[str]:
 def _noting_directions(
     edges: Iterable[Edge], directions: set[bool]
 ) -> Iterator[Metadata]:
-    """Yield the metadata of the edges; add to `directions` which there are."""
+    """Yield each edge's metadata, and add to `directions` whether it is directed."""
     for edge in edges:
         directions.add(_is_directed(edge))
         yield without_mark(edge.metadata)
@@ -169,7 +169,7 @@ def _edge_element(edge: Edge, columns: _Columns, *, is_directed: bool) -> str:
     }
     metadata = without_mark(edge.metadata)
     ends = f"source={_attribute(edge.source)} target={_attribute(edge.target)}"
-    if not is_directed and _is_directed(edge):  # it was changed since the first look
+    if not is_directed and _is_directed(edge):  # it changed since the first pass
         ends += ' directed="true"'
     elif not is_directed:
         metadata = {name: metadata[name] for name in metadata if name != "directed"}

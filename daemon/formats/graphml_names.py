@@ -88,13 +88,13 @@ def taken_weight(values: Values) -> float:
 
 
 def taken_text(values: Values, names: tuple[str, ...]) -> str | None:
-    """Remove the first of `names` that says something, and return it as text."""
+    """Remove the first non-blank value among `names`, and return it as text."""
     name = found_name(values, names)
     return None if name is None else str(values.pop(name))
 
 
 def found_name(values: Values, names: tuple[str, ...]) -> str | None:
-    """Return the first of `names` that has a text or a number, as it is written."""
+    """Return the first of `names` with a text or number, as `values` spells it."""
     written = _written(tuple(values))
     for name in names:
         if name in written and _says_something(values[written[name]]):
@@ -110,12 +110,12 @@ def _says_something(value: object) -> bool:
 
 @lru_cache(maxsize=256)  # the elements of a file have the same few attributes
 def _written(names: tuple[str, ...]) -> dict[str, str]:
-    """Return names by the form in which they are compared."""
+    """Map each name's `plain_name` to its original spelling."""
     return {plain_name(name): name for name in reversed(names)}
 
 
 def plain_name(name: str) -> str:
-    """Return a name in the form in which it is compared."""
+    """Normalise an attribute name for comparison."""
     return name.casefold().translate(_PLAIN)
 
 

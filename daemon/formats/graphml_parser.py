@@ -19,12 +19,12 @@ MAX_DEPTH: Final = 64
 MAX_TEXT_CHARACTERS: Final = 8 * 1024 * 1024
 MAX_KEYS: Final = 10_000
 _PART_CHARACTERS: Final = 64
-"""What each part of an element counts, also if it has no text."""
+"""The size charged for each part of an element, even one without text."""
 _DRAWING: Final = "drawing"
 """Marks a key that only says how an element is drawn; its values are not kept."""
 _TRUTH: Final = {"true": True, "1": True, "false": False, "0": False}
 _LABELS: Final = frozenset(("NodeLabel", "EdgeLabel", "Label.Text"))
-"""The elements in which yEd and yFiles write what they show."""
+"""The elements in which yEd and yFiles store visible labels."""
 _MEMBERS: Final = {"AttributeLabel": "attributes", "MethodLabel": "methods"}
 """The elements of a class in yEd's UML drawings, and how they are called here."""
 
@@ -33,7 +33,7 @@ Values: TypeAlias = dict[str, Any]
 
 
 class Element(msgspec.Struct):
-    """A node, an edge, a hyperedge, or what else has values: a graph or a port."""
+    """A GraphML node, edge, hyperedge, graph or port, with its values."""
 
     name: str
     place: str
@@ -71,7 +71,7 @@ class Parser(XmlParser):
     def __init__(self, encoding: str | None = None) -> None:
         super().__init__(encoding, MAX_DEPTH, namespace_separator="}")
         self._keys: dict[tuple[str, str], _Key] = {}
-        """By domain and id; and by id alone, with an empty domain."""
+        """Declared keys by (domain, id), and also by ("", id)."""
         self._key_count = 0
         self._with_default: list[_Key] = []
         self._declared: _Key | None = None
@@ -80,7 +80,7 @@ class Parser(XmlParser):
         self._text: list[str] | None = None
         self._text_room = MAX_TEXT_CHARACTERS
         self._states_depth = -1
-        """Where yEd draws a group once for each of its states."""
+        """The depth of the element in which yEd draws each state of a group."""
         self._state = self._shown_state = 0
         self._ready: list[Element] = []
 

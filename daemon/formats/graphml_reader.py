@@ -42,7 +42,7 @@ LINK: Final = "link"
 """The type of an edge that has none: only a group says that a node is below another."""
 _HYPEREDGE: Final = "hyperedge"
 NUMBERED: Final = re.compile(r"(.*::)?\D{0,2}\d+")
-"""An id that a program counted, such as `e12` or `n3::e12`: it names nothing."""
+"""A generated id, such as `e12` or `n3::e12`, which carries no meaning."""
 _TAG_FIELDS: Final = frozenset(
     ("id", "source", "target", "directed", "label", "labels", "key")
 )
@@ -68,8 +68,8 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
             case Element():
                 yield from _with_node(edges, element)
     for item in edges.drain():
-        # An id is good only within its document, so such a node belongs to it, too. But
-        # after a fault nobody knows: what it says of the node may not have been read.
+        # Ids are local to a document, so a node that only edges name belongs to it,
+        # too. After an error, though, the node's definition may be in the unread part.
         if isinstance(item, IfAbsent) and fault is None:
             yield item.node
         else:
@@ -79,7 +79,7 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
 
 
 def _elements(chunks: Iterator[bytes]) -> Iterator[Element | InvalidError]:
-    """Yield what the document holds, and at last the fault that ended it, if any."""
+    """Yield the document's elements, then the error that ended parsing, if any."""
     first = next(chunks, b"")
     # Some programs declare UTF-16 and write UTF-8, in which this pattern is found.
     parser = Parser("utf-8" if _WRONG_ENCODING.match(first) else None)
@@ -93,7 +93,7 @@ def _elements(chunks: Iterator[bytes]) -> Iterator[Element | InvalidError]:
 
 
 def _with_node(edges: HeldEdges, element: Element) -> Iterator[Imported]:
-    """Yield a node or a hyperedge; hold the edges that belong to it."""
+    """Yield the commands for a node or hyperedge, and queue its edges."""
     identity = element.attributes.get("id")
     if element.name == _HYPEREDGE:
         element.attributes["id"] = identity or _hyperedge_id(element)
@@ -169,7 +169,7 @@ def _edge(element: Element) -> EdgeCommand:
 
 
 def _with_tag_fields(element: Element) -> Values:
-    """Return the values, with what some programs write into the tag itself."""
+    """Return an element's values, plus those written as attributes of its tag."""
     for name, value in element.attributes.items():
         if name not in _TAG_FIELDS and "." not in name and "}" not in name:
             element.values.setdefault(name, value)
@@ -177,7 +177,7 @@ def _with_tag_fields(element: Element) -> Values:
 
 
 def _hyperedge_id(element: Element) -> str:
-    """Return an id that follows from what the hyperedge says."""
+    """Derive an id from a hyperedge's content."""
     said = msgspec.json.encode((element.endpoints, element.values))
     return f"{_HYPEREDGE}-{hashlib.sha256(said).hexdigest()[:16]}"
 

@@ -30,7 +30,7 @@ _CLASSES: Final = {
 
 
 class IgnorePattern(NamedTuple):
-    """One line."""
+    """One compiled line of an ignore file."""
 
     regex: re.Pattern[str]
     """Matches a whole path, to which a slash was appended."""
@@ -80,7 +80,7 @@ def _name(tokens: Sequence[str]) -> str:
 
 
 def _with_stars(parts: Sequence[str | None], star: str) -> str:
-    """Join expressions, among which None stands for a star."""
+    """Join regular expressions, with the wildcard `star` in place of each None."""
     runs: list[list[str]] = [[]]
     for part in parts:
         if part is None:

@@ -26,7 +26,7 @@ _NOT_DOWNLOADED: Final = Message(
     "note.not_downloaded", "it is only in the cloud; let that program download it"
 )
 _LINE_END: Final = re.compile(r"\r?(?:\n|\Z)|(?<!\r)\r++(?=[^\n\]])")
-"""Those of git, and of old Macs. Patterns for Finder's `Icon` file keep their CR."""
+"""Line ends of git and old Macs. Patterns for Finder's `Icon` file keep their CR."""
 
 
 class IgnoreFileError(RefusedError):
@@ -56,7 +56,7 @@ class IgnoreRules:
         """
         self._root = root
         self.marked: Final[set[str]] = set()
-        """Those that were found so far."""
+        """The folders with a shared space's marker that were found so far."""
         self.reserved: frozenset[str] = frozenset()
         """Folders that count as marked even without a marker, in NFC."""
         self.text: Final = text
@@ -85,7 +85,7 @@ class IgnoreRules:
         )
 
     def ignores_folder(self, path: str) -> bool:
-        """Whether a folder is ignored. No pattern brings back what is in it."""
+        """Whether a folder is ignored. No pattern can re-include its contents."""
         if path not in self._folders:
             parts = path.split("/")
             ways = ("/".join(parts[: end + 1]) for end in range(len(parts)))
@@ -93,9 +93,10 @@ class IgnoreRules:
         return self._folders[path]
 
     def inherit(self, outer: "IgnoreRules", prefix: str) -> None:
-        """Also ignore what a folder around this one does; `prefix` leads from there.
+        """Add the rules of an enclosing folder; `prefix` is the path from it to here.
 
-        Patterns for this folder itself do not count: somebody has chosen to sync it.
+        Patterns that match this folder itself do not count: the person chose to sync
+        it.
         """
         self._outer.append((prefix, outer))
 
@@ -152,7 +153,7 @@ def _rule(line: str, flags: re.RegexFlag) -> IgnorePattern | None:
 
 
 def not_ignored(paths: Iterable[str], text: str) -> list[str]:
-    """Return the paths that an ignore file leaves in, on whatever disk it lies."""
+    """Return the `paths` that the ignore file `text` keeps, on any file system."""
     rules = IgnoreRules(text), IgnoreRules(text, is_folding=True)
     return [path for path in paths if not any(each.ignores(path) for each in rules)]
 
@@ -225,13 +226,13 @@ def _addition(text: str, patterns: Iterable[str]) -> str:
 
 
 def _encoding(content: bytes) -> str:
-    """Windows PowerShell writes UTF-16."""
+    """Detect an ignore file's encoding: Windows PowerShell writes UTF-16."""
     marks = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
     return marks.get(content[:2], "utf-8")
 
 
 def ignore_bytes(folder: Path) -> bytes:
-    """Return what is in the ignore file of a folder, or raise `IgnoreFileError`."""
+    """Return the content of a folder's ignore file, or raise `IgnoreFileError`."""
     path = folder / IGNORE_FILE
     if not os.path.lexists(path):
         placeholders = cloud_files.placeholder_names(IGNORE_FILE)

@@ -4,9 +4,9 @@ import re
 from typing import Final
 
 FREE_VALUES: Final = 200_000
-"""So many values are always accepted."""
+"""The number of JSON values that is accepted at any input size."""
 BYTES_PER_VALUE: Final = 10
-"""Beyond that, the text must have so many bytes for each value."""
+"""Beyond `FREE_VALUES`, the minimum input bytes per value."""
 _TOKEN: Final = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)
 
 

@@ -57,7 +57,7 @@ TOO_MANY_VALUES: Final = Message(
 )
 _CHUNK_BYTES: Final = 64 * 1024
 _MOST_FAULTS: Final = 20
-"""If so many lines at the beginning of a file cannot be read, it is no such file."""
+"""A file whose first lines fail this many times is not JSON Lines."""
 _LINE: Final = "line"
 _EDGES: Final = msgspec.json.Decoder(list[EdgeCommand])
 _TIMES: Final = frozenset(("created_at", "updated_at"))
@@ -147,7 +147,7 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
 
 
 class LineReader:
-    """What is known of a file while its lines are read."""
+    """The parser state for one JSON Lines file."""
 
     def __init__(self, edges: HeldEdges) -> None:
         self.edges = edges
@@ -314,9 +314,9 @@ def decoded(line: bytes | None) -> dict[str, Any]:
 
 
 def leniently_decoded(line: bytes, fault: str) -> Any:
-    """Return what Python reads in a line: many programs write half characters and NaN.
+    """Decode a line with Python's `json`, which accepts lone surrogates and NaN.
 
-    Raises `InvalidError` with `fault` if it reads nothing, either.
+    Raises `InvalidError` with the message `fault` if that fails, too.
     """
     try:
         return _whole(json.loads(line, strict=False))
@@ -325,7 +325,7 @@ def leniently_decoded(line: bytes, fault: str) -> Any:
 
 
 def _whole(value: Any) -> Any:
-    """Return a value with U+FFFD for half a character, and infinity as text."""
+    """Return a value with U+FFFD for lone surrogates, and infinity as text."""
     match value:
         case str():
             return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
@@ -381,7 +381,7 @@ def _converted(
 
 
 def _with_extras(fields: dict[str, Any], kind: type[_Line]) -> dict[str, Any]:
-    """Return `fields` with the names that are not those of `kind` in the metadata."""
+    """Return `fields` with the names unknown to `kind` moved into the metadata."""
     known = _EDGE_NAMES if kind is EdgeLine else _NODE_NAMES
     extras = {name: value for name, value in fields.items() if name not in known}
     metadata = fields.get("metadata", {})
@@ -471,7 +471,7 @@ def _text_command(fields: dict[str, Any]) -> tuple[NodeCommand, str]:
 
 
 def dated(node: PutNode) -> NodeCommand:
-    """Return a node with the times that its metadata tell, as those of a note do."""
+    """Return a node with the times from its metadata, read as for a note."""
     metadata = node.metadata
     if not metadata:
         return node

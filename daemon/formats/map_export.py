@@ -26,7 +26,7 @@ class ExportedTopic(msgspec.Struct, frozen=True):
     label: str
     text: str
     links: Sequence[OutlineLink] = ()
-    """Their targets are places in the pre-order."""
+    """Cross links, whose targets are indexes in the pre-order."""
 
 
 class MapConversion(msgspec.Struct, frozen=True):

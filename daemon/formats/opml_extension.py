@@ -1,4 +1,4 @@
-"""The namespace of our own by which an exported OPML file comes back equal.
+"""Our OPML namespace, which lets an exported map be imported without loss.
 
 In a document that declares the namespace, `text` and `_note` are plain text, not HTML.
 Where an attribute cannot hold a text, an element has all of it as a JSON string.
@@ -43,7 +43,7 @@ def exact(value: object) -> str:
 
 
 def whole_text(attribute: str, element: str) -> str:
-    """Return the text of an element, unless somebody has edited its attribute."""
+    """Return the full text in `element`, or `attribute` if it was edited since."""
     try:
         text = msgspec.json.decode(element, type=str)
     except msgspec.MsgspecError:

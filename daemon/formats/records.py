@@ -14,7 +14,7 @@ from crdt.ids import NodeKey
 ROW_FORM: Final = "row"
 """The form of a `NotePlace` for a row in a table of nodes."""
 END_FORM: Final = "end"
-"""The same for a node that a table of edges names."""
+"""The form of a `NotePlace` for a node that a table of edges names."""
 Omission: TypeAlias = Literal[
     "texts",
     "attachments",
@@ -27,7 +27,7 @@ Omission: TypeAlias = Literal[
     "region_names",
     "circles",
 ]
-"""What a format may leave out, see docs/reference/formats.md."""
+"""A kind of data that a format may omit, see docs/reference/formats.md."""
 
 
 class ExportedNode(msgspec.Struct, frozen=True):
@@ -40,7 +40,7 @@ class ExportedNode(msgspec.Struct, frozen=True):
     origin: Origin | None = None
     """The folder or file that it comes from."""
     own: Metadata = {}
-    """Its metadata of the program."""
+    """The node's internal metadata, which Fractality manages."""
     pinned_ms: int | None = None
     is_template: bool = False
     """Whether it is the template of daily notes."""
@@ -79,7 +79,7 @@ class IfAbsent(msgspec.Struct, frozen=True):
 
     node: PutNode
     is_item: bool = False
-    """Whether the file has it as it has all its nodes, though it only names it."""
+    """Whether the node counts as an item of the file, although only edges name it."""
 
 
 class GoneEdge(msgspec.Struct, frozen=True):
@@ -89,23 +89,23 @@ class GoneEdge(msgspec.Struct, frozen=True):
 
 
 class WrittenNode(msgspec.Struct, frozen=True):
-    """What the note of the next node said when it was exported."""
+    """The state of the next node's note at the time of its export."""
 
     node: ImportNode
     text: str
     """The tag of the node's text, see `crdt.read_model.past.node_past.text_tag`."""
     path: str = ""
-    """Of its note or attachment in the export, if it has one,"""
+    """The path of its note or attachment in the export, if it has one."""
     digest: str = ""
-    """and of the bytes of that file."""
+    """The digest of the file at `path`."""
 
 
 class NodeExtras(msgspec.Struct, frozen=True):
-    """What an export says of the next node beside its content, see `ExportedNode`."""
+    """The next node's exported fields besides its content, see `ExportedNode`."""
 
     key: str
     own: Metadata = {}
-    """Its origin and what is known of its file, as metadata of the program."""
+    """Its origin and file attributes, as internal metadata."""
     pinned_ms: int | None = None
     is_template: bool = False
     removed_links: Sequence[tuple[str, str]] = ()
@@ -120,7 +120,7 @@ class NotePlace(msgspec.Struct, frozen=True):
     form: str
     """As `crdt.graph.origin.Origin.form`."""
     digest: bytes = b""
-    """Of its bytes."""
+    """The digest of its bytes."""
 
 
 class WithoutId(msgspec.Struct, frozen=True):
@@ -130,7 +130,7 @@ class WithoutId(msgspec.Struct, frozen=True):
 
 
 class KnownNote(msgspec.Struct, frozen=True):
-    """A note as links see it."""
+    """A note's key, and the path and names by which links resolve to it."""
 
     path: str
     """Without `.md`."""
@@ -142,23 +142,23 @@ class KnownNote(msgspec.Struct, frozen=True):
 
 
 class KnownNotes(msgspec.Struct):
-    """What is known of a folder since it was last read. Only other notes are read."""
+    """A folder's state at its last import, so that unchanged notes can be skipped."""
 
     digests: Mapping[str, bytes] = {}
-    """Of the bytes of each note, by its path."""
+    """The digest of each note's bytes, by path."""
     notes: Sequence[KnownNote] = ()
     files: Sequence[str] = ()
     """The paths of pictures and other files that are read elsewhere."""
     hashes: dict[str, str] = {}
-    """Of the other pictures and files, by their paths."""
+    """The hashes of the other attachments, by path."""
     unchanged: set[str] = set()
     """The paths of notes that are as they were; the reader adds them."""
     ignored: str = ""
-    """The text of its ignore file, which the reader sets. What it names is not gone."""
+    """The ignore file's text, set by the reader. Ignored files are not deletions."""
     is_legacy: bool = False
     """Whether notes are read as 0.5.0 reads them, see `notes.parse`."""
     is_source: bool = True
-    """If not, only those pictures and other files are read that an export names."""
+    """If False, only the attachments that an export lists are read."""
 
 
 class RecordFailure(msgspec.Struct, frozen=True):
@@ -170,7 +170,7 @@ class RecordFailure(msgspec.Struct, frozen=True):
 
 
 KeepFile: TypeAlias = Callable[[Iterable[bytes], str, str], Metadata]
-"""Keeps the bytes of a file with its media type; returns metadata that describe it.
+"""Stores a file's bytes with its media type; returns metadata that describe it.
 
 The last argument is the hash that the file had when it was last read, empty if that is
 not known. Raises `InvalidError` if the file cannot be kept."""

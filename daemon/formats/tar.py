@@ -52,7 +52,7 @@ class StreamedFile(msgspec.Struct, frozen=True):
     path: str
     size: int
     chunks: Iterator[bytes]
-    """Its bytes; of a file that is read, only until the next one is asked for."""
+    """Its bytes. When reading an archive, they are valid only until the next file."""
     modified_ms: int = 0
 
 
@@ -120,7 +120,7 @@ def read(
             parts = _parts(reader, size)
             yield StreamedFile(_plain(path), size, parts, _modified_ms(member))
             for _ in parts:
-                pass  # whoever got the file may not have read it to the end
+                pass  # the consumer may not have read the whole file
             if not reader.skip(-size % _BLOCK):
                 raise _cut_short()
 
@@ -184,14 +184,16 @@ def _header(block: bytes) -> tarfile.TarInfo | None:
 
 
 def _skip_inner_archive(reader: ByteReader, header: bytes) -> None:
-    """The headers in an attached archive must not be taken for the next ones."""
+    """Skip a nested archive, so that its headers are not mistaken for outer ones."""
     size = re.match(rb"[0-7]{8}000", header[_SIZE])
     if size and re.search(rb"\.(?:tar|jex)\0", header[_NAME]):
         reader.skip(int(size[0], 8))
 
 
 def _damaged(name: str) -> RecordFailure:
-    """The place is no path, for the name may be wrong. So nothing counts as deleted."""
+    """Return the failure for a damaged header. The name may be wrong, so `place` is not
+    a path, and no file counts as deleted.
+    """
     shown = "".join(filter(str.isprintable, name))
     detail = Message("tar.header_damaged", "its header is damaged, and it was skipped")
     return RecordFailure(f"{shown} (?)".strip(), detail)
@@ -200,7 +202,7 @@ def _damaged(name: str) -> RecordFailure:
 def _extended_header(
     reader: ByteReader, member: tarfile.TarInfo
 ) -> dict[str, str] | None:
-    """Return the fields that it sets for the next file; None if it is damaged."""
+    """Return an extended header's fields for the next file; None if it is damaged."""
     if not 0 <= member.size <= MAX_EXTENDED_BYTES:
         raise InvalidError(
             "archive",

@@ -27,7 +27,7 @@ def format_time(time_ms: int) -> str:
 
 @lru_cache(maxsize=1024)
 def _day(days: int) -> str:
-    """Return the date that is so many days after the beginning of 1970."""
+    """Return the date `days` days after 1 January 1970."""
     return (date(1970, 1, 1) + timedelta(days=days)).isoformat()
 
 

@@ -12,7 +12,7 @@ _OTHERS: Final = "…"
 
 
 class Unconverted:
-    """Elements, style markers and fields, by the names that they have in the export."""
+    """Counts unconverted elements, style markers and fields, by their names."""
 
     def __init__(self) -> None:
         self._counts = Counter[str]()

@@ -49,15 +49,15 @@ class XmlParser(ABC):
 
     @abstractmethod
     def _start(self, name: str, attributes: dict[str, str]) -> None:
-        """Take the start of an element; `_depth` is 1 for that of the document."""
+        """Handle a start tag; `_depth` is 1 for the root element."""
 
     @abstractmethod
     def _end(self, name: str) -> None:
-        """Take the end of an element; `_depth` is that of the one around it."""
+        """Handle an end tag; `_depth` is the parent element's."""
 
     @abstractmethod
     def _characters(self, text: str) -> None:
-        """Take text."""
+        """Handle character data."""
 
     def _enter(self, tag: str, attributes: dict[str, str]) -> None:
         self._depth += 1

@@ -39,7 +39,7 @@ def open_zip(content: IO[bytes]) -> zipfile.ZipFile:
 
 
 def check_members(members: list[zipfile.ZipInfo], packed_bytes: int) -> None:
-    """Raise `RefusedError` if there are too many members, or too much in them."""
+    """Raise `RefusedError` if the members are too many, or too large unpacked."""
     if len(members) > MAX_MEMBERS:
         raise RefusedError(
             Message(

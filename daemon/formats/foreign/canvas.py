@@ -27,7 +27,7 @@ _MAX_PIXELS: Final = 1e15
 
 
 def is_canvas(nodes: Sequence[msgspec.Raw]) -> bool:
-    """Whether these are cards, and not the nodes of another kind of graph."""
+    """Whether `nodes` are JSON Canvas cards, not nodes of another graph format."""
     for _, first in _objects(nodes[:1], ""):
         kinds = ("text", "file", "link", _GROUP)
         return isinstance(first, dict) and first.get("type") in kinds and "id" in first

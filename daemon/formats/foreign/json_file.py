@@ -116,7 +116,7 @@ def _parts(content: bytes, *, is_repaired: bool = False) -> _Parts:
 
 
 def _repaired(content: bytes) -> bytes:
-    """Return strict JSON for what only Python reads, without decoding all of it."""
+    """Convert JSON that only Python accepts to strict JSON, without a full decode."""
     repaired, done = bytearray(), 0
     while True:
         strict = _STRICT.match(content, done)

@@ -5,9 +5,9 @@ from typing import Final
 
 _MAX_CHARACTERS: Final = 24
 _MAX_DIGITS: Final = 15
-"""Longer rows of digits are names, and other programs would round them."""
+"""Longer digit strings are identifiers, and other programs would round them."""
 _SPACES: Final = " '\u2019\xa0\u202f"
-"""What else may stand between thousands."""
+"""Thousands separators besides the point and the comma."""
 _NUMBERS: Final = {
     mark: re.compile(
         rf"[-\u2212]?(?:(?:0|[1-9]\d*|[1-9]\d{{0,2}}(?:[{group}{_SPACES}]\d{{3}})+)"
@@ -23,7 +23,7 @@ _PLAIN: Final = {
 
 
 def number(text: str, mark: str) -> int | float | None:
-    """Return the number that `text` is with this decimal mark. `007` is none."""
+    """Parse a number with the decimal `mark`; None for other text, such as `007`."""
     if len(text) > _MAX_CHARACTERS or not _NUMBERS[mark].fullmatch(text):
         return None
     plain = text.translate(_PLAIN[mark])

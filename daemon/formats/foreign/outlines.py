@@ -38,7 +38,7 @@ from fractality_client.messages import Message
 
 MAX_DEPTH: Final = 1_000
 _TOPICS: Final = {"opml": "outline", "map": "node"}
-"""The element of a topic, by that of the document."""
+"""The tag of a topic, by the tag of the document's root."""
 _LINES: Final = frozenset(
     ("p", "br", "div", "li", "tr", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
 )
@@ -57,7 +57,7 @@ _KNOWN_HOOKS: Final = re.compile(
     r"MapStyle|NodeConditionalStyles|AlwaysUnfoldedNode|FreeNode|AutomaticEdgeColor"
     r"|NodeCss|.*(?:AutomaticLayout|NodeNote|CreationModification|TimeManagement).*"
 )
-"""They style or place topics, or what they say is in an element inside them."""
+"""Hooks that only style or position topics, or whose content is in a child element."""
 _KNOWN_ATTRIBUTES: Final = re.compile(
     r"(?:LOCALIZED_)?TEXT|ID|LINK|CREATED|MODIFIED|TAGS|(?:TREE|CONTENT)_ID|OBJECT"
     r"|ENCRYPTED_CONTENT|FOLDED|POSITION|HIDDEN|FORMAT(?:_AS_HYPERLINK)?|ICON_SIZE"
@@ -70,7 +70,7 @@ _SPACES: Final = re.compile(r"\s{2,}|[^\S ]")
 
 
 class _Topic(msgspec.Struct):
-    """A topic whose end has not come yet."""
+    """A topic whose end tag has not been parsed yet."""
 
     place: str
     id: str
@@ -124,7 +124,7 @@ class _Parser(XmlParser):
         self._cloned = cloned
         self._originals: dict[str, _Topic] = {}
         self._same_as: dict[str, str] = {}
-        """The topic that stands for one without a node."""
+        """Maps the id of a topic without its own node to the topic that replaces it."""
         self._arrows: list[tuple[str, dict[str, str], str]] = []
         self._topic_tag = ""
         self._open: list[_Topic] = []

@@ -35,12 +35,12 @@ class RoamLinks:
         self._pages: dict[str, str] = {}
         """The key of each page, by its title."""
         self._texts: list[tuple[str, str]] = []
-        """(key, text) of all that may refer to something."""
+        """(key, text) of each page or block that may contain references."""
         self._has_blocks = False
         self._unconverted = Unconverted()
 
     def add(self, key: str, fields: Mapping[str, Any]) -> None:
-        """Take an object of the file, which has become the node `key`."""
+        """Record a Roam page or block, which has become the node `key`."""
         title, block = fields.get("title"), fields.get("string")
         if isinstance(block, str):
             self._has_blocks = True

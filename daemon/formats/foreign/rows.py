@@ -56,7 +56,7 @@ class FileGraph:
         """The last key that follows from a text, and the digest of that text."""
 
     def made_key(self, text: str) -> str:
-        """Return a key for what has no id. Equal texts are numbered."""
+        """Derive a key from the text of an item without an id; repeats are numbered."""
         digest = _digest(text)
         self._made[digest] += 1
         key = numbered_key(digest, self._made[digest])
@@ -64,7 +64,7 @@ class FileGraph:
         return key
 
     def has(self, key: str) -> bool:
-        """Whether a node had this key."""
+        """Whether the file already had a node with this key."""
         return key in self._keys
 
     def node(self, node: PutNode, text: str, place: str) -> Iterator[Imported]:
@@ -91,7 +91,7 @@ class FileGraph:
         text = taken_text(values, TEXTS) or ""
         if not (key or label or text):
             return None
-        # Edges name such a node by its label.
+        # Edges refer to a node without an id by its label.
         if not key and label and label not in self._keys:
             key = label
             self._without_id = key, _digest(label)
@@ -119,7 +119,7 @@ class FileGraph:
     def edge(
         self, source: str, target: str, values: Values, place: str
     ) -> Iterator[RecordFailure]:
-        """Hold an edge; Gephi has its direction in `Type` and its type in `Kind`."""
+        """Queue an edge; Gephi has its direction in `Type` and its type in `Kind`."""
         name = found_name(values, ("type",))
         if name and (direction := str(values[name]).lower()) in _DIRECTIONS:
             del values[name]
@@ -135,13 +135,13 @@ class FileGraph:
         return self.edges.take(edge, place)
 
     def child(self, parent: str, key: str, order: int) -> Iterator[RecordFailure]:
-        """Hold the edge from a node to one below it; `order` counts from 1."""
+        """Queue the edge from a parent to its child `key`; `order` counts from 1."""
         edge = PutEdge(source=parent, target=key, metadata={"order": order})
         return self.edges.take(edge, key)
 
 
 def numbered_key(text_digest: str, number: int) -> str:
-    """Return the key of the first, second and so on of several equal texts."""
+    """Return the key of the `number`th occurrence of a text."""
     numbered = f"{text_digest} {number}".encode()
     return f"topic-{hashlib.sha256(numbered).hexdigest()[:16]}"
 
@@ -151,7 +151,7 @@ def _digest(text: str) -> str:
 
 
 def with_remark(found: Iterator[Imported], remarks: list[str]) -> Iterator[Imported]:
-    """Yield the same, and remark on the first date that gives its node no time."""
+    """Pass `found` through, and add a remark on the first ambiguous date in it."""
     for each in found:
         yield each
         if not isinstance(each, PutNode):

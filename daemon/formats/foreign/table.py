@@ -1,9 +1,9 @@
 """Reads a table of nodes or of edges (CSV), as spreadsheets and Gephi save it.
 
 Rules of this file:
-1. The header is the row near the top with most names that we know. It tells the sign
-   between the cells, and whether the rows are nodes or edges.
-2. A column has numbers only if all its cells are such. Ids and names are always text.
+1. The header is the row near the top with the most known column names. It determines
+   the delimiter, and whether the rows are nodes or edges.
+2. A column is numeric only if all its cells are. Ids and names are always text.
 """
 
 import csv
@@ -33,11 +33,11 @@ from fractality_client.messages import Message
 MAX_COLUMNS: Final = 1_000
 MAX_CELL_CHARACTERS: Final = 8 * 1024 * 1024
 _MAX_CELLS: Final = 100_000
-"""Of one row. Spreadsheets may add thousands of empty ones."""
+"""Maximum cells per row. Spreadsheets may add thousands of empty ones."""
 _TOP_ROWS: Final = 50
 _TOP_BYTES: Final = 256 * 1024
 _NO_SIGN: Final = "\x1f"
-"""Parts the cells of a table with one column, so that its commas are text."""
+"""The delimiter for a table with one column, so that its commas are text."""
 _NAMING: Final = frozenset((*IDS, *LABELS, *TEXTS))
 _TEXT_COLUMNS: Final = _NAMING | {"type", "kind", *(e for ends in ENDS for e in ends)}
 _KNOWN: Final = _TEXT_COLUMNS | {*WEIGHTS}
@@ -189,7 +189,7 @@ def _row(
 
 
 def _rows(content: bytes, sign: str) -> Iterator[tuple[int, list[str] | str]]:
-    """Yield each row that is not empty with its first line: cells, or its fault."""
+    """Yield (first line number, cells or error message) for each non-empty row."""
     lines = _Lines(content, sign)
     reader = csv.reader(lines, delimiter=sign, skipinitialspace=True, strict=True)
     while True:
@@ -319,7 +319,7 @@ def _decimal_marks(
 
 
 def _value(cell: str, mark: str | None) -> Any:
-    """Return what a cell means; `mark` is None for names, and empty for other text."""
+    """Parse a cell. `mark` is the decimal mark: None for names, empty for text."""
     if mark is None:
         return cell
     found = number(cell, mark) if mark else _TRUTH.get(cell.lower())

@@ -1,4 +1,4 @@
-"""Takes a whole file, and makes UTF-8 of it."""
+"""Reads a whole file into memory, and converts it to UTF-8."""
 
 import re
 from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE, BOM_UTF32_BE
@@ -18,11 +18,11 @@ _DECLARED: Final = re.compile(rb"""\s*<\?xml[^>]*encoding=["']([\w.-]+)["']""")
 
 
 class ReadOptions(msgspec.Struct):
-    """What the person says of a file, and what they are told of it."""
+    """The person's options for reading a file, and the remarks to report back."""
 
     encoding: str = ""
     remarks: list[str] = []
-    """What was guessed or passed over, but is no failure."""
+    """Messages on guesses and skipped parts that are not failures."""
 
 
 def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
@@ -64,7 +64,7 @@ def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
 
 
 def _declared(content: bytes) -> str:
-    """Return the code page that an XML document names, if there is such a one."""
+    """Return the non-Unicode encoding that an XML document declares, or ""."""
     found = _DECLARED.match(content[:256])
     if found is None or found[1].lower().startswith(b"utf"):
         return ""

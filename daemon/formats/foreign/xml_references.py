@@ -1,4 +1,4 @@
-"""Repairs what outliners write but XML forbids.
+"""Repairs invalid XML constructs that outliners write.
 
 These are `&nbsp;`, a bare `&`, surrogate pairs and control characters.
 """

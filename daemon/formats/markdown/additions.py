@@ -69,7 +69,9 @@ class Addition:
         return last
 
     def _continues(self, note: NoteLines, last: int) -> bool:
-        """Whether the lines continue a list, a table or footnotes at `last`."""
+        """Whether the added lines continue a list, table or footnotes at
+        line `last`.
+        """
         if last < 0:
             return False
         kind, first = note.roles[last].kind, self._first.kind
@@ -84,7 +86,7 @@ class Addition:
         return kind is first and kind in (LineKind.ITEM, LineKind.DEFINITION)
 
     def _continuing(self, kind: LineKind) -> list[LineRole]:
-        """Return the roles of the lines as a part of a block of some kind."""
+        """Return the roles of the added lines when they continue a `kind` block."""
         roles = [*self._own.roles]
         for at, (line, role) in enumerate(zip(self._lines, roles, strict=True)):
             is_row = role.kind is LineKind.TEXT and "|" in line
@@ -104,7 +106,7 @@ class Addition:
         return is_apart or note.roles[last].kind is not LineKind.HEADING
 
     def _needs_gap_below(self, note: NoteLines, last: int, *, is_joined: bool) -> bool:
-        """Whether the next line would else become a part of the lines, or take one."""
+        """Whether a blank line must separate the added lines from the next line."""
         if last + 1 == len(note.lines):
             return False
         following = note.roles[last + 1]

@@ -1,4 +1,4 @@
-"""Knows the files of a vault that are no notes: pictures, documents, sound, film.
+"""Identifies the attachments of a vault: pictures, documents, audio and video.
 
 Each becomes a node of type `file`. A note that links to it, or shows it, gets an edge
 of type `attachment`.
@@ -20,7 +20,7 @@ from daemon.formats.labels import label_of
 FILE_TYPE: Final = "file"
 """The type of a node that describes an attachment."""
 ATTACHED: Final = "attachment"
-"""The type of the edge from a thought to its file."""
+"""The type of the edge from a note to its attachment."""
 _NOTE: Final = ".md"
 _UNKNOWN_TYPE: Final = "application/octet-stream"
 
@@ -39,12 +39,12 @@ def is_attachment(path: str) -> bool:
 
 
 def media_type_of(path: str) -> str:
-    """Return the media type that the name of a file tells."""
+    """Guess the media type from a file name."""
     return mimetypes.guess_type(posixpath.basename(path))[0] or _UNKNOWN_TYPE
 
 
 def told_by(node: Node | ImportNode | PutNode) -> str:
-    """Return what tells a node without a text from others: its file, or its label."""
+    """Return the identity of a node without a text: its file's hash, or its label."""
     described = node.metadata.get("file") if node.type == FILE_TYPE else None
     digest = described.get("hash") if isinstance(described, dict) else None
     return digest if isinstance(digest, str) else node.label

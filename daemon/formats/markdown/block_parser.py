@@ -42,7 +42,7 @@ def _parser(*, has_indented_code: bool) -> "MarkdownIt":
     from markdown_it import MarkdownIt  # slow, and a start does not need it
 
     parser = MarkdownIt("commonmark", {"maxNesting": _MAX_NESTING})
-    # The rule for definitions would take footnotes, `[^1]: [[a]]`, for such.
+    # The reference rule would mistake footnotes, `[^1]: [[a]]`, for definitions.
     parser.disable(["inline", "text_join", "reference"])
     ends = ["paragraph", "blockquote", "list"]
     parser.block.ruler.before("fence", "formula", _formula, {"alt": ends})
@@ -53,7 +53,7 @@ def _parser(*, has_indented_code: bool) -> "MarkdownIt":
 
 
 def _between(state: "StateBlock", _line: int, _end: int, silent: bool) -> bool:  # noqa: FBT001
-    """Take the tokens before each block: a million of them would need a gigabyte.
+    """Flush the tokens before each block: a million of them would need a gigabyte.
 
     It also ends a quote at the first line without `>`. Else each quote would look at
     all lines up to a blank one, which takes quadratic time.
@@ -65,7 +65,7 @@ def _between(state: "StateBlock", _line: int, _end: int, silent: bool) -> bool: 
 
 
 def _formula(state: "StateBlock", line: int, end: int, silent: bool) -> bool:  # noqa: FBT001
-    """Pass over lines between `$$`; as with a fence, the last ones may lack."""
+    """Skip a `$$` formula block; as with a fence, the closing mark may be missing."""
 
     def text(at: int) -> str:
         return state.src[state.bMarks[at] + state.tShift[at] : state.eMarks[at]]

@@ -1,4 +1,4 @@
-"""Gives the edges of a text, from its links and tags and the names that exist.
+"""Derives the edges of a text by resolving its links and tags.
 
 Every way into the graph uses this. The weight of a link is how often it occurs. A link
 or a tag that has no node gets one of the type `placeholder` or `tag`.
@@ -27,22 +27,22 @@ from daemon.formats.records import IfAbsent
 
 
 class LinkResolver(Protocol):
-    """The names that exist."""
+    """Resolves links against the existing notes and attachments."""
 
     @property
     def keys(self) -> Container[str]:
-        """Nodes that need not be added."""
+        """The keys of the existing nodes."""
 
     @property
     def attachments(self) -> Container[str]:
-        """Nodes that are files, but no notes."""
+        """The keys of the attachment nodes."""
 
     def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
-        """Return what a link in the note at `path` means, or None."""
+        """Return the target node of a link in the note at `path`, or None."""
 
 
 class EdgeFinder:
-    """Finds the nodes that links and tags mean."""
+    """Resolves links and tags to edges, and creates missing target nodes."""
 
     def __init__(self, names: LinkResolver) -> None:
         self._names = names

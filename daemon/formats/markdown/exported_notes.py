@@ -1,11 +1,11 @@
-"""Reads an export again: what somebody edited in its notes, and nothing else, changes.
+"""Re-imports a Markdown export, changing only the parts that were edited.
 
 Rules of this file:
-1. A note that nobody edited gives its node, text and links exactly as they were.
-2. Of an edited note, each part is compared with what was written: the label, each
-   property, the text, the links and the tags. Only a part that differs is taken.
-3. A note with a new name is the old note if its text is, and if the old name is gone.
-4. A note that is gone changes nothing: perhaps somebody copied only some of them.
+1. An unedited note yields its node, text and links exactly as they were.
+2. In an edited note, each part is compared with the export: the label, each property,
+   the text, the links and the tags. Only parts that differ are imported.
+3. A note counts as renamed if its text is unchanged and its old name is gone.
+4. A missing note changes nothing: only some notes may have been copied.
 """
 
 import posixpath
@@ -51,7 +51,7 @@ _FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
 
 
 class _Edited(msgspec.Struct, frozen=True):
-    """An edited note: what it said when it was written, and what it says now."""
+    """An edited note's content at the time of export, and now."""
 
     then: Pointers
     now: Pointers
@@ -59,17 +59,17 @@ class _Edited(msgspec.Struct, frozen=True):
 
 
 class ExportedNotes:
-    """The notes of an export, with what its hidden file says of them."""
+    """The notes of an export, with their records in its hidden graph file."""
 
     def __init__(self, known: KnownNotes) -> None:
         """Until a hidden file is found, no note counts as exported."""
         self._known = known
         self._file = GraphFile()
         self._found: dict[NodeKey, _Edited | None] = {}
-        """The nodes that are there; None if nobody edited their notes."""
+        """The nodes found so far, with their edits; None if a note is unedited."""
         self._unknown: HeldRecords[ArchivedFile] = HeldRecords(_FILES)
         self._renamed: dict[str, NoteLine] = {}
-        """Notes that are not at their places, by the digests of file and text."""
+        """Notes missing from their exported paths, by the digests of file and text."""
 
     def begin(self, content: bytes) -> Iterator[Imported]:
         """Read the hidden file, and yield the nodes that have no note."""
@@ -110,9 +110,9 @@ class ExportedNotes:
         return "" if node is None else told_by(node)
 
     def read_attached(self, path: str, metadata: Metadata) -> Iterator[Imported]:
-        """Yield what changes if the file at `path`, one of `files`, has this content.
+        """Yield the changes for the exported attachment at `path`, one of `files`.
 
-        `metadata` describe it.
+        `metadata` describes its current content.
         """
         node = self._file.nodes.get(self.files[folded(path)])
         if node is None:
@@ -132,7 +132,7 @@ class ExportedNotes:
         yield changed
 
     def read(self, file: ArchivedFile) -> Note | None:
-        """Return what a note gives; hold it if the export wrote none at its path.
+        """Parse a note; if the export had none at `path`, defer it and return None.
 
         Raises `InvalidError` if it cannot be read.
         """
@@ -145,7 +145,7 @@ class ExportedNotes:
         return self._note(file, line)
 
     def unknown(self) -> Iterator[ArchivedFile]:
-        """Yield the notes that were held."""
+        """Yield the notes that `read` deferred because their paths were unknown."""
         for line in self._file.notes.values():
             if line.key not in self._found:
                 self._renamed |= {line.digest: line}
@@ -154,7 +154,7 @@ class ExportedNotes:
         yield from self._unknown.drain()
 
     def read_renamed(self, file: ArchivedFile) -> Note:
-        """Return what a held note gives: an old one with another name, or a new one."""
+        """Parse a deferred note as a renamed exported note, or else as a new one."""
         digests = digest_of(file.content), text_tag(part(file.content).body)
         for line in filter(None, map(self._renamed.get, digests)):
             if line.key not in self._found:
@@ -212,7 +212,7 @@ class ExportedNotes:
 
 
 def _is_untouched(file: ArchivedFile, line: NoteLine) -> bool:
-    """Whether a note has the name and the content that it was given."""
+    """Whether a note has the same name and content as when it was exported."""
     names = (
         normalize("NFC", posixpath.basename(path)) for path in (file.path, line.note)
     )
@@ -261,7 +261,7 @@ def _pointers(path: str, fields: Metadata, text: str, types: set[str]) -> Pointe
 def _compared(
     key: NodeKey, edited: _Edited, edges: list[ImportEdge], index: NoteIndex
 ) -> Pointers:
-    """Return the links of an edited note: those that are left, gone and new."""
+    """Return the kept, removed and new links of an edited note."""
     then, now = edited.then, edited.now
     links = now.by_type()
     resolved = {

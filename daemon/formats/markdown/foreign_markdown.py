@@ -34,7 +34,7 @@ _LANGUAGES: Final = frozenset(
     ts typescript xml yaml
     """.split()  # noqa: SIM905  # shorter than a list
 )
-"""These only get colours. Any other name may be that of a plugin."""
+"""Code languages that are only highlighted. Any other name may invoke a plugin."""
 
 
 def inert_quote(text: str) -> str:
@@ -59,7 +59,9 @@ def _quoted(text: str) -> str:
 
 
 def _prose(text: str) -> str:
-    """Separate signs by a word joiner; in a formula, TeX ignores a space instead."""
+    """Disable markup with word joiners, or in a formula with spaces, which
+    TeX skips.
+    """
     parts = split_at_spans(text.strip("\n").expandtabs(4))
     for at, part in enumerate(parts):
         if at % 2 and part.startswith("$"):

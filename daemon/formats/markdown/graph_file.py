@@ -37,7 +37,7 @@ _DIGEST_CHARACTERS: Final = 32
 
 
 class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
-    """A note as it was written."""
+    """The graph file's record of one exported note."""
 
     note: str
     """Its path, with `.md`."""
@@ -51,13 +51,13 @@ class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
     is_raw: bool = False
     """Whether its line ends, or a byte order mark, belong to the text."""
     properties: dict[str, Any] | None = None
-    """What its front matter said, if that is not the metadata of the node."""
+    """Its exported front matter, if that differs from the node's metadata."""
     left_out: list[EdgeId] = []
     """Edges that it does not show."""
 
 
 class FileLine(msgspec.Struct, frozen=True):
-    """A picture or another file that is no note."""
+    """The graph file's record of one exported attachment."""
 
     file: str
     """Its path."""
@@ -77,18 +77,18 @@ def write_missing(files: Iterable[FileLine]) -> bytes:
 
 
 def read_missing(content: bytes) -> list[str]:
-    """Return the paths in such a list."""
+    """Return the paths in the content of `MISSING_FILE`."""
     lines = msgspec.json.Decoder(FileLine).decode_lines(content)
     return [line.file for line in lines]
 
 
 def digest_of(content: bytes) -> str:
-    """Return a digest that shows whether somebody edited a note."""
+    """Return the digest by which edits to an exported note are detected."""
     return hashlib.sha256(content).hexdigest()[:_DIGEST_CHARACTERS]
 
 
 class GraphFile:
-    """The content of such a file; without one, of none."""
+    """The parsed hidden graph file of an export; empty if there is none."""
 
     def __init__(self, content: bytes = b"") -> None:
         """Read the file; raise `InvalidError` if it is damaged."""
@@ -136,7 +136,7 @@ class GraphFile:
 
 
 class _WithoutTexts(msgspec.Struct, frozen=True):
-    """A graph whose texts are elsewhere."""
+    """A view of a graph without the bodies, which are exported as notes."""
 
     graph: ExportedGraph
 
@@ -146,11 +146,9 @@ class _WithoutTexts(msgspec.Struct, frozen=True):
         return self.graph.nodes(with_bodies=False)
 
     def edges(self) -> Iterator[Edge]:
-        """Yield every edge."""
         return self.graph.edges()
 
     def edges_from(self, key: NodeKey) -> Iterator[Edge]:
-        """Yield the edges whose source is `key`."""
         return self.graph.edges_from(key)
 
     def attachment(self, node: Node) -> tuple[int, Iterator[bytes]] | None:

@@ -54,9 +54,9 @@ class _EdgesBlock(msgspec.Struct, frozen=True):
 
 
 def parse(file: ArchivedFile) -> Note | None:
-    """Return what a note says, None if it is not of such an export.
+    """Parse a note that 0.1.0a exported; return None for any other note.
 
-    Raises `InvalidError` if it is, but its field is damaged.
+    Raises `InvalidError` if its `fractality` field is damaged.
     """
     if f"\n{_FIELD}:".encode() not in file.content:
         return None

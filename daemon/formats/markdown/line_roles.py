@@ -1,4 +1,4 @@
-"""Says what each line of a block is, with the syntax that Obsidian adds to Markdown."""
+"""Classifies each line of a Markdown block, including Obsidian's extensions."""
 
 import re
 from collections.abc import Container, Iterator, Sequence
@@ -19,7 +19,7 @@ _INLINE_CODE: Final = re.compile(r"(?<!`)(`{1,9}+)[^`]++\1")
 
 
 class LineKind(Enum):
-    """What a line is or belongs to, seen from the top level of a note."""
+    """The kind of top-level block that a line belongs to."""
 
     BLANK = auto()
     TEXT = auto()

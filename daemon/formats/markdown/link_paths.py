@@ -15,7 +15,7 @@ from daemon.formats.markdown.links import MarkdownLink, PlacedLink, wiki_links
 
 _ENDS_TARGET: Final = re.compile(r"[\s%#()<>:|\\\[\]\"`$]")
 _ENDS_BRACKETED: Final = re.compile(r"[%#<>:|\\]")
-"""The same for a target in `<…>`."""
+"""The characters to percent-encode in a link target in `<…>`."""
 
 
 def is_dotted(target: str) -> bool:
@@ -29,7 +29,7 @@ def joined(target: str, note: str) -> str:
 
 
 def relative(path: str, note: str, *, is_dotted: bool = False) -> str:
-    """Return the way from a note to a path; with `is_dotted` it begins with a dot."""
+    """Return `path` relative to a note; with `is_dotted` it begins with a dot."""
     *own, _ = note.split("/")
     *folders, name = path.split("/")
     pairs = zip(own, folders, strict=False)
@@ -41,7 +41,7 @@ def relative(path: str, note: str, *, is_dotted: bool = False) -> str:
 def forms(
     link: MarkdownLink, path: str, note: str, *, is_exact: bool, is_unique: bool
 ) -> Iterator[str]:
-    """Yield targets that may mean a path in a note, those most like the link first.
+    """Yield candidate link targets for `path` in `note`, closest in style first.
 
     `is_exact` says that the link was a relative path, and `is_unique` that no other
     file has the name.
@@ -63,7 +63,7 @@ def forms(
 
 
 def encoded(part: str, *, is_bracketed: bool = False) -> str:
-    """Return a name as a Markdown link has it; letters of all scripts stay."""
+    """Percent-encode a path part for a Markdown link; letters of all scripts stay."""
     signs = _ENDS_BRACKETED if is_bracketed else _ENDS_TARGET
     return signs.sub(lambda found: quote(found[0]), part)
 

@@ -64,7 +64,7 @@ _STAMP: Final = "\ue001"
 _STAMPED: Final = re.compile(rf"{_STAMP}(\d+){_STAMP}")
 _BAR: Final = re.compile(r"\\?\|")
 _REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
-"""What follows the name in a Markdown link."""
+"""The rest of a Markdown link after the target's name."""
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256
 """Characters before a tag that are looked at, against quadratic time."""
@@ -83,7 +83,7 @@ class Dialect(Enum):
 
 
 class MarkdownLink(msgspec.Struct, frozen=True):
-    """What a link names: a note or another file."""
+    """The unresolved target of a link: a note or an attachment."""
 
     target: str
     """A path or name without section and alias, and without the ending `.md`."""
@@ -92,8 +92,9 @@ class MarkdownLink(msgspec.Struct, frozen=True):
     is_tentative: bool = False
     """Whether it is a link only if there is such a note."""
     otherwise: str = ""
-    """What it names if nothing is called `target`. A note may look like one of Dendron,
-    and have links `[[note|words]]` from another program."""
+    """The fallback target if nothing is called `target`. A note may look like
+    Dendron's, yet have links `[[note|words]]` from another program.
+    """
 
 
 class FoundLinks(msgspec.Struct, frozen=True):
@@ -111,7 +112,7 @@ class FoundLinks(msgspec.Struct, frozen=True):
 _FOUND: Final = ParseCache[FoundLinks](
     40_000, lambda found: 3 + len(found.links) + len(found.tags)
 )
-"""A link takes about 200 bytes there."""
+"""The cache of `find`; a link takes about 200 bytes in it."""
 
 
 def find(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> FoundLinks:
@@ -132,7 +133,7 @@ def leading_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> str:
 
 
 def is_only_top_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> bool:
-    """Whether a `leading_heading` is the title; only a doubt costs a parse."""
+    """Whether the `leading_heading` is the only level 1 heading; parses if in doubt."""
     return not may_have_top_headings(body) or find(body, dialect).has_title
 
 
@@ -182,7 +183,7 @@ def wiki_links(
 
 
 def possible_links(target: str, dialect: Dialect) -> list[MarkdownLink]:
-    """Return what a target is in `[[…]]` and in a Markdown link, the likelier first."""
+    """Parse a target as a wiki link and as a Markdown link, the likelier first."""
     found = [_wiki_link(f"[[{target}]]", "", dialect), _markdown_link(target)]
     is_path = target.partition("#")[0].lower().endswith(_SUFFIX)
     return [*filter(None, found[::-1] if is_path else found)]
@@ -217,7 +218,7 @@ def named_places(
 
 
 class PlacedLink(msgspec.Struct, frozen=True):
-    """A link in a text."""
+    """A link with its offsets in a text."""
 
     link: MarkdownLink
     name: tuple[int, int]
@@ -237,7 +238,7 @@ def link_places(
     *,
     with_definitions: bool = False,
 ) -> list[PlacedLink]:
-    """Return some links of a text in order, but not what only looks so, as in code."""
+    """Return the links that `is_match` accepts, in order; skip look-alikes in code."""
     names: list[tuple[int, int, int, MarkdownLink]] = []
     places = named_places(text, dialect, with_definitions=with_definitions)
     for each in sorted(places, key=lambda each: each[1]):
@@ -245,7 +246,7 @@ def link_places(
             names.append(each)
     if not names:
         return []
-    # Each gets a name of its own. The parser then tells which of them are links.
+    # Give each candidate a unique name, and let the parser find the real links.
     marks = [(s, e, f"{_STAMP}{at}{_STAMP}") for at, (_, s, e, _) in enumerate(names)]
     found = find(replaced(text, marks), dialect).links
     real = {int(at) for e in found for at in _STAMPED.findall(e.target + e.otherwise)}
@@ -274,7 +275,9 @@ def _place(
 
 
 def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> str:
-    """Return a text with (start, end, new text); those that overlap stay out."""
+    """Apply (start, end, new text) replacements to a text, skipping
+    overlapping ones.
+    """
     parts, at = list[str](), 0
     for start, end, new in sorted(changes):
         if start >= at:
@@ -302,7 +305,7 @@ def normal_tags(found: Iterable[str]) -> Iterator[str]:
 
 
 class _Search:
-    """Reads one passage from its begin to its end."""
+    """Scans one passage for links and tags."""
 
     def __init__(
         self,
@@ -324,13 +327,13 @@ class _Search:
         self._spans = InlineSpans(text)
 
     def run(self) -> None:
-        """Add all that is found to the links and tags."""
+        """Collect the passage's links and tags."""
         at = 0
         while match := _SIGN.search(self._text, at):
             at = self._read(match[0], match.start(), match.end())
 
     def _read(self, sign: str, start: int, end: int) -> int:
-        """Read what begins at `start`. Return where the search goes on."""
+        """Read the markup at `start`; return the offset at which scanning continues."""
         after: int | None = end
         match sign[0]:
             case "[" if len(sign) > 1:

@@ -1,4 +1,4 @@
-"""Says what a page of Logseq means where that is not the same as in Obsidian.
+"""Interprets Logseq pages where their rules differ from Obsidian's.
 
 A graph of Logseq has its pages in the folder `pages` and its days in `journals`. There
 a tag is a link to the page of that name, and links may lead to single blocks.
@@ -26,7 +26,7 @@ _MAX_PROPERTIES: Final = 100
 
 
 class LogseqPage(msgspec.Struct, frozen=True):
-    """What Logseq knows of a page."""
+    """The title, names and journal date of a Logseq page."""
 
     title: str
     """Its property `title`, else its name; that of a day is spelled out."""
@@ -63,7 +63,7 @@ def page_of(path: str, body: str, title: str = "") -> LogseqPage:
 
 
 def block_references(body: str) -> list[str]:
-    """Return the references to blocks, `((id))`, as pages have them for names."""
+    """Return the block references `((id))`, in the form of `LogseqPage.names`."""
     return _REFERENCE.findall(body) if "((" in body else []
 
 

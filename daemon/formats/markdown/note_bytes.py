@@ -57,7 +57,7 @@ _MEANINGS: Final = frozenset((TAGS, TITLE, "tag", "aliases", "alias", "cssclasse
 
 
 class WrittenNote(msgspec.Struct, frozen=True):
-    """The note of a node, and what it says."""
+    """A node rendered as a note, with the edges that the note omits."""
 
     form: NoteForm
     text: str
@@ -67,7 +67,6 @@ class WrittenNote(msgspec.Struct, frozen=True):
 
     @property
     def content(self) -> bytes:
-        """Its bytes."""
         return content_of(self.form, self.text)
 
 
@@ -89,7 +88,7 @@ def written_note(
     parts = _parts(stored, fields, text)
     label = label_of(node.label)
     if is_own:
-        # A note has the fields of a placeholder for a moment if both were made apart.
+        # A note briefly has a placeholder's fields if both were created concurrently.
         is_told = node.type == PLACEHOLDER_TYPE or notes.gives_label(path, parts, label)
     else:
         is_told = label == notes.label_in(path, parts)
@@ -97,7 +96,7 @@ def written_note(
         fields[TITLE] = label
     if TITLE in fields:
         fields = {TITLE: fields[TITLE]} | fields  # people look for it at the top
-    tags, others = _parted(edges)
+    tags, others = _split_tag_edges(edges)
     if is_own:
         fields = _without_tags(fields, tags, removed_tags)
         tags = {tag: edge for tag, edge in tags.items() if not is_derived(edge)}
@@ -115,12 +114,14 @@ def written_note(
 
 
 def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
-    """Return the label that a note at `path` gives without another `title`."""
+    """Return the labels that a node's note at `path` implies without an
+    added `title`.
+    """
     return notes.read(path, _told_parts(exported, path)).labels
 
 
 def told_label(exported: ExportedNode, path: str, *, is_legacy: bool) -> str:
-    """Return one of `told_labels`, mostly without parsing the text."""
+    """Return the current or legacy label of `told_labels`, mostly without parsing."""
     return notes.label_in(path, _told_parts(exported, path), is_legacy=is_legacy)
 
 
@@ -169,7 +170,7 @@ def _parts(stored: NoteText, fields: Metadata, text: str) -> NoteText:
 
 
 def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:
-    """Return the edges that no link in a note says."""
+    """Return the edges that no link in the note expresses."""
     said = replace(said, types=[edge.type for edge in edges])
     links = said.by_type()
     known = {kind: names.resolve_all(found, said.path) for kind, found in links.items()}
@@ -179,10 +180,10 @@ def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:
 def _set_on_purpose(
     missing: list[Edge], edges: list[Edge], said: Pointers, names: NoteNames
 ) -> list[Edge]:
-    """Return those of the `missing` edges that follow from no link of a note.
+    """Return the `missing` edges that were added by hand, not derived from a link.
 
-    0.5.0 makes derived edges without the mark. Each link without an edge stands for one
-    of them: one that leads to its name, else any if no file has its name.
+    0.5.0 does not mark derived edges. So each link without an edge accounts for one
+    missing edge: one that leads to its name, else any if no file has its name.
     """
     wanted = [edge for edge in missing if not is_derived(edge)]
     if not wanted:
@@ -208,8 +209,8 @@ def _may_be_derived(edge: Edge, link: MarkdownLink) -> bool:
     return is_plain and last_name(edge.target) == last_name(link.target)
 
 
-def _parted(edges: Iterable[Edge]) -> tuple[dict[str, Edge], list[Edge]]:
-    """Return the edges to tags by the names of these, and the other edges."""
+def _split_tag_edges(edges: Iterable[Edge]) -> tuple[dict[str, Edge], list[Edge]]:
+    """Split edges into tag edges, by tag name, and all others."""
     tags: dict[str, Edge] = {}
     others: list[Edge] = []
     for edge in edges:

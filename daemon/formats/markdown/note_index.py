@@ -42,13 +42,13 @@ class NoteIndex:
         self.attachments: set[NodeKey] = set()
         """The keys of the files that are no notes."""
         self._by_path: dict[str, list[_File]] = {}
-        """By the folded path. Of those with one spelling, the first added is meant."""
+        """Files by folded path. Among equal spellings, the first added wins."""
         self._by_name: dict[str, list[str]] = {}
         """Folded paths below the top folder by their last part, shortest first."""
         self._by_alias: dict[str, list[_File]] = {}
         self._by_day: dict[date, list[_File]] = {}
         self._by_key: NoteIndex | None = None
-        """A key is often a former path. It counts only if nothing has the name now."""
+        """The fallback index by node key, which is often a note's previous path."""
 
     def add(
         self,
@@ -62,7 +62,7 @@ class NoteIndex:
         if key != path:
             self._by_key = self._by_key or NoteIndex()
             self._by_key.add(key, key)
-        # Of several notes, it is the same one in whatever order they are read.
+        # If notes share an alias, the winner does not depend on the reading order.
         for name in _aliases(names):
             insort(self._by_alias.setdefault(name, []), (path, key))
         if day is not None:
@@ -125,9 +125,9 @@ class NoteIndex:
     def resolve(
         self, link: MarkdownLink, path: str, *, by_key: bool = True
     ) -> NodeKey | None:
-        """Return what a link in the note at `path` means, or None.
+        """Return the target node of a link in the note at `path`, or None.
 
-        Without `by_key`, only names count that other programs know, too.
+        Without `by_key`, node keys do not count: other programs do not know them.
         """
         found = self._resolve(link, path, by_key=by_key)
         if found is None and link.target.lower().endswith(OTHER_SUFFIXES):

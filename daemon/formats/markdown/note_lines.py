@@ -19,7 +19,7 @@ class NoteLines:
     """Lines with their roles. Unlike for the parser, `%%` comments are no text here."""
 
     def __init__(self, lines: list[str], roles: list[LineRole]) -> None:
-        """Take over both lists."""
+        """Take ownership of both lists, without copying."""
         self.lines: Final = lines
         self.roles: Final = roles
         self.has_comment_marks: Final = self._hide_comments()
@@ -78,7 +78,7 @@ class NoteLines:
         return rule if has_archive else len(self.lines)
 
     def above(self, at: int) -> int:
-        """Return the index of the nearest line above one that is not blank, or -1."""
+        """Return the index of the nearest non-blank line above `at`, or -1."""
         at -= 1
         while at >= 0 and self.roles[at] is BLANK:
             at -= 1
@@ -87,7 +87,7 @@ class NoteLines:
     def _below(
         self, path: Sequence[str], spelling: Callable[[str], str]
     ) -> Iterator[int]:
-        """Yield the headings that stand below some others, the outermost first."""
+        """Yield the headings nested under all headings in `path` (outermost first)."""
         chain: list[LineRole] = []
         for at in self.headings:
             chain = [each for each in chain if each.level < self.roles[at].level]

@@ -1,4 +1,4 @@
-"""Says which node a link means, and which link means a node, among given notes."""
+"""Maps links to nodes, and nodes to links, within a given set of notes."""
 
 import posixpath
 import unicodedata
@@ -53,14 +53,14 @@ class NoteNames:
         return link if key in self.resolve_all(wiki_links(f"[[{link}]]"), "") else None
 
     def resolve_all(self, links: Iterable[MarkdownLink], path: str) -> "ResolvedLinks":
-        """Return the nodes that links in the note at `path` mean."""
+        """Resolve the links of the note at `path`."""
         found = ResolvedLinks(self._index, links, path)
         found.keys = {self._keys[path] for path in found.keys}
         return found
 
 
 class ResolvedLinks:
-    """The nodes that the links of a note mean."""
+    """The target nodes of a note's links."""
 
     def __init__(
         self, index: NoteIndex, links: Iterable[MarkdownLink], path: str
@@ -77,14 +77,14 @@ class ResolvedLinks:
                 self.keys.add(key)
 
     def __contains__(self, key: NodeKey) -> bool:
-        """Whether a link means the node."""
+        """Whether any of the links resolves to this node."""
         return key in self.keys or folded(key) in self.unknown
 
 
 def gives_edge(
     kind: str, target: NodeKey, resolved: Mapping[str, ResolvedLinks]
 ) -> bool:
-    """Whether links give an edge; `resolved` has what they mean, by their types.
+    """Whether a note's links, `resolved` by type, yield a `kind` edge to `target`.
 
     A link in a text to a file gives an edge of the type `attachment`.
     """
@@ -93,7 +93,7 @@ def gives_edge(
 
 
 def folded(path: str) -> str:
-    """Return what equal paths have in common on systems that ignore case and form."""
+    """Return a path with case and Unicode form normalised, for comparison."""
     decomposed = unicodedata.normalize("NFD", path).casefold()
     return unicodedata.normalize("NFC", decomposed)
 

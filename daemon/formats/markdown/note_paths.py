@@ -37,9 +37,9 @@ _MAX_ENDING_BYTES: Final = 20
 _NAMES_ONLY: Final = (PLACEHOLDER_TYPE, TAG_TYPE, SETTINGS_TYPE)
 _TAG_KEY: Final = "tag:"
 _FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f\x7f]')
-"""What Windows forbids."""
+"""The characters that Windows forbids in file names."""
 _UNLINKABLE: Final = re.compile(rf"[#^\[\]]|{_FORBIDDEN.pattern}")
-"""Also what has a meaning in a link."""
+"""The characters that are forbidden in file names, or special in links."""
 _UNUSABLE: Final = re.compile(rf"/|\s|{_UNLINKABLE.pattern}")
 _READABLE: Final = re.compile(r"[^\W\d_]{3}|[^\x00-\x7f]")
 """Three letters in a row, or a sign of another script. `n12` says nothing."""
@@ -118,7 +118,9 @@ def _path_in(origin: Origin, key: NodeKey) -> str:
 
 
 def has_note(node: Node) -> bool:
-    """Whether a person finds something to read in a node."""
+    """Whether a node is exported as a note, unlike bare tags, placeholders
+    and files.
+    """
     if node.has_body or node.type not in _NAMES_ONLY:
         return node.has_body or not describes_file(node)
     return node.type == TAG_TYPE and tag_of(node.key) is None
@@ -151,18 +153,18 @@ def tag_of(key: NodeKey) -> str | None:
 
 
 class _Names:
-    """The paths that are taken."""
+    """Allocates unique paths."""
 
     def __init__(self) -> None:
         self._taken: set[str] = set()
         self._counts: dict[str, int] = {}
 
     def take(self, paths: Iterable[str]) -> None:
-        """Let no later path be one of these."""
+        """Reserve `paths`, so that `free` never returns them."""
         self._taken.update(map(folded, paths))
 
     def free(self, path: str, ending: str = "") -> str:
-        """Return `path` with its ending, and take it.
+        """Reserve and return `path` with its ending.
 
         If it is taken already, there is a number before the ending.
         """

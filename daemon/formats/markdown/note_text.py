@@ -1,4 +1,4 @@
-"""Parts the text of a note file into its front matter and its body, and joins them.
+"""Splits a note file into front matter and body, and joins them again.
 
 Rule: `NoteForm.file_of` gives the file back, byte for byte, unless the body had to be
 shortened.
@@ -27,14 +27,14 @@ _DATA_URL: Final = re.compile(
 
 
 class NoteForm(msgspec.Struct, frozen=True):
-    """How a file is written around its body."""
+    """A note file's framing: its front matter, byte order mark and line ends."""
 
     front: str = ""
     """The front matter, letter for letter, with its lines of `---`."""
     has_mark: bool = False
     """Whether the file begins with a byte order mark."""
     line_end: str = "\n"
-    """What the file has where the front matter and the body have a line feed."""
+    """The file's line end; the front matter and body here use line feeds."""
     has_front_in_body: bool = False
     """Whether the body begins with a front matter that could not become metadata."""
 
@@ -55,10 +55,10 @@ class NoteForm(msgspec.Struct, frozen=True):
 
 
 class NoteText(msgspec.Struct, frozen=True):
-    """The parts of a file."""
+    """A note file, split into its form, front matter fields and body."""
 
     fields: dict[str, Any]
-    """The front matter. If it has a fault: what of it could be read all the same."""
+    """The front matter's fields; if it is invalid, those that could still be read."""
     body: str
     form: NoteForm
     fault: str | None = None
@@ -75,13 +75,13 @@ class NoteText(msgspec.Struct, frozen=True):
         return self.body if self.fault is None else front_matter.split(self.body)[1]
 
     def with_fault(self, fault: str) -> "NoteText":
-        """Return the same with the front matter in the body."""
+        """Return a copy that keeps the front matter in the body, because of `fault`."""
         form = msgspec.structs.replace(self.form, front="")
         return NoteText(self.fields, self.form.front + self.body, form, fault)
 
 
 def part(content: bytes, known: NoteText | None = None) -> NoteText:
-    """Return the parts of a file; raise `InvalidError` if it is not UTF-8.
+    """Split a note file into its parts; raise `InvalidError` if it is not UTF-8.
 
     If the file has the front matter of `known`, that is not parsed again.
     """
@@ -132,7 +132,7 @@ def check_whole(content: bytes) -> None:
 
 
 def fitting(body: str) -> tuple[str, list[str]]:
-    """Return a body as far as a node can hold it, and what is missing, for the person.
+    """Shorten a body to a node's limit; return it with messages on the omissions.
 
     Files inside the text, such as pictures, are left out first.
     """
@@ -180,7 +180,7 @@ def content_of(form: NoteForm, body: str) -> bytes:
 
 
 def body_of(text: str) -> str:
-    """Return what follows the front matter, with all signs as they are."""
+    """Return the text after the front matter, unchanged."""
     front, body = front_matter.split(text)
     try:
         if front:

@@ -1,7 +1,7 @@
 """Parses one note into its node, its body, and the links and tags that become edges.
 
-Rule: of a note that cannot be taken whole, all else is taken, and `Note.faults` says
-what is missing. Only a text that is not UTF-8 is refused.
+Rule: if part of a note cannot be imported, the rest still is, and `Note.faults` lists
+the losses. Only a text that is not UTF-8 is refused.
 """
 
 import posixpath
@@ -43,7 +43,7 @@ TAG_TYPE: Final = "tag"
 LINK: Final = "link"
 TAGGED: Final = "tagged"
 LINKS: Final = " links"
-"""Ends the name of a field with links if it cannot be only the type of the edges."""
+"""Suffix of a property with links, if the edge type alone cannot be its name."""
 
 
 class Pointers(msgspec.Struct, frozen=True):
@@ -79,7 +79,9 @@ class Pointers(msgspec.Struct, frozen=True):
 
 
 class NoteLabels(msgspec.Struct, frozen=True):
-    """The label that a note gives. Neither of the two is ever written into its file."""
+    """A note's implied label, by the current and the legacy rule; never written
+    to it.
+    """
 
     present: str
     """Its `title`, else a `#` heading with which it begins and which is its only one,
@@ -92,12 +94,12 @@ class NoteLabels(msgspec.Struct, frozen=True):
         return label in (self.present, self.legacy)
 
     def chosen(self, *, is_legacy: bool) -> str:
-        """Return one of the two."""
+        """Return the legacy or the current label."""
         return self.legacy if is_legacy else self.present
 
 
 class NoteContent(msgspec.Struct, frozen=True):
-    """What the text and the properties of a note say."""
+    """The labels, links and fields parsed from a note's text and properties."""
 
     labels: NoteLabels
     pointers: Pointers
@@ -106,14 +108,14 @@ class NoteContent(msgspec.Struct, frozen=True):
 
 
 class Note(msgspec.Struct, frozen=True):
-    """The content of one file."""
+    """The import result of one note file."""
 
     commands: list[Imported]
     """The commands for its node and body."""
     pointers: Pointers
     form: NoteForm = NoteForm()
     faults: list[RecordFailure] = []
-    """What could not be taken as it was meant, for the person."""
+    """The parts that could not be imported as intended, to report to the person."""
 
 
 def is_note(path: str) -> bool:
@@ -156,7 +158,7 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
 
 
 def label_in(path: str, text: NoteText, *, is_legacy: bool = False) -> str:
-    """Return one of the labels that `read` gives, mostly without parsing the text."""
+    """Return a note's current or legacy label, mostly without parsing the text."""
     if is_legacy:
         return read(path, text).labels.legacy
     with_heading, without = _leading_labels(path, text)
@@ -167,7 +169,7 @@ def label_in(path: str, text: NoteText, *, is_legacy: bool = False) -> str:
 
 
 def gives_label(path: str, text: NoteText, label: str) -> bool:
-    """Whether a label follows from a note by either rule, mostly without parsing it."""
+    """Whether `label` is a note's current or legacy label, mostly without parsing."""
     with_heading, without = _leading_labels(path, text)
     if label == with_heading.present == without.present:
         return True
@@ -177,7 +179,7 @@ def gives_label(path: str, text: NoteText, label: str) -> bool:
 
 
 def _leading_labels(path: str, text: NoteText) -> tuple[NoteLabels, NoteLabels]:
-    """Return the labels if the leading heading is the only one, and without any."""
+    """Return a note's labels with its leading heading as the title, and without it."""
     page = _page(path, text)
     title = properties.title(_fields(text, page), text.front)
     without = _labels(path, title, page, FoundLinks(None, {}, []))
@@ -189,7 +191,7 @@ def _leading_labels(path: str, text: NoteText) -> tuple[NoteLabels, NoteLabels]:
 
 
 def labels_in(file: ArchivedFile) -> NoteLabels:
-    """Return the label that a note gives."""
+    """Return the current and legacy labels that a note file implies."""
     path = unicodedata.normalize("NFC", file.path)[: -len(SUFFIX)]
     return read(path, text_of(file.content)).labels
 
@@ -222,7 +224,7 @@ def known_as(path: str, key: NodeKey, text: NoteText) -> KnownNote:
 
 
 def read(path: str, text: NoteText, *, is_legacy: bool = False) -> NoteContent:
-    """Return what the note at `path` (without `.md`) says; a thought has no path."""
+    """Parse the note at `path` (without `.md`; empty for a note without a file)."""
     dialect = Dialect.OBSIDIAN if is_legacy else dialect_of(path, text.fields)
     found, page = links.find(text.shown, dialect), _page(path, text)
     fields = _fields(text, page)

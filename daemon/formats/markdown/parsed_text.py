@@ -32,7 +32,7 @@ _LINE: Final = re.compile(r"[^\r\n]*+(?:\r\n?|\n)|[^\r\n]++")
 _LONG_TEXT: Final = 16_000
 _MIN_LINES: Final = 8
 _MEAN_LINES: Final = 8
-"""That a chunk has beyond `_MIN_LINES`."""
+"""The mean number of lines that a chunk has beyond `_MIN_LINES`."""
 _MAX_LINES: Final = 100
 _GROWTH: Final = 8
 _END: Final = "\n\n***\n"
@@ -51,7 +51,7 @@ _KINDS: Final = {
 
 
 class ParsedText(msgspec.Struct):
-    """A text, or a chunk of one."""
+    """The passages and line roles of a text, or of one chunk."""
 
     passages: Passages = msgspec.field(default_factory=Passages)
     roles: list[LineRole] = []
@@ -65,7 +65,7 @@ class ParsedText(msgspec.Struct):
 
 
 KnownChunks: TypeAlias = dict[tuple[str, Hashable], ParsedText]
-"""Chunks that a caller holds, however long the text is that they belong to."""
+"""A caller's own cache of parsed chunks, without a size limit."""
 
 
 def _estimated_bytes(chunk: ParsedText) -> int:

@@ -27,7 +27,7 @@ _BLANKS: Final = " \t"
 _TAB: Final = 4
 """Columns of a tab, and of the indentation of code."""
 _MAX_DEPTH: Final = 20
-"""Of lists and quotes; well below the depth at which the parser stops."""
+"""Maximum nesting of lists and quotes; well below the full parser's limit."""
 
 
 class _DoubtError(Exception):
@@ -64,7 +64,7 @@ class _Scanner:
         self._open: str | None = None
         """The kind of the block that the next line may continue."""
         self._lines: list[str] = []
-        """Of the open paragraph or quote."""
+        """The lines of the open paragraph or quote."""
         self._fence = ""
         self._last_line = _FORMULA_END
         """Finds the end of the open formula or HTML."""

@@ -1,4 +1,4 @@
-"""Parts the text of a note into passages: the pieces in which links and tags count.
+"""Splits a note's text into passages: the parts in which links and tags count.
 
 A passage is a paragraph, a heading or a cell of a table. What an editor does not show
 as text is left out: code, HTML, and formulas that take whole lines. The comments of
@@ -31,7 +31,7 @@ HTML_TAG: Final = (
 
 
 class Passages(msgspec.Struct):
-    """The text of a note in its pieces."""
+    """The passages of a note's text, with its headings and reference definitions."""
 
     texts: list[str] = []
     heading: str | None = None
@@ -89,7 +89,7 @@ def may_have_top_headings(body: str) -> bool:
 
 
 def reference_name(text: str) -> str:
-    """Return the name of a reference definition, as others may write it."""
+    """Normalise the name of a reference definition, for lookup."""
     return " ".join(text.split()).casefold()
 
 

@@ -1,4 +1,4 @@
-"""Says what the front matter of a note tells about the note, as Obsidian means it."""
+"""Reads the title, tags, aliases and links in front matter, as Obsidian does."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -30,7 +30,7 @@ def tags(fields: Mapping[str, Any]) -> Iterator[str]:
 
 
 def split_tags(text: str) -> list[str]:
-    """Return the tags in a text. Commas and spaces part them, also in a list."""
+    """Split a string of tags at commas and spaces, even if it is a list item."""
     return _SEPARATORS.split(text)
 
 

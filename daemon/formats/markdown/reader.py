@@ -66,10 +66,10 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
 def read_again(
     chunks: Iterable[bytes], known: KnownNotes, keep: KeepFile
 ) -> Iterator[Imported]:
-    """Yield the same for notes that are not known yet or were changed.
+    """Yield the commands that import the new and changed notes of a tar archive.
 
-    Before each node comes the note that it is from. Files that are no notes are kept,
-    and have nodes as well.
+    Each node is preceded by its `NotePlace`. Attachments are stored with `keep`, and
+    get nodes as well.
     """
     return commands(files_in(chunks), known, keep)
 
@@ -112,7 +112,7 @@ def commands(
             if keep is not None and is_wanted:
                 yield from vault.attach(file, keep, export)
         elif file.path == GRAPH_FILE:
-            known = None  # an export says nothing of what is not read
+            known = None  # every note of an export must be read
             yield from export.begin(file.content)
             vault.add_attachments(export.files)
         elif file.path == IGNORE_FILE:
@@ -196,7 +196,7 @@ class _Vault:
     def attach(
         self, file: StreamedFile | KeptFile, keep: KeepFile, export: ExportedNotes
     ) -> Iterator[Imported]:
-        """Keep a file that is no note, and yield its node, or why there is none."""
+        """Store an attachment, and yield its node or a failure."""
         path = unicodedata.normalize("NFC", file.path)
         try:
             if isinstance(file, KeptFile):

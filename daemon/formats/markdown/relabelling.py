@@ -1,7 +1,6 @@
-"""Gives a note another label where its label stands.
+"""Writes a changed label into the part of the note that the label comes from.
 
-That is its `title`, else the heading with which it begins, else the name of its file.
-Whoever changes a label expects the new one in the same place.
+That is its `title`, else its leading heading, else its file name.
 """
 
 import posixpath
@@ -23,24 +22,24 @@ from daemon.formats.tar import ArchivedFile
 
 
 class Relabelling(msgspec.Struct, frozen=True):
-    """What brings the label of a note and its place into step; one field, or none."""
+    """The change that reconciles a node's label with its note; at most one field."""
 
     label: str | None = None
     title: str | None = None
-    """The property of the note."""
+    """The note's new `title` property."""
     text: str | None = None
     path: str | None = None
-    """Without `.md`."""
+    """The note's new path, without `.md`."""
 
 
 def relabelling(
     exported: ExportedNode, path: str, before: ArchivedFile, *, is_legacy: bool
 ) -> Relabelling:
-    """Return what follows if label or text of a note at `path` were changed.
+    """Return the change that reconciles a note's label and text after either changed.
 
-    `before` is the note as it was when it told the label of its node. If both were
-    changed, a `title` follows the label, and nothing else does. Neither does anything
-    if the new label fits only into another `title`.
+    `before` is the note when they last matched. If both changed, only an existing
+    `title` follows the label. Nothing changes if the new label would need a new
+    `title`.
     """
     labels, label = told_labels(exported, path), label_of(exported.node.label)
     if TITLE in part(before.content).fields and TITLE not in exported.node.metadata:
@@ -66,7 +65,7 @@ def relabelling(
 def place_for_label(
     exported: ExportedNode, path: str, *, is_legacy: bool
 ) -> Relabelling:
-    """Return the change by which a note at `path` tells the label of its node."""
+    """Return the change that makes the note at `path` imply its node's label."""
     label = label_of(exported.node.label)
 
     def tells_it(note: ExportedNode, at: str) -> bool:
@@ -91,7 +90,7 @@ def _has_heading(text: str, label: str) -> bool:
 
 
 def _with_title(text: str, label: str) -> str | None:
-    """Return the text with another heading as its title, None if it has no such one."""
+    """Return the text with `label` as its title heading; None if it has no title."""
     found = links.find(text)
     if not found.has_title or found.heading is None:
         return None
@@ -100,17 +99,17 @@ def _with_title(text: str, label: str) -> str | None:
 
 
 def is_mixed(link: MarkdownLink, former: str, name: str) -> bool:
-    """Whether a link has the former name of a note, or that and its new one at once.
+    """Whether a link has a note's `former` name, or a merge of that and `name`.
 
-    If two devices wrote another name into a link while they were apart, it has the
-    letters of both, and no others. `[[Tea 2026]]` means neither `Tea` nor `Tea 2`.
+    If two devices rewrote a link concurrently, it has the letters of both names, and no
+    others. `[[Tea 2026]]` means neither `Tea` nor `Tea 2`.
     """
     shown = folded(posixpath.basename(link.target))
     return shown == folded(former) or _is_made_of(shown, folded(former), folded(name))
 
 
 def _is_made_of(text: str, one: str, other: str) -> bool:
-    """Whether a text has the letters of two names in their order, and no others.
+    """Whether `text` is an interleaving of `one` and `other`.
 
     A letter may belong to both.
     """

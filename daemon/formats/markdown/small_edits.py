@@ -1,9 +1,9 @@
 """Applies small edits to a Markdown text: appending, and replacing a unique string.
 
 Rules of this file:
-1. All that an edit does not name stays, letter for letter: line ends, a byte order
-   mark, empty lines, and a missing final line end. New lines end like their neighbours.
-2. An edit that could mean no place or several is refused.
+1. The rest of the text is preserved exactly: line ends, a byte order mark, empty lines,
+   and a missing final line end. New lines end like their neighbours.
+2. An edit that matches no position, or several, is refused.
 """
 
 import re
@@ -26,7 +26,7 @@ _LEADING_GAP: Final = re.compile(r"\A(?:[ \t]*+\n)++")
 
 
 class NoteEdits(list[TextEdit]):
-    """The edits of one request. As a list, it is encoded without what it has parsed."""
+    """The edits of one request. It is encoded as a list, without its parse cache."""
 
     def __init__(
         self, edits: Iterable[TextEdit], dialect: Dialect = Dialect.OBSIDIAN
@@ -120,7 +120,7 @@ def _replaced(text: str, edit: ReplaceText, number: int) -> str:
 
 
 def _unnormalized(text: str, at: int) -> int:
-    """Return the offset in a text for one in its normal form NFC."""
+    """Convert an offset in the NFC form of `text` to an offset in `text`."""
     start = 0
     while True:  # whole lines, which normalize independently
         end = text.find("\n", start) + 1 or len(text)
@@ -136,7 +136,7 @@ def _unnormalized(text: str, at: int) -> int:
 
 
 def _offset(text: str, at: int) -> int:
-    """Return the offset in a text for one that counts CR LF as one character."""
+    """Convert an offset that counts CR LF as one character to an offset in `text`."""
     for found in _CRLF.finditer(text):
         if found.start() >= at:
             break
@@ -145,7 +145,7 @@ def _offset(text: str, at: int) -> int:
 
 
 def _first_lines(text: str, lines: str) -> str:
-    """Return a text that has no blocks yet, with its first ones."""
+    """Append `lines` to a text that has no blocks yet."""
     is_open = text.removeprefix("\ufeff") and not text.endswith("\n")
     added = "\n" + lines if is_open else lines
     return text + added.replace("\n", _line_end(text, len(text)))

@@ -63,7 +63,7 @@ _TAG_SIGNS: Final = {
     **dict.fromkeys(("<s", "</s", "<del", "</del"), "~~"),
     **dict.fromkeys(("<img", "<video", "<audio"), OMISSION),
 }
-"""Without these tags, a text would say something else."""
+"""Replacements for HTML tags whose removal would change a text's meaning."""
 _LOOSE_TARGET: Final = re.compile(
     r"\(([^()\n]{1,500}\.[a-z]{2,4}(?:#[^()\n]{0,500})?)\)"
 )

@@ -36,7 +36,7 @@ _Kind: TypeAlias = Literal["text", "table", "code", "rule"]
 
 _MAX_PARSES: Final = 8
 _SPARE_CHARACTERS: Final = 300_000
-"""So many are parsed beyond `_MAX_PARSES`, which short notes may need."""
+"""Extra characters to parse beyond `_MAX_PARSES`, which short notes may need."""
 _CONTROLS: Final = re.compile(
     r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufeff]"
 )
@@ -53,7 +53,7 @@ _FIELD_LINE: Final = re.compile(
 _FIELD: Final = re.compile(r"\([\w *-]{1,60}::[^()\n]{0,999}\)|(?<!\S)\^[\w-]++[ \t]*$")
 _ADDRESS: Final = re.compile(r"\b\w++://[^\s|\x01-\x03]*[^\s|\x01-\x03.,;:)*]")
 _APP_ADDRESS: Final = re.compile(rf"(?!https?:){_ADDRESS.pattern}")
-"""It may name a file."""
+"""A URL other than HTTP(S), which may reveal a file name."""
 _PLUGIN: Final = re.compile(
     r"(?!objective-|run-)\w++-|dataview|datacore|query|tasks|base\b|button|mermaid|toc"
     r"|embed|leaflet|tracker|chart|ccard|cardlink|dbfolder|yaml:|todoist|timeline",
@@ -70,7 +70,7 @@ class VisibleBlock(msgspec.Struct, frozen=True):
     separator: str = "\n\n"
     """Stands between the block before and this one."""
     level: int = 0
-    """That of a heading, and else 0."""
+    """The heading level, or 0 for other blocks."""
     heading: str = ""
     """The line of a heading with wiki links, and without marks of omissions."""
 
@@ -78,7 +78,7 @@ class VisibleBlock(msgspec.Struct, frozen=True):
 class _Passage(msgspec.Struct, frozen=True):
     start: int
     type: str = "text"
-    """Or the type of a token: `fence`, `code_block`, `formula` or `hr`."""
+    """`text`, or a token type: `fence`, `code_block`, `formula` or `hr`."""
     level: int = 0
     language: str = ""
     is_closed: bool = False
@@ -87,7 +87,9 @@ class _Passage(msgspec.Struct, frozen=True):
 _BLOCKS: Final = ParseCache[Sequence[VisibleBlock]](
     16_000_000, lambda blocks: 500 + sum(150 + len(each.text) for each in blocks)
 )
-"""Each tick in a preview, and each list of posts, needs hundreds of notes again."""
+"""A cache: each tick in a preview, and each list of posts, rereads hundreds
+of notes.
+"""
 
 
 def visible_blocks(body: str) -> Sequence[VisibleBlock]:

@@ -62,7 +62,7 @@ def write(graph: ExportedGraph) -> Iterator[bytes]:
 def _attachments(
     graph: ExportedGraph, paths: Mapping[NodeKey, str]
 ) -> Iterator[ArchivedFile | StreamedFile]:
-    """Yield the files that nodes describe, then a list of those that cannot be had."""
+    """Yield the graph's attachments, then a list of the unavailable ones."""
     if not paths:
         return
     missing: list[FileLine] = []
@@ -137,7 +137,9 @@ def _paths_and_names(
 def _noting_names(
     nodes: Iterable[ExportedNode], names: dict[NodeKey, list[str]]
 ) -> Iterator[ExportedNode]:
-    """Yield `nodes`; add to `names` how notes from a folder name each other."""
+    """Yield `nodes`; add the label and aliases of each note from a folder
+    to `names`.
+    """
     for exported in nodes:
         if note_origin(exported) is not None:
             node = exported.node

@@ -1,4 +1,4 @@
-"""Says what an import holds instead of notes, and what to export instead."""
+"""Explains why an import has no notes, and which export to use instead."""
 
 import posixpath
 import re
@@ -35,7 +35,7 @@ def is_hidden_json(path: str) -> bool:
 
 
 def advice_for(paths: Collection[str]) -> str | None:
-    """Return what to export instead, if these are the files of a known program."""
+    """Return advice on a better export, if `paths` come from a known program."""
     suffixes = {*map(suffix_of, paths)}
     names = {*map(posixpath.basename, paths)}
     if "notebook.zim" in names:
@@ -104,7 +104,7 @@ def no_notes(paths: Collection[str], advice: str | None) -> RefusedError:
 
 
 def unread_kinds(paths: Collection[str]) -> list[str]:
-    """Return a remark if some of these attachments could be read if imported alone."""
+    """Return remarks on attachments that could be parsed if imported on their own."""
     kinds = sorted({*map(suffix_of, paths)} & _READ_ALONE)
     remark = Message(
         "import.kept_as_attachments",

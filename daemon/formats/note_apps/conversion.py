@@ -21,7 +21,7 @@ from fractality_client.messages import Message
 ATTACHMENTS: Final = "attachments"
 NOTE_TOO_LARGE: Final = Message("import.note_too_large", "the note is too large")
 MAX_WAITING: Final = 500_000
-"""Notes and files together."""
+"""Maximum number of notes and files that one conversion buffers."""
 _MAX_HELD_BYTES: Final = 1024 * 1024 * 1024
 _MAX_SUFFIX: Final = 12
 _FASTEST: Final = 1
@@ -33,12 +33,11 @@ class HeldText(msgspec.Struct, frozen=True):
     packed: bytes
 
     def read(self) -> bytes:
-        """Return the bytes."""
         return zlib.decompress(self.packed)
 
 
 class WaitingFile(msgspec.Struct, frozen=True):
-    """A file that may turn out to be a note."""
+    """A buffered file that may turn out to be a note."""
 
     path: str
     content: HeldText
@@ -46,13 +45,13 @@ class WaitingFile(msgspec.Struct, frozen=True):
 
 
 class Conversion:
-    """What the converters of one import share."""
+    """The state that the converters of one import share."""
 
     def __init__(self, known: KnownNotes, keep: KeepFile) -> None:
         self._known, self._keep = known, keep
         self._room_bytes, self._room = _MAX_HELD_BYTES, MAX_WAITING
         self.held: dict[str, WaitingFile] = {}
-        """By path. A converter removes those that it has read."""
+        """Buffered files by path. A converter removes the files that it has read."""
         self.files: dict[str, KeptFile] = {}
         """The attachments by path. They get their nodes after the notes."""
         self.omitted = Counter[
@@ -61,7 +60,7 @@ class Conversion:
         self.unconverted = Unconverted()
 
     def hold(self, content: bytes) -> HeldText:
-        """Compress a text; raise `RefusedError` if too many wait already."""
+        """Buffer a text, compressed; raise `RefusedError` if the buffer is full."""
         packed = zlib.compress(content, _FASTEST)
         self._reserve(len(packed))
         return HeldText(packed)
@@ -154,7 +153,7 @@ class Conversion:
 
 
 def damaged_note(path: str) -> RecordFailure:
-    """Return the failure for a file that should be a note of an export, but is none."""
+    """Return the failure for an exported note that cannot be parsed."""
     detail = Message("import.damaged_note", "it is damaged, and was skipped")
     return RecordFailure(path, detail)
 

@@ -35,7 +35,7 @@ class ConvertedNote(msgspec.Struct):
     """Further properties; those that are empty or false are not written."""
     folder: str = ""
     path: str = ""
-    """With `.md`; see `name_notes`."""
+    """Its path, with `.md`; see `name_notes`."""
 
     def file(self, body: str, modified_ms: int = 0) -> ArchivedFile:
         """Return the Markdown file."""

@@ -54,7 +54,7 @@ _BUNDLE_FIELDS: Final = (
     "creatorIdentifier",
     "creatorURL",
 )
-"""These describe the container, and say nothing about its note."""
+"""TextBundle fields that describe the container, not its note."""
 _TAKEOUT_INDEX: Final = b'class="service-formats'
 
 
@@ -65,16 +65,16 @@ def _is_takeout_index(file: WaitingFile) -> bool:
 
 
 class ConversionOptions(msgspec.Struct, frozen=True):
-    """What is known of an import besides its files."""
+    """The context of an import, besides its files."""
 
     is_archive: bool = False
-    """If not, it is a folder, which may be empty on purpose."""
+    """False for a folder, which may be empty on purpose."""
     as_attachments: bool = False
     """Whether only `.md` files are notes, and none is needed."""
     synced: Collection[str] = ()
     """Paths that must stay attachments, because a notes folder syncs them."""
     can_ask: bool = True
-    """Whether a person reads the answer. A script's data files are attachments."""
+    """Whether a person reads the result. For a script, data files are attachments."""
     name: str = ""
     """The name or path of the folder or archive."""
 
@@ -188,7 +188,7 @@ class NoteFinder:
                 self._attached.add(file.path)
 
     def _take_bundle_info(self, file: StreamedFile) -> None:
-        """Name the fields that an app has added to a TextBundle's `info.json`."""
+        """Report the fields that an app has added to a TextBundle's `info.json`."""
         try:
             fields = msgspec.json.decode(b"".join(file.chunks), type=dict[str, object])
         except (msgspec.DecodeError, UnicodeError, RecursionError):
@@ -210,7 +210,7 @@ class NoteFinder:
         self._has_markdown = True
 
     def _attachments(self) -> Iterator[ImportedFile]:
-        """Yield all files that wait as attachments."""
+        """Yield all buffered files as attachments."""
         conversion = self._conversion
         self._attached.update(conversion.held)
         for held in conversion.held.values():

@@ -1,4 +1,4 @@
-"""Parses Evernote's export format as a stream. A damaged note costs only itself."""
+"""Parses Evernote's export format as a stream, skipping damaged notes."""
 
 import binascii
 import hashlib
@@ -26,14 +26,14 @@ _MAX_ELEMENTS: Final = 100_000
 _ROOT: Final = "en-export"
 _NOTE: Final = b"<note>"
 _CONTROL: Final = bytes(set(range(32)) - {9, 10, 13})
-"""Evernote writes these as they are, although XML forbids them."""
+"""Control characters, which Evernote writes although XML forbids them."""
 _NOT_BASE64: Final = re.compile(r"[^A-Za-z0-9+/]+")
 _TIME: Final = re.compile(r"(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z?")
 _OF_RESOURCES: Final = (
     *("mime", "file-name", "width", "height", "duration", "timestamp", "attachment"),
     *("source-url", "reco-type", "application-data"),
 )
-"""The name and type are used; the others describe the file, or serve Evernote."""
+"""The known fields of a resource. Only its name and type are used."""
 
 
 class EnexNote(msgspec.Struct):
@@ -102,7 +102,7 @@ class _Parser(XmlParser):
         self._note = EnexNote()
         self._path: list[str] = []
         self._fields: dict[str, str] = {}
-        """Of the resource or task that is being read."""
+        """The fields of the resource or task that is being read."""
         self._text, self._data, self._rest = io.StringIO(), io.BytesIO(), ""
         self._characters_left, self._elements_left = MAX_NOTE_BYTES, _MAX_ELEMENTS
 

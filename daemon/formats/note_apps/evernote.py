@@ -119,7 +119,7 @@ def _page(raw: EnexNote) -> Document:
 
 
 def _link_targets(pairs: Sequence[tuple[EnexNote, ConvertedNote]]) -> dict[str, str]:
-    """Return the paths of notes by their ids, as far as the links tell them."""
+    """Return the paths of notes by their ids, as far as link texts reveal them."""
     titled = defaultdict[tuple[str | None, str], list[str]](list)
     targets: dict[str, str] = {}
     for raw, note in pairs:
@@ -165,7 +165,7 @@ def _replace_tasks(page: Document, raw: EnexNote) -> None:
 
 
 def _details(task: Mapping[str, str]) -> str:
-    """Return what a task has besides its title, as the end of its text."""
+    """Return a task's details, formatted to follow its title."""
     zone, has_time = (
         task.get("timeZone", ""),
         task.get("dueDateUIOption") == "date_time",

@@ -31,7 +31,7 @@ _KNOWN: Final = frozenset((_CONVERTED + _OF_THE_EDITOR).split())
 _CSS_ESCAPE: Final = re.compile(r"\\(.)")
 _INDENT: Final = re.compile(r"(?<![\w-])(?:padding|margin)-left:\s*(\d{2,3})px")
 _INDENT_PIXELS: Final = 10
-"""For each space; a level has 40."""
+"""Pixels of indentation per space; one level has 40."""
 
 
 class _Link(msgspec.Struct):

@@ -37,9 +37,9 @@ _FORMATTING: Final = re.compile(
 )
 _TIMES: Final = ("createdTimestampUsec", "userEditedTimestampUsec")
 _NO_NUMBER: Final = re.compile(r'(TimestampUsec"\s*+:\s*+)(NaN|-?Infinity)')
-"""Python writes these, although JSON forbids them."""
+"""NaN or infinite timestamps, which Python writes although JSON forbids them."""
 _SMALLEST_MS: Final = 10**11
-"""In 1973. A smaller number is in another unit than microseconds."""
+"""A time in 1973. A smaller timestamp was not given in microseconds."""
 
 
 class _Entry(msgspec.Struct, rename="camel"):
@@ -176,7 +176,7 @@ def _described(raw: KeepNote) -> ConvertedNote:
 
 
 def _time(microseconds: object) -> int:
-    """Return milliseconds, or 0: an odd time does not cost the note."""
+    """Convert a timestamp to milliseconds; 0 if invalid, so the note is not lost."""
     text = str(microseconds)[:40]
     try:
         number = int(float(text))
@@ -189,7 +189,7 @@ def _time(microseconds: object) -> int:
 
 def _text(raw: KeepNote, note: ConvertedNote, conversion: Conversion) -> str:
     def formatted(plain: str | None, html: str | None) -> str:
-        """Return Markdown if the HTML says more than the plain text, and no less."""
+        """Return `html` as Markdown if it has all of `plain` and more; else ""."""
         if not html or (plain and not _FORMATTING.search(html)):
             return ""
         from daemon.formats.note_apps.html_text import markdown_of, parse_html

@@ -48,7 +48,7 @@ def lines_of(block: Element) -> str:
 
 
 def fit_notion_blocks(page: Document) -> None:
-    """Notion has a figure for a callout, and a list for each item."""
+    """Normalise Notion's callout figures, and its separate list for each item."""
     for each in page.select("figure.callout"):
         each.tag = "blockquote"
     counts: dict[Element, int] = {}
@@ -63,7 +63,7 @@ def fit_notion_blocks(page: Document) -> None:
 
 
 def fit_word_lists(page: Document) -> None:
-    """Word has a paragraph for each item, which begins with its bullet or number."""
+    """Convert Word's paragraphs that begin with a bullet or number to real lists."""
     lists: dict[int, Element] = {}  # the open ones, by their level
     for item in page.select('p[style*="mso-list"]'):
         level = _WORD_LEVEL.search(item.attr("style") or "")

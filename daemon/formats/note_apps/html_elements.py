@@ -1,4 +1,4 @@
-"""Rewrites the elements that the library would misread, and counts unknown ones."""
+"""Rewrites the HTML elements that turbohtml would misread, and counts unknown ones."""
 
 import re
 from typing import Final
@@ -16,7 +16,7 @@ _CONVERTED: Final = """
     summary dialog form noscript picture source label button span font small big tt var
     cite dfn time data bdi nobr wbr abbr acronym ruby rb link meta title base en-note
 """
-"""Markdown has the same, or their text is all that they say."""
+"""Tags that have a Markdown equivalent, or of which only the text matters."""
 _COUNTED_AS_OBJECTS: Final = "canvas select option optgroup"
 _KNOWN: Final = frozenset(f"{_CONVERTED} {_COUNTED_AS_OBJECTS} {FORMULA}".split())
 _SAME_AS: Final = {
@@ -46,7 +46,7 @@ _GREY_RANGE: Final = 40
 
 
 def fit_elements(page: Document) -> None:
-    """Put into the text what only an attribute or a position says."""
+    """Rewrite ruby, abbreviations, lazy images and editor markup as plain HTML."""
     for each in page.select(", ".join(_SAME_AS)):
         each.tag = _SAME_AS[each.tag]
     # Google Docs puts all text into this `b`, and Word ends each paragraph with `o:p`.
@@ -67,7 +67,7 @@ def fit_elements(page: Document) -> None:
 
 
 def count_unconverted(page: Document, unconverted: Unconverted) -> None:
-    """Count unknown elements, and what Markdown cannot show of known ones."""
+    """Count unknown elements, and the features of known ones that Markdown lacks."""
     for each in page.select("body *"):
         if each.tag not in _KNOWN:
             unconverted.add(f"<{each.tag}>")

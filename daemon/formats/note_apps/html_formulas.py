@@ -14,7 +14,7 @@ from daemon.formats.unconverted import Unconverted
 _MATH: Final = r"math, mml\:math, m\:math"
 _SOURCE: Final = "annotation[encoding$=tex i]"
 _DRAWN: Final = ".katex, .mwe-math-element, mjx-container"
-"""These hold MathML, and a drawing of the same."""
+"""Containers that have both MathML and its rendering."""
 _TEX_COMMENT: Final = re.compile(r"(\\.)|%.*")
 _DELIMITED: Final = re.compile(r"(\$\$?)((?:\\.|[^$\\])*+)\1")
 _ENDS_FORMULA: Final = re.compile(

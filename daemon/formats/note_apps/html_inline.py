@@ -42,7 +42,7 @@ _WRITTEN_BY_LIBRARY: Final = {
 }
 _ONE_CLASS: Final = re.compile(r"\s*+\w*+\.([\w-]+)\s*")
 _DONE_TASK: Final = "to-do-children-checked"
-"""Notion strikes these, as our own rendering does."""
+"""The class of done tasks. Notion strikes them through, as our rendering does."""
 _TEXT_COLOUR: Final = re.compile(r"highlight-(?:[a-z]+|default_background)")
 _SPACES: Final = re.compile(r"[ \t\r\n\f]+")
 
@@ -69,11 +69,11 @@ class InlineWriter:
     def __init__(self, classes: Mapping[str, set[str]], *, has_hashtags: bool) -> None:
         self._classes, self._has_hashtags = classes, has_hashtags
         self._last = ""
-        """What was last written in this line, other than spaces at its start."""
+        """The text last written in this line, ignoring leading spaces."""
         self._is_at_end = False
 
     def rewrite(self, page: Document) -> None:
-        """Turn each text into Markdown, so that the library need not escape it."""
+        """Turn each text node into Markdown, so that turbohtml need not escape it."""
         # With each node: its styles, and those that the library writes around it.
         waiting: list[tuple[Node | None, set[str], set[str]]] = [
             (each, set(), set()) for each in page.select("body")

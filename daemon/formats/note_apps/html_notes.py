@@ -28,7 +28,7 @@ _TAGS: Final = ("tag", "tags", "keywords", "article:tag")
 def convert_pages(
     pages: list[WaitingFile], renamed: Mapping[str, str], conversion: Conversion
 ) -> Iterator[ArchivedFile | RecordFailure]:
-    """Yield a note for each page; `renamed` has the paths of all notes by their old."""
+    """Yield a note for each HTML page; `renamed` maps old note paths to new ones."""
     paths = {folded(each): each for each in (*conversion.files, *conversion.held)}
     paths |= {folded(old): new for old, new in renamed.items()}
     for file in pages:
@@ -61,7 +61,7 @@ def _same(text: str, other: str) -> bool:
 
 
 def _described(page: Document) -> ConvertedNote:
-    """Return what a page says of itself; remove a heading that repeats its title."""
+    """Return an HTML page's metadata; remove a heading that repeats its title."""
     meta: dict[str, list[str]] = {}
     for each in page.select("meta[content]"):
         name = each.attr("name") or each.attr("itemprop") or each.attr("property")

@@ -55,7 +55,7 @@ def _fill(rows: list[Element], room: int) -> int:
 
 
 def _span(cell: Element, name: str) -> int:
-    """Remove a span from a cell, and return it."""
+    """Remove a cell's `colspan` or `rowspan` attribute, and return its value."""
     value = cell.attr(name)
     if value is None:
         return 1

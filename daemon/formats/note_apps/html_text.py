@@ -33,7 +33,7 @@ from daemon.formats.note_apps.html_tables import fit_tables
 from fractality_client.messages import Message
 
 MAX_TAGS: Final = 250_000
-"""The tree of a page takes about 250 bytes for each."""
+"""Maximum tags per page; each takes about 250 bytes in the parsed tree."""
 _MAX_HEADING: Final = 200
 _MAX_COPIES: Final = 1_000_000
 _STYLE: Final = re.compile(
@@ -57,7 +57,7 @@ _LAST_TASK: Final = re.compile(
     rf"^([ >]*+)([\xa0 ]*+[{_OPEN}{_DONE}].*)  \n(?![\xa0 >]*+[{_OPEN}{_DONE}])",
     re.MULTILINE,
 )
-"""The line after it would count as a part of the task."""
+"""The last task of a list; Markdown would make the next line a part of it."""
 _NEXT_LINE: Final = re.compile(rf"{_LINE_END}\n[ >]*\n")
 _ONLY_INDENT: Final = re.compile(r"(?<!\xa0)\xa0++(?= *+$)", re.MULTILINE)
 _MARKS: Final = str.maketrans({_OPEN: "☐ ", _DONE: "☑ ", _LINE_END: ""})
@@ -65,7 +65,7 @@ _NOT_SHOWN: Final = (
     "head, script, style, template, svg[aria-hidden=true], .icon > svg,"
     ' div[style*="--en-chs"]'
 )
-"""Other hidden elements stay: they may be folded sections."""
+"""Elements to drop. Other hidden elements stay: they may be folded sections."""
 _OBJECTS: Final = "svg, canvas, select, input:not([type=checkbox], [type=hidden])"
 _LOCAL: Final = re.compile(r"(?![A-Za-z][A-Za-z0-9+.-]*:|#|$)")
 _INLINE: Final = ("b", "em", "font", "i", "s", "span", "strike", "strong", "u")
@@ -102,7 +102,9 @@ def parse_html(content: str | bytes, *, is_xml: bool = False) -> Document:
 
 
 def _most_open_styles(content: bytes) -> int:
-    """A parser repeats each unclosed `<b>` or `<font>` in every later paragraph."""
+    """Return the peak number of unclosed tags such as `<b>` or `<font>`. An HTML parser
+    repeats each of them in every later paragraph.
+    """
     unclosed, count, most = Counter[bytes](), 0, 0
     for found in _STYLE.finditer(content):
         name = found[2].lower()
@@ -202,7 +204,9 @@ def _name_in(address: str) -> str:
 
 
 def _hidden_signs(words: str) -> str:
-    """The library escapes some signs of an attribute, but not all of our dialect."""
+    """Escape a link text, with placeholders that hide the escapes from turbohtml. Its
+    own escaping of attributes does not cover our dialect.
+    """
     return _ESCAPE.sub(
         lambda found: "".join(f"{_SIGN}{ord(each):x}" for each in found[0]),
         link_text(words),
@@ -210,7 +214,7 @@ def _hidden_signs(words: str) -> str:
 
 
 def _web_address(address: str, note: ConvertedNote) -> str:
-    """Keep the links of a clipped web page from meaning notes that do not exist."""
+    """Rewrite a link of a clipped web page, so that it is not read as a note's path."""
     base = note.fields.get("source-url") or ""
     with suppress(ValueError):
         if base.startswith("http") or address.startswith("//"):

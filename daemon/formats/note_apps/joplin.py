@@ -53,7 +53,7 @@ _FIELDS: Final = frozenset(
         *("created_time", "updated_time", "user_created_time", "user_updated_time"),
         *("author", "source_url", "latitude", "longitude", "altitude", "is_conflict"),
         *("is_todo", "todo_due", "todo_completed"),
-        # The others serve Joplin.
+        # The following fields are internal to Joplin.
         *("order", "source", "source_application", "application_data", "deleted_time"),
         *("is_shared", "share_id", "master_key_id", "conflict_original_id", "size"),
         *(
@@ -68,7 +68,7 @@ _FIELDS: Final = frozenset(
 
 
 class JoplinItem(msgspec.Struct, frozen=True):
-    """The content of one file."""
+    """One file of a Joplin export: a note, notebook, tag or attachment record."""
 
     title: str
     text: HeldText

@@ -18,7 +18,7 @@ _WEB: Final = re.compile(r"(?:https?:)?//", re.IGNORECASE)
 _LINK: Final = re.compile(
     r"//|(?!(?:javascript|vbscript|data|blob|cid):)[a-z][a-z0-9+.-]*:", re.IGNORECASE
 )
-"""An address that still leads somewhere outside its page."""
+"""A URL that still works outside the page that it was copied from."""
 
 
 def pasted_markdown(html: str, *, is_cell: bool = False) -> tuple[str, list[str]]:
@@ -29,7 +29,7 @@ def pasted_markdown(html: str, *, is_cell: bool = False) -> tuple[str, list[str]
     """
     page = parse_html(html)
     conversion = Conversion(KnownNotes(is_source=False), lambda *_: {})
-    # First these: they take away the pictures of formulas, and make further addresses.
+    # These run first: they remove the pictures of formulas, and add more URLs.
     fit_formulas(page, conversion.unconverted, is_cell=is_cell)
     link_media(page)
     fit_elements(page)

@@ -1,4 +1,4 @@
-"""Gives a title to Markdown notes whose file names are none: Notion, TextBundle."""
+"""Adds a title to notes whose file names are not titles: Notion, TextBundle."""
 
 import codecs
 import posixpath
@@ -24,7 +24,7 @@ def path_in_bundle(path: str, imported: str) -> str:
 
 
 def with_title(file: ArchivedFile, imported: str = "") -> ArchivedFile:
-    """Return a note with a `title`, if it would be labelled by such a file name.
+    """Add a `title` to a note that a Notion or TextBundle file name would label.
 
     `imported` is the name of the whole folder or archive, which may be one TextBundle.
     """
@@ -44,7 +44,7 @@ def with_title(file: ArchivedFile, imported: str = "") -> ArchivedFile:
 
 
 def _titled(text: str, title: str) -> str:
-    """Add a title to the front matter, unless that would change what else it says."""
+    """Add a title to the front matter, unless that would change its other fields."""
     line = front_matter.encode({"title": title})
     if not text.startswith("---"):
         return f"---\n{line}---\n{text}"

@@ -47,7 +47,7 @@ from daemon.formats.zip_members import check_members, open_member, open_zip
 from fractality_client.messages import Message, message_of
 
 MAX_MAP_BYTES: Final = 256 * 1024 * 1024
-"""It is held in memory, because the directory of a ZIP file is at its end."""
+"""A map is read into memory, because the directory of a ZIP file is at its end."""
 _CHUNK_BYTES: Final = 256 * 1024
 _INSIDE: Final = "xap:"
 _TOPIC: Final = "xmind:#"
@@ -157,7 +157,6 @@ class _Topics:
             self._links.append((line.start, line.end, line.title or ""))
 
     def edges(self) -> Iterator[Imported]:
-        """Yield all edges."""
         for start, end, title in self._links:
             if self._rows.has(start) and self._rows.has(end):
                 values: dict[str, Any] = {"label": title} if title else {}

@@ -36,7 +36,7 @@ class _Span(msgspec.Struct, gc=False):
     paragraphs: "tuple[_Span, ...]" = ()
 
     def html(self) -> str:
-        """Return the same as HTML."""
+        """Return the span as HTML."""
         inner = html.escape(self.text) + "".join(each.html() for each in self.spans)
         inner += "".join(f"<div>{each.html()}</div>" for each in self.paragraphs)
         if self.image:
@@ -149,7 +149,7 @@ class XmindSheet(msgspec.Struct, rename="camel"):
 
 
 def sheets_of_json(content: bytes, unconverted: Unconverted) -> list[XmindSheet]:
-    """Return the sheets in UTF-8, or raise `InvalidError`."""
+    """Parse the sheets of a UTF-8 `content.json`, or raise `InvalidError`."""
     xmind_fields.count_fields(content, unconverted)
     try:
         return msgspec.json.decode(content, type=list[XmindSheet])
@@ -185,7 +185,7 @@ def not_a_map() -> InvalidError:
 
 
 class _Parser(XmlParser):
-    """Reads `content.xml`, or before that `comments.xml`, which is by topic."""
+    """Parses `content.xml`, and before it `comments.xml`, which is keyed by topic."""
 
     def __init__(
         self,
@@ -206,7 +206,7 @@ class _Parser(XmlParser):
         self._root: XmindTopic | None = None
         self._unconverted = unconverted
         self._inner_depth = 0
-        """That of the formatted note or the extension that is being read."""
+        """The depth of the formatted note or extension that is being read."""
         self._html: list[str] = []
         self._details: list[_Detail] = []
 
@@ -247,7 +247,7 @@ class _Parser(XmlParser):
             self._html.append(html.escape(text))
 
     def _end_inner(self, name: str, fields: dict[str, str], text: str) -> None:
-        """Take the end of a formatted note or an extension, or of a part of it."""
+        """Handle an end tag of, or inside, a formatted note or an extension."""
         if self._depth >= self._inner_depth:
             self._html.append(f"</{'div' if name == 'p' else name}>")
             if given := text.strip() or fields:
