@@ -16,7 +16,7 @@ from transport.streams.tcp import TcpSocket
 def attendee_of(
     switchboard: Switchboard, changed: Callable[[frozenset[DeviceId]], None]
 ) -> Attendee:
-    """Return what answers the offers that come in a meeting."""
+    """Return an `Attendee` that answers the offers received at a rendezvous."""
 
     async def answer(name: str, body: bytes) -> bytes | None:
         return await switchboard.answer(body) if name == SIGNAL else None
@@ -25,7 +25,9 @@ def attendee_of(
 
 
 def link_stream(switchboards: Iterable[Switchboard], offer: bytes) -> Stream | None:
-    """Return what makes a link of a TCP connection, if the offer is from a member."""
+    """Return a handler that turns a TCP connection into a `Link`; None unless the offer
+    is from a member.
+    """
     accepted = (accept_stream(each, offer) for each in switchboards)
     take = next(filter(None, accepted), None)
     if take is None:

@@ -2,10 +2,11 @@
 
 Rules of this file:
 
-1. The routes start one after the other, and the earlier ones go on (Happy Eyeballs,
-   RFC 8305). The first answer counts. Signalling checks that it comes from that device.
-2. If WebRTC finds no way then, the link goes over TCP, and if not, through a relay. A
-   link that is sound is only replaced by a better one.
+1. The routes start one after the other, while the earlier ones continue (Happy
+   Eyeballs, RFC 8305). The first answer wins. Signalling checks that it comes from that
+   device.
+2. If WebRTC then fails, the connection uses TCP, or else a relay. A healthy connection
+   is only replaced by a better one.
 """
 
 import asyncio
@@ -35,19 +36,19 @@ SIGNAL: Final = "signal"
 ENROL: Final = "enrol"
 """The name of the endpoint's handler for introductions."""
 TCP_SECONDS: Final = 0.5
-"""Addresses that have not answered the offer get this time, if a relay could help."""
+"""TCP timeout for addresses that did not answer the offer, if a relay could help."""
 ForwardOffer: TypeAlias = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
 """Sends an offer through a device to which both are linked; returns the answer."""
 
 
 class Introducing(Protocol):
-    """Introduces this device to one that does not answer: it may not know this one."""
+    """Introduces this device to a peer that does not answer, and may not know it."""
 
     async def question(self, peer: DeviceId) -> bytes | None:
-        """Return the request to send to it; None if there is nothing to send."""
+        """Return the introduction request for a peer; None if there is none to send."""
 
     async def take(self, sealed: bytes) -> None:
-        """Receive its answer. Raises a `PeerError`."""
+        """Handle the peer's answer to an introduction. Raises a `PeerError`."""
 
 
 _CAUSES: Final = {
@@ -58,7 +59,7 @@ _CAUSES: Final = {
 
 
 class Reached(msgspec.Struct, frozen=True):
-    """A dial that led to a link."""
+    """A successful dial, with its connection."""
 
     link: Link
     address: Address | None
@@ -70,20 +71,20 @@ async def _no_meetings(peer: DeviceId) -> Sequence[Attendance]:
 
 
 class Dialler(msgspec.Struct, frozen=True):
-    """The means by which the devices of one space or circle are dialled."""
+    """Dials the devices of one space or circle."""
 
     switchboard: Switchboard
     forwarding: ForwardOffer
     introducing: Introducing
     meetings: Callable[[DeviceId], Awaitable[Sequence[Attendance]]] = _no_meetings
-    """Returns the meetings at relays in which a device is."""
+    """Returns the relay rendezvous at which a device is present."""
     sound_link: Callable[[DeviceId], LinkKind | None] = lambda peer: None
-    """Returns the kind of the link with a device, if it answers there."""
+    """Returns the kind of the connection to a device, if it is responsive."""
 
     async def call(
         self, peer: DeviceId, steps: Sequence[DialStep]
     ) -> Reached | FailedDial | None:
-        """Return the link, the failure, or None if the device's own dial goes first.
+        """Dial a peer; return the outcome, or None if the peer's own dial wins.
 
         If it is cancelled, it leaves nothing behind.
         """
@@ -115,9 +116,9 @@ class _Routes:
         self.answered_at: Address | None = None
         """The address that answered."""
         self.is_heard = False
-        """Whether the offer has reached a program, also if that did not answer."""
+        """Whether the offer reached any program, even one that did not answer."""
         self.unreached = FailureCause.UNREACHABLE
-        """The cause, if it has reached none."""
+        """The failure cause to report if the offer reached no program."""
         self._silent: list[Address] = []
         """Addresses that accepted the offer and did not answer it."""
 
@@ -129,7 +130,7 @@ class _Routes:
         return answer
 
     async def stream(self) -> Link | None:
-        """Return a link over TCP or through a relay, if that is better than now."""
+        """Connect over TCP or through a relay, if that beats the current connection."""
         dial = partial(dial_stream, self._dialler.switchboard, self._peer)
         present = self._dialler.sound_link(self._peer)
         if present not in {None, "relay"}:

@@ -37,7 +37,7 @@ Caller: TypeAlias = Callable[
 ]
 """Makes a link; None means that the other device's own dial goes first."""
 Converse: TypeAlias = Callable[[Link], Awaitable[None]]
-"""Talks with the peer on a link, and returns when that is over."""
+"""Runs the protocol on a connection, and returns when it ends."""
 
 
 class Connections(RunningPart):
@@ -89,22 +89,24 @@ class Connections(RunningPart):
         return next(reversed(self._open.get(peer, {})), None)
 
     def is_dialling(self, peer: DeviceId) -> bool:
-        """Whether a dial runs; `explain` tells of the last failure meanwhile."""
+        """Whether a dial is in progress; `explain` still reports the last failure."""
         return any(each == peer for each, _ in self._dials)
 
     def sound_link(self, peer: DeviceId) -> LinkKind | None:
-        """Return the kind of the link to a device, None if it may not answer there."""
+        """Return the kind of the connection to a peer, None if it may
+        be unresponsive.
+        """
         reason = self.explain(peer)
         return reason.kind if isinstance(reason, Linked) else None
 
     @property
     def linked(self) -> frozenset[DeviceId]:
-        """The devices to which there is a link."""
+        """The connected devices."""
         return frozenset(self._open)
 
     @property
     def wanted(self) -> frozenset[DeviceId]:
-        """The devices to which there should be a link."""
+        """The devices to which there should be a connection."""
         return self._policy.wanted
 
     def take_reached(self) -> dict[DeviceId, Address]:
@@ -123,7 +125,7 @@ class Connections(RunningPart):
     def set_at_relay(
         self, present: Container[DeviceId], arrived: Container[DeviceId]
     ) -> None:
-        """Note which devices are in a meeting with this one, and which just came."""
+        """Record the devices that are at a shared rendezvous, and the new arrivals."""
         self._perform(self._policy.set_at_relay(present, arrived, self._now_ms()))
 
     def answering(self, peer: DeviceId) -> None:

@@ -1,4 +1,4 @@
-"""Puts together what connects the devices of one space or circle."""
+"""Assembles the components that connect the devices of one space or circle."""
 
 from collections.abc import Callable
 from contextlib import AsyncExitStack

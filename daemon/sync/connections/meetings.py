@@ -1,7 +1,7 @@
-"""Keeps this device in its meetings at relays: those of its space, or of one circle.
+"""Keeps this device at the relay rendezvous ("meetings") of a space or circle.
 
-There devices learn who else is on, send each other offers, and get a link that the
-relay passes on. Rule: a meeting only adds ways. Nothing waits long for a relay.
+There devices learn which peers are online, exchange offers, and get relayed
+connections. Rule: a rendezvous only adds routes. Nothing waits long for a relay.
 """
 
 import asyncio
@@ -18,18 +18,18 @@ from transport.relay.failures import RelayError
 from transport.relay.meeting import Attendance, Attendee, EnteredMeeting
 
 ENTERING_SECONDS: Final = 2.0
-"""A dial waits so long for a meeting that is just being entered."""
+"""How long a dial waits for a rendezvous that is still being joined."""
 PAUSES: Final = (1.0, 30.0)
 """The first and the longest pause before a relay is tried again, in seconds."""
 OLD_RELAY_SECONDS: Final = 1800.0
-"""A relay that knows no meetings is asked again after this time."""
+"""A relay without rendezvous support is retried after this time."""
 
 EnterMeeting: TypeAlias = Callable[[], Awaitable[EnteredMeeting]]
-"""Enters a meeting, or raises `RelayError`."""
+"""Joins a rendezvous, or raises `RelayError`."""
 
 
 class _Place:
-    """One meeting, and the task that enters it again and again."""
+    """One rendezvous, and the task that keeps rejoining it."""
 
     task: asyncio.Task[None]
 
@@ -38,13 +38,13 @@ class _Place:
         self.visits = Visits("rendezvous at a relay", pauses=PAUSES)
         self.meeting: Attendance | None = None
         self.is_tried = asyncio.Event()
-        """Set once it is known who is there, or that it cannot be entered."""
+        """Set once the devices present are known, or joining has failed."""
         self.failure: RelayFailure | None = None
-        """Why it was not entered, if it was not."""
+        """Why joining the rendezvous failed, if it did."""
 
 
 class Meetings(RunningPart):
-    """Attends the wanted meetings while its context is open."""
+    """Keeps this device at the wanted relay rendezvous while its context is open."""
 
     def __init__(self, attendee: Attendee) -> None:
         self._attendee = attendee
@@ -63,7 +63,7 @@ class Meetings(RunningPart):
         self._is_open = False
 
     def attend(self, wanted: Mapping[Hashable, EnterMeeting]) -> None:
-        """Attend these meetings and no others. One with a known key goes on."""
+        """Attend exactly these rendezvous; one with a known key is not restarted."""
         for key in self._places.keys() - wanted.keys():
             self._places.pop(key).task.cancel()
             self._stun.pop(key, None)
@@ -72,7 +72,7 @@ class Meetings(RunningPart):
                 self._begin(key, enter)
 
     def network_changed(self) -> None:
-        """Enter all anew: the connections of before may lead nowhere."""
+        """Rejoin every rendezvous, since the old connections may be dead."""
         for key, place in list(self._places.items()):
             place.task.cancel()
             self._begin(key, place.enter)
@@ -83,33 +83,35 @@ class Meetings(RunningPart):
             place.visits.hurry()
 
     def stun(self) -> StunServer | None:
-        """Return a relay that answers STUN; one that is reached, if there is one."""
+        """Return a relay's STUN server, preferring a connected relay."""
         known = [key for key in self._places if key in self._stun]
         known.sort(key=lambda key: self._places[key].meeting is None)
         return self._stun[known[0]] if known else None
 
     @property
     def entered(self) -> list[Attendance]:
-        """The meetings in which this device is now."""
+        """The rendezvous at which this device is present."""
         found = (each.meeting for each in self._places.values())
         return [each for each in found if each is not None]
 
     @property
     def failures(self) -> list[RelayFailure]:
-        """Why meetings were not entered; `MALFORMED` if the relay knows none."""
+        """The failures to join a rendezvous; `MALFORMED` if a relay has no support."""
         return [each.failure for each in self._places.values() if each.failure]
 
     @property
     def present(self) -> frozenset[DeviceId]:
-        """The devices that are in a meeting with this one."""
+        """The devices that are at a rendezvous with this one."""
         return frozenset().union(*(each.present for each in self.entered))
 
     def shared_with(self, peer: DeviceId) -> list[Attendance]:
-        """Return the meetings in which a device is, too."""
+        """Return this device's rendezvous at which `peer` is also present."""
         return [each for each in self.entered if peer in each.present]
 
     async def find(self, peer: DeviceId) -> list[Attendance]:
-        """Do the same, but wait a little for meetings that are just being entered."""
+        """Return the rendezvous shared with `peer`; wait briefly for any
+        being joined.
+        """
         if not self.shared_with(peer):
             await self.wait_tried()
         return self.shared_with(peer)
@@ -127,7 +129,7 @@ class Meetings(RunningPart):
         place.task = self._tasks.create_task(keeping)
 
     async def _visit(self, key: Hashable, place: _Place) -> float:
-        """Attend until the link ends; return after how many seconds to come again."""
+        """Attend a rendezvous until disconnected; return the seconds until a retry."""
         try:
             entered = await place.enter()
         except RelayError as error:

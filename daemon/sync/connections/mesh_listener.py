@@ -1,4 +1,4 @@
-"""Names what the mesh of a person's devices tells the parts that registered."""
+"""The callbacks through which the device mesh notifies registered components."""
 
 from collections.abc import Awaitable, Iterable
 
@@ -7,30 +7,32 @@ from transport.space_sync.frames import SideFrame
 
 
 class MeshListener:
-    """Follows the mesh, or speaks on its links beside the graph.
+    """A component that observes the mesh, or sends its own frames on the connections.
 
-    A part overrides what concerns it. All is called on the event loop and must not
-    wait. A peer is always a device, never a relay.
+    It overrides the methods that it needs. All are called on the event loop and must
+    not block. A peer is always a device, never a relay.
     """
 
     def greeted(self, peer: DeviceId, /) -> None:
-        """Note a new link with a device."""
+        """Handle a new connection to a device."""
 
     def greeting(self) -> Iterable[SideFrame]:
-        """Return what to tell a device on a new link."""
+        """Return the frames to send on each new connection."""
         return ()
 
     def agreed(self, peer: DeviceId, /) -> None:
-        """Note that a linked device knows this one, and listens. Called repeatedly."""
+        """Called, repeatedly, once a connected device knows this one and
+        is listening.
+        """
 
     def receive(self, peer: DeviceId, frame: SideFrame, /) -> Awaitable[None] | None:
-        """Handle a frame if it is of this part; may return a job for the background."""
+        """Handle a frame meant for this component; may return a background job."""
 
     def left(self, peer: DeviceId, /) -> None:
-        """Note that there is no link with a device any more."""
+        """Handle the end of the last connection to a device."""
 
     def check_now(self) -> None:
-        """Do at once what is due: there may be other members or relays."""
+        """Do any due work now, because the members or relays may have changed."""
 
     def pause(self, *, is_paused: bool) -> None:
         """Stop exchanging, or resume. Also called when the mesh begins."""
@@ -39,4 +41,4 @@ class MeshListener:
         """Note that this machine woke up or has other addresses."""
 
     def sync_now(self) -> None:
-        """Try at once what waits for another try: the person asks for it."""
+        """Retry pending work at once, at the person's request."""

@@ -1,11 +1,11 @@
-"""Keeps the address at which this device is reached from other networks.
+"""Maintains the address at which this device is reached from other networks.
 
 Rules of this file:
 
-1. No router is asked for anything before the person has said yes.
-2. What the person set up by a command holds only in the network in which they did. So
-   a laptop opens no port in a hotel, and does not claim there to be at home.
-3. An address that nobody on the internet can reach is told to nobody.
+1. No request goes to a router without the person's consent.
+2. A setting made by a command applies only in the network where it was made. So a
+   laptop opens no port in a hotel, and does not announce its home address there.
+3. An address that is unreachable from the internet is never announced.
 """
 
 import asyncio
@@ -35,7 +35,7 @@ from transport.routers import HomeRouter, find_router, has_gateway
 from transport.waiting import wait_at_most
 
 RENEW_SECONDS: Final = 120.0
-"""Also how late a new outer address is noticed, if the router does not tell of it."""
+"""Interval between renewals; also the delay in noticing an unannounced new address."""
 _RETRY_SECONDS: Final = 2.0
 """Doubles with each failure, up to `RENEW_SECONDS`."""
 _LEAST_SECONDS: Final = 0.5
@@ -43,7 +43,7 @@ _REMOVE_SECONDS: Final = 2.0
 
 
 class OuterWish(msgspec.Struct, frozen=True):
-    """What the person has set up: the settings of the same names."""
+    """The person's outer address settings, named as in `Config`."""
 
     outer_address: str | None = None
     map_port: bool = False
@@ -51,17 +51,17 @@ class OuterWish(msgspec.Struct, frozen=True):
 
 
 class OuterState(msgspec.Struct, frozen=True):
-    """What has come of the wish. Without address and cause, there is no wish."""
+    """The outer address, or why there is none; both are None if none is configured."""
 
     address: Address | None = None
     cause: OuterCause | None = None
-    """Why there is no address; beside an address that was named, why no mapping."""
+    """Why there is no address; with a manual address, why port mapping failed."""
     protocol: str | None = None
-    """By which the port is mapped."""
+    """The protocol by which the port is mapped."""
 
 
 class OuterAddress(RunningPart, MeshListener):
-    """Follows the wish of the person, the network and the router."""
+    """Keeps the outer address up to date with the settings, network and router."""
 
     def __init__(
         self,
@@ -70,7 +70,9 @@ class OuterAddress(RunningPart, MeshListener):
         secret: bytes = b"",
         keep: Callable[[OuterWish], None] = lambda wish: None,
     ) -> None:
-        """`port` is the peer port, `secret` this device's; `keep` stores a wish."""
+        """`port` is the peer port, `secret` this device's; `keep` saves
+        the settings.
+        """
         self.wish = wish
         self.state = OuterState()
         self._watchers: list[Callable[[], None]] = []
@@ -79,7 +81,7 @@ class OuterAddress(RunningPart, MeshListener):
         self._keep = keep
         self._mapper: PortMapper | None = None
         self.listener: Address | None = None
-        """At which phones reach the UDP port with the same number."""
+        """The outer address at which phones reach the UDP port of the same number."""
         self._has_listener = False
         self._listener_mapper: PortMapper | None = None
         self._mapping = AsyncExitStack()
@@ -100,19 +102,21 @@ class OuterAddress(RunningPart, MeshListener):
             self._watchers.remove(changed)
 
     def among(self, local: Sequence[IpAddress], port: int) -> list[Address]:
-        """Return this device's addresses. Lists get cut, so the outer is second."""
+        """Return this device's addresses; the outer is second, to
+        survive truncation.
+        """
         found = [Address(str(ip), port) for ip in local]
         if self.state.address is not None:
             found.insert(1, self.state.address)
         return list(dict.fromkeys(found))
 
     def map_listener(self, *, is_open: bool) -> None:
-        """Say whether the UDP port is open; it is mapped only then."""
+        """Set whether the UDP port for phones is open; it is mapped only then."""
         self._has_listener = is_open
         self._is_due.set()
 
     def network_changed(self) -> None:
-        """Look at once which network this is."""
+        """Detect the current network at once."""
         self._is_due.set()
 
     def sync_now(self) -> None:
@@ -122,7 +126,7 @@ class OuterAddress(RunningPart, MeshListener):
     async def change(
         self, address: str | UnsetType | None, *, map_port: bool | UnsetType
     ) -> None:
-        """Change the wish, for this network; return when `state` follows from it.
+        """Change the settings for this network, and wait until `state` reflects them.
 
         Raises `InvalidError` or `ConflictError`; then nothing is changed.
         """
@@ -242,7 +246,7 @@ async def _why_no_router() -> OuterCause:
 
 
 def _holds_behind(wish: OuterWish, router: HomeRouter | None) -> bool:
-    """Whether a wish is for the network of this router."""
+    """Whether the outer address settings apply in this router's network."""
     if wish.home_router is None or not (wish.outer_address or wish.map_port):
         return True
     return router is not None and router.hardware == wish.home_router.lower()

@@ -13,14 +13,14 @@ from transport.dialing.endpoint import Handler, Stream
 
 
 class PortHandlers(msgspec.Struct, frozen=True, eq=False):
-    """What answers requests to the port, and what takes streams, by their names."""
+    """One space's request and stream handlers for the peer port, by name."""
 
     handlers: Mapping[str, Handler]
     streams: Mapping[str, Callable[[bytes], Stream | None]]
 
 
 class PeerPort:
-    """Passes on to shared spaces what the personal space does not answer."""
+    """Passes requests that the personal space does not answer to the shared spaces."""
 
     def __init__(self) -> None:
         self._shared: list[PortHandlers] = []

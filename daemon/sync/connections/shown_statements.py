@@ -17,7 +17,7 @@ from crdt.roster.statement_kinds import Remove
 
 MAX_SHOWN: Final = 64
 MAX_SHOWN_BYTES: Final = 12 * 1024
-"""Keeps a request small; a session brings what is left out."""
+"""Keeps an introduction small; the sync session sends any remaining statements."""
 LARGEST_SHOWN: Final = 16 * 1024 - 256
 """Limit for a single statement: one with the keys of a full circle has 13 KiB."""
 MAX_HASHES: Final = 128
@@ -46,7 +46,7 @@ class Answered(
 
 
 def decode_answered(encoded: bytes) -> Answered:
-    """Return an answer; raises `MalformedError`."""
+    """Decode the answer to an introduction; raises `MalformedError`."""
     return read_msgpack(_DECODER, encoded, COMPLAINT)
 
 

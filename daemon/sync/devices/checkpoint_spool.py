@@ -35,7 +35,7 @@ class _Spooled(msgspec.Struct):
     """The offset in `file` at which each part ends."""
     is_whole: bool = False
     failure: Exception | None = None
-    """Why the rest cannot be written. Without it, the rest would seem to be nothing."""
+    """Why writing failed. Without it, the checkpoint would seem to be complete."""
 
     def write_next(self) -> None:
         """Write the next part, or raise `StoreError`."""
@@ -59,9 +59,9 @@ class _Spooled(msgspec.Struct):
             self.ends.append(self.file.tell())
 
     def close(self) -> None:
-        """Remove the file, and close what the parts are read from."""
+        """Remove the file, and close the generator of the parts."""
         self.waiting.close()
-        with suppress(OSError):  # what it could not write is not needed any more
+        with suppress(OSError):  # the unwritten data is no longer needed
             self.file.close()
 
 
@@ -74,7 +74,6 @@ class CheckpointSpool:
         self._kept: OrderedDict[bytes, _Spooled] = OrderedDict()
 
     def __enter__(self) -> Self:
-        """Return the spool."""
         return self
 
     def __exit__(
@@ -87,7 +86,7 @@ class CheckpointSpool:
         self.clear()
 
     def clear(self) -> None:
-        """Close all files, which removes them. What is being sent begins anew."""
+        """Close all files, which removes them. Transfers in progress start again."""
         for spooled in self._kept.values():
             spooled.close()
         self._kept.clear()
@@ -136,7 +135,7 @@ class CheckpointSpool:
         spooled = self._kept.get(checkpoint)
         if spooled is None or spooled.is_whole:
             return False
-        with suppress(Exception):  # whoever needs the part gets it
+        with suppress(Exception):  # `part` raises it later
             spooled.write_next()
         return not spooled.is_whole and spooled.failure is None
 
@@ -147,7 +146,7 @@ class CheckpointSpool:
         return Checkpoint(checkpoint, 0, self.part(checkpoint, 0).total)
 
     def part(self, checkpoint: bytes, index: int) -> LoadedPart:
-        """Return a part, and write it before if nobody has done so yet.
+        """Return a checkpoint's part, writing it first if necessary.
 
         Raises `StoreError` if the checkpoint is not kept any more, or if it could not
         be written.

@@ -1,12 +1,12 @@
-"""Learns from confirmations how devices stand that have no link with this one.
+"""Learns the sync state of disconnected devices from their confirmations.
 
 Specification: docs/protocol/sync.md. Rules of this file:
 
-1. Folders and relays bring the same record, and it passes the same check.
-2. A confirmation only adds to what a device is known to hold, and counts for the time
-   at which it was signed. So an old one that is shown again changes nothing.
-3. A confirmation is no change of the graph, so none calls for another one. A relay
-   gets one only if it would say something new.
+1. Folders and relays carry the same record, and it passes the same check.
+2. A confirmation only adds to a device's known envelopes, and counts for the time at
+   which it was signed. So replaying an old one changes nothing.
+3. A confirmation does not change the graph, so it never triggers another. A relay is
+   sent one only if its content is new.
 """
 
 import logging
@@ -36,22 +36,22 @@ from transport.space_sync.frames import Confirmed, KeepsConfirmations
 logger = logging.getLogger(__name__)
 
 GATHER_SECONDS: Final = 0.5
-"""Who types leaves one confirmation in this time, not one for each letter."""
+"""Changes within this time share a confirmation, rather than one per keystroke."""
 AGAIN_SECONDS: Final = 10.0
-"""After this time one is left again that the relay has not shown back."""
+"""A confirmation that the relay has not echoed is resent after this time."""
 MAX_UNREAD: Final = 64
-"""Of one relay, whose authors or keys are not known yet."""
+"""Confirmations buffered per relay because their author or key is not known yet."""
 
 
 class _AtRelay(msgspec.Struct):
-    """What a relay has said in its present session."""
+    """The confirmation state of a relay in its current session."""
 
     keeps: bool = False
-    """Whether it keeps confirmations at all."""
+    """Whether the relay supports confirmations."""
     own: Confirmation | None = None
-    """That of this device which it has stored."""
+    """This device's confirmation that the relay has stored."""
     sent: Confirmation | None = None
-    """The last one that was sent to it."""
+    """The last confirmation sent to the relay."""
     unread: dict[DeviceId, SealedConfirmation] = {}
 
 
@@ -74,20 +74,20 @@ class Confirmations:
         self._tell = tell
         self._relays: dict[DeviceId, _AtRelay] = {}
         self._compared: dict[DeviceId, tuple[object, ...]] = {}
-        """What the last comparison with each device was made of."""
+        """The inputs of the last comparison with each device."""
         self._visits = Visits("exchanging confirmations", gather_seconds=GATHER_SECONDS)
 
     async def keep_leaving(self) -> None:
-        """Leave a confirmation at each relay whenever it says something new."""
+        """Send each relay a confirmation whenever this device's state changes."""
 
         async def visit() -> float | None:
-            return None if self._leave(is_repeated=True) else AGAIN_SECONDS
+            return None if self._send_to_relays(is_repeated=True) else AGAIN_SECONDS
 
         await self._visits.keep(visit)
 
     def hurry(self) -> None:
-        """Leave what is new at once: somebody waits."""
-        self._leave(is_repeated=False)
+        """Send any new confirmation at once, because a caller is waiting."""
+        self._send_to_relays(is_repeated=False)
 
     def hear(self, device: DeviceId, confirmation: Confirmation, place: str) -> None:
         """Note a confirmation that a device signed, from the relay or folder named."""
@@ -96,7 +96,7 @@ class Confirmations:
             return
         me = view.identity.device
         if confirmation.held.get(me, 0) > view.holding.vector.get(me, 0):
-            # What this device writes under those numbers now is something else.
+            # This device was rolled back: its new envelopes would reuse those numbers.
             self._sessions.note_set_back()
         else:
             record, roster = view.record(device), view.holding.roster
@@ -107,7 +107,7 @@ class Confirmations:
         self._tell("sync.state", device)
 
     def changed(self) -> None:
-        """Note that this device has other envelopes, statements or keys."""
+        """React to a change of this device's envelopes, statements or keys."""
         for relay, known in self._relays.items():
             self._read(relay, known)
             self._visits.wake()
@@ -145,7 +145,7 @@ class Confirmations:
             self._visits.wake()
 
     def receive(self, relay: DeviceId, frame: Confirmed | KeepsConfirmations) -> None:
-        """Handle what a relay says about confirmations."""
+        """Handle a relay's frame about confirmations."""
         known = self._relays.get(relay)
         if known is None:
             return
@@ -189,12 +189,14 @@ class Confirmations:
         return known.keeps
 
     def is_left_at(self, relay: DeviceId) -> bool:
-        """Whether a relay has stored what this device would confirm, or keeps none."""
+        """Whether a relay has this device's current confirmation, or supports none."""
         known = self._relays.get(relay)
         return known is None or not known.keeps or self._own().says_same(known.own)
 
-    def _leave(self, *, is_repeated: bool) -> bool:
-        """Send each linked relay a confirmation if it lacks it; return if none did."""
+    def _send_to_relays(self, *, is_repeated: bool) -> bool:
+        """Send a confirmation to each relay that lacks it; return True if none
+        is due.
+        """
         view = self._view
         lacking = [
             each

@@ -23,7 +23,7 @@ _ANNOUNCE_MS: Final = 24 * 60 * 60 * 1000
 
 
 class DeviceAddresses:
-    """Keeps the address book, and passes addresses on to the links."""
+    """Maintains the address book, and passes addresses on to `Connections`."""
 
     def __init__(
         self,
@@ -54,7 +54,7 @@ class DeviceAddresses:
         self._discovery: Discovery | None = None
 
     def follow_roster(self) -> None:
-        """Give the links the addresses of all present members."""
+        """Pass the addresses of all current members to `Connections`."""
         for peer in self._view.others:
             self._update_links(peer)
         if self._discovery is not None:

@@ -44,7 +44,7 @@ from transport.dialing.endpoint import network_of
 from transport.rate_limit import TokenBuckets
 
 BURST: Final = 8
-"""Requests of one address at once with new statements; afterwards `PER_SECOND`."""
+"""Burst limit per address for requests with new statements; then `PER_SECOND`."""
 PER_SECOND: Final = 0.1
 _ASKED: Final = b"fractality/1 introduction\0"
 _ANSWERED: Final = b"fractality/1 introduction answer\0"
@@ -114,14 +114,14 @@ class Introductions:
         self._rates: TokenBuckets[str] = TokenBuckets(BURST, PER_SECOND)
 
     async def question(self, peer: DeviceId) -> bytes | None:
-        """Return the request to a silent device; None if the device is unknown."""
+        """Return the introduction request for a silent peer; None if it is unknown."""
         member = self._roster().member(peer)
         if member is None:
             return None
         return seal_to(member.hpke_key, _ASKED + peer, self._asked())
 
     async def take(self, sealed: bytes) -> None:
-        """Receive the answer to a request. Raises a `PeerError`."""
+        """Handle the answer to an introduction request. Raises a `PeerError`."""
         info = _ANSWERED + self._identity.device
         plain = open_sealed(self._identity.hpke_seed, info, sealed)
         await self._receive(decode_answered(plain).statements)
@@ -147,7 +147,7 @@ class Introductions:
         return seal_to(member.hpke_key, _ANSWERED + device, encoded)
 
     async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:
-        """Store what is worth it, unless the address sends new statements too often."""
+        """Store the requester's own new statements, within its address's rate limit."""
         roster, now_ms = self._roster(), self._clocks.steady_ms()
         new = new_statements(roster, asked)
         if new and self._rates.take(network_of(source), now_ms):
@@ -169,7 +169,8 @@ class Introductions:
     def _asked(self) -> bytes:
         roster = self._roster()
         own = [e for e in roster.statements if e.author == self._identity.device]
-        # The peer may refuse these, and would then begin each answer with the oldest.
+        # The peer may refuse our own statements; without their parents among the heads,
+        # each answer would begin with the oldest statement.
         parents = (parent for each in reversed(own) for parent in each.parents)
         heads = tuple(dict.fromkeys((*roster.heads, *parents)))[:MAX_HASHES]
         shown = fitting([each.encoded for each in own])

@@ -112,7 +112,7 @@ class Mesh(RunningPart):
         self.outer: Final = deps.outer
         self._listeners: list[MeshListener] = [deps.outer]
         self._helped: dict[DeviceId, bytes] = {}
-        """The roster by which each device was last helped that lacks a key."""
+        """For each device that lacks a key: the roster at the last try to grant it."""
         self.relays: Final = RelayVisits(deps.identity, deps.owner, deps.clocks)
         self._tasks = asyncio.TaskGroup()
         self._is_started = False
@@ -195,7 +195,7 @@ class Mesh(RunningPart):
         )
 
     def register(self, listener: MeshListener) -> None:
-        """Tell a part what happens on the links from now on."""
+        """Subscribe a component to the events of the mesh's connections."""
         self._listeners.append(listener)
 
     async def _start(self, parts: AsyncExitStack) -> None:
@@ -228,7 +228,7 @@ class Mesh(RunningPart):
         }
 
     def committed(self, committed: Committed) -> None:
-        """Note what became durable here, and let the sessions send it."""
+        """Record a commit, and let the sessions send its envelopes."""
         if any(e.type == "store.scrubbed" for e in committed.events):
             self._deps.threads.submit(self._deps.spool.clear)
             self.scrub.scrubbed()
@@ -242,7 +242,7 @@ class Mesh(RunningPart):
             self._keep_up_roster()
 
     def roster_changed(self, change: RosterChange) -> None:
-        """Follow new statements of the roster: members and keys."""
+        """Apply a roster change: update the members and keys."""
         before = self.view.others
         self.view.holding = replace(
             self.view.holding, roster=change.roster, lacks_key=change.lacks_key
@@ -261,14 +261,14 @@ class Mesh(RunningPart):
             self._keep_up_roster()
 
     def help_with_key(self, peer: DeviceId) -> None:
-        """Give a device the key of the present epoch, as it says that it lacks it."""
+        """Grant the current epoch's key to a device that reports that it lacks it."""
         roster = self.view.holding.roster.fingerprint
         if self._helped.get(peer) != roster:
             self._helped[peer] = roster
             self._keep_up_roster(peer)
 
     def try_address(self, text: str) -> str:
-        """Also dial this address for every device that has no link; return it.
+        """Also dial this address for each disconnected device; return the address.
 
         Raises `InvalidError`.
         """
@@ -333,7 +333,7 @@ class Mesh(RunningPart):
         await self._sessions.wait_quiet(peer)
 
     def addresses(self, peer: DeviceId) -> Sequence[Address]:
-        """Return where a device may be reached directly; none if only TURN may."""
+        """Return a device's direct addresses; none if only TURN is allowed."""
         is_hidden = self._deps.servers.is_relay_only
         return () if is_hidden else self.device_addresses.known(peer)
 
@@ -342,7 +342,9 @@ class Mesh(RunningPart):
         self._sessions.break_off(peer)
 
     def _caught_up(self, peer: DeviceId) -> None:
-        """Begin to use relays and folders: their earlier envelopes are not needed."""
+        """After the first sync with a member's device, start using relays and folders.
+        Their earlier envelopes are then not needed.
+        """
         if self.view.awaits_member and not self.view.is_relay(peer):
             self.view.awaits_member = False
             self._run_in_background("saving the first sync", self._end_awaiting())
@@ -382,7 +384,7 @@ class Mesh(RunningPart):
         self._tell(kind, peer)
 
     def replica_of(self, peer: DeviceId) -> ReplicaOfPeer:
-        """Return the replica for what a peer sends by another way than a link."""
+        """Return the replica interface for data that arrives without a connection."""
         return self._port_of(peer, self._sessions)
 
     def _port_of(self, peer: DeviceId, session: ReplicaOfPeerDeps) -> ReplicaOfPeer:
@@ -432,11 +434,11 @@ class Mesh(RunningPart):
                 self.connections.set_wanted(self.view.others | self._sessions.peers)
 
     def _greet(self, peer: DeviceId) -> None:
-        """Send a device what it shall know after its hello."""
+        """Send a device the initial side frames that follow its Hello."""
         if self.view.is_relay(peer):
             self.confirmations.greeted(peer)
             self.scrub.session_began(peer)
-            self._check_now()  # it may allow other boxes
+            self._check_now()  # its allowances may have changed
             self.meetings.hurry()
             return
         self._sessions.send(ProgramVersion(VERSION), peer)
@@ -477,9 +479,9 @@ class Mesh(RunningPart):
         )
 
     async def _make_statements(self, reported: Sequence[DeviceId]) -> None:
-        """State what follows from the roster: keys that members lack, and histories.
+        """Write the statements that the roster calls for: missing keys and forks.
 
-        `reported` are devices that say that they lack the key of the present epoch.
+        `reported` are devices that report that they lack the current epoch's key.
         """
         clocks = self._deps.clocks
         changes = await self._deps.owner.run(
@@ -492,7 +494,7 @@ class Mesh(RunningPart):
             self.roster_changed(change)
 
     def _run_in_background(self, what: str, job: Awaitable[None]) -> asyncio.Task[None]:
-        """Run a job without waiting for it, and log if `what` it does fails."""
+        """Run a job in the background; a failure is logged under the name `what`."""
 
         async def guarded() -> None:
             try:
@@ -508,7 +510,7 @@ class Mesh(RunningPart):
             await self._save()
 
     async def _save(self) -> None:
-        """Store what peers acknowledged, and their addresses."""
+        """Store the peers' acknowledgements and addresses."""
         self.device_addresses.note_reached()
         unsaved, book = set(self._sessions.unsaved), self.device_addresses.book
         vectors = {peer: dict(self.view.record(peer).vector) for peer in unsaved}

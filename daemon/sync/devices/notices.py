@@ -1,10 +1,10 @@
 """Turns changes of other devices into events for watchers, at a limited rate.
 
 These events are numbered with all others, so they cost a commit. Rules of this file:
-1. Coming and going is told at once, all else after half a second. One commit takes all
-   that waits by then, and repeated changes of a device become one event.
-2. Each write makes other devices fall behind for a moment. So how far they are is told
-   only while somebody watches, and a state only if it lasts.
+1. Connects and disconnects are reported at once, all else after half a second. One
+   commit writes all pending events, and repeated changes of a device become one.
+2. Each write makes other devices fall behind briefly. So progress is reported only
+   while a client watches, and a state only if it lasts.
 """
 
 import asyncio
@@ -41,7 +41,7 @@ class Notices:
     def tell(self, kind: str, peer: DeviceId) -> None:
         """Add an event of type `kind` about a device."""
         if kind.startswith("sync.") and not self._is_watched():
-            self._told.pop(format_id(peer), None)  # how it stands may differ by now
+            self._told.pop(format_id(peer), None)  # its state may have changed
             return
         if len(self._waiting) < MAX_WAITING:
             # Each `peer.` event counts; of the others only the last one does.

@@ -1,7 +1,7 @@
-"""Says what is in the way if a device answers nowhere, from how this one is set up.
+"""Diagnoses from this device's set-up why another device is unreachable.
 
-Rule: a device that is off and one that is away look the same. So a text tells what is
-known, and the one step that would help if the device is on.
+Rule: a device that is off and one in another network look the same. So a message states
+the known facts, and the one step that would help if the device is on.
 """
 
 from enum import Enum, auto
@@ -13,7 +13,7 @@ from transport.port_mapping.causes import OUTER_FIXES, OuterCause
 
 
 class Surroundings(msgspec.Struct, frozen=True):
-    """The ways that could lead to one device from another network."""
+    """The known facts about the routes to a device in another network."""
 
     lost_relay: str | None = None
     """The address of a relay, if there are relays and none is reached."""
@@ -26,7 +26,7 @@ class Surroundings(msgspec.Struct, frozen=True):
 
 
 class Obstacle(Enum):
-    """What keeps two devices apart."""
+    """The reason why two devices in different networks cannot connect."""
 
     RELAY_LOST = auto()
     PORT_CLOSED = auto()
@@ -35,14 +35,14 @@ class Obstacle(Enum):
 
 
 class Apart(msgspec.Struct, frozen=True):
-    """There is no link, and this is why none can come from another network."""
+    """There is no connection, and an obstacle prevents one from another network."""
 
     obstacle: Obstacle | OuterCause
     address: str = ""
 
 
 def apart(around: Surroundings) -> Apart | None:
-    """Return what is in the way; None if the device may just be off."""
+    """Return the obstacle to connecting; None if the device may just be off."""
     if around.lost_relay is not None:
         return Apart(Obstacle.RELAY_LOST, around.lost_relay)
     if around.outer_there is not None and around.is_elsewhere:

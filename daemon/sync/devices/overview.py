@@ -1,4 +1,4 @@
-"""Reports on the person's devices for the API, and carries out what the API asks."""
+"""Reports on the person's devices for the API, and executes its sync commands."""
 
 from collections.abc import Callable, Collection, Sequence
 from typing import Final
@@ -36,7 +36,7 @@ from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
 from transport.discovery.local_addresses import is_any_nearby
 
 _REMINDED_MS: Final = 30 * 24 * 3600 * 1000
-"""Who has not done it by then does not want that device or circle any more."""
+"""How long after an upgrade the person is reminded to restore devices and circles."""
 
 
 class Overview(msgspec.Struct, frozen=True):
@@ -63,7 +63,7 @@ class Overview(msgspec.Struct, frozen=True):
         return [self._report(e) for e in self._others() if self._status(e).is_stuck]
 
     def is_in_step(self) -> bool:
-        """Whether this device holds and shows the same as another one."""
+        """Whether this device is fully in sync with at least one other."""
         return any(self._status(each).is_synced for each in self._others())
 
     def others(self) -> list[DeviceReport]:
@@ -81,7 +81,9 @@ class Overview(msgspec.Struct, frozen=True):
         )
 
     def steps_after_upgrade(self, circles: Collection[str]) -> list[str]:
-        """Return what is still to do after an upgrade; `circles` are present names."""
+        """Return the open steps after an upgrade; `circles` names the
+        current circles.
+        """
         view = self.mesh.view
         left, members = view.left_behind, view.holding.roster.members.values()
         if self.wall_ms() > left.time_ms + _REMINDED_MS:
@@ -163,9 +165,10 @@ class Overview(msgspec.Struct, frozen=True):
     def safe_on(
         self, envelopes: Collection[tuple[DeviceId | None, int] | None]
     ) -> list[tuple[int, bool]]:
-        """Return how many devices hold nodes as they are, and if another lacks them.
+        """Return per node how many devices have it up to date, and whether any does
+        not.
 
-        `envelopes` have their last changes, see `NodeFigures`.
+        `envelopes` names the envelope of each node's last change, see `NodeFigures`.
         """
         view = self.mesh.view
         vectors = {device: record.vector for device, record in view.records.items()}
@@ -174,7 +177,7 @@ class Overview(msgspec.Struct, frozen=True):
     def at_relays(
         self, envelopes: Collection[tuple[DeviceId | None, int] | None]
     ) -> list[int]:
-        """Return how many of those that `safe_on` counts are relays."""
+        """Return per node how many relays have the envelope with its last change."""
         view = self.mesh.view
         records = view.records.items()
         vectors = {each: known.vector for each, known in records if view.is_relay(each)}
@@ -184,7 +187,9 @@ class Overview(msgspec.Struct, frozen=True):
         return [count - 1 for count, _ in copies]
 
     async def enrol(self, words: str) -> DeviceReport:
-        """Let an upgraded device sync, by the 24 words; raises a `RefusedError`."""
+        """Enrol an upgraded device with the recovery phrase; raises
+        a `RefusedError`.
+        """
         entropy = parse_phrase(words)
         return await self._state(
             self.mesh.view.identity.device,
@@ -215,12 +220,12 @@ class Overview(msgspec.Struct, frozen=True):
         self.mesh.pause(is_paused=is_paused)
 
     def sync_now(self) -> list[PlanReport]:
-        """Dial every device now; return what is done about each."""
+        """Dial every device now; return the current sync action for each."""
         self.mesh.sync_now()
         return self.plans()
 
     def plans(self) -> list[PlanReport]:
-        """Return what is done about each device now."""
+        """Return the current sync action for each device."""
         return [
             PlanReport(each.device, self.mesh.view.name(each), self._plan(each))
             for each in self._others()
@@ -239,7 +244,7 @@ class Overview(msgspec.Struct, frozen=True):
         )
 
     def _unsorted_others(self) -> list[Member]:
-        """Return them without reading their names, which takes long."""
+        """Return the other members unsorted, since decrypting their names is slow."""
         me = self.mesh.view.identity.device
         members = self.mesh.view.holding.roster.members.values()
         return [each for each in members if not each.is_removed and each.device != me]
@@ -277,7 +282,9 @@ class Overview(msgspec.Struct, frozen=True):
         )
 
     def _by_relays(self, peer: DeviceId) -> ByRelays:
-        """Return what the relays mean for a device; one that is not old goes first."""
+        """Return how the relays serve a peer; prefer a relay that
+        keeps confirmations.
+        """
         view = self.mesh.view
         unknown = min(map(view.name, view.unknown_relays(peer)), default=None)
         found = []

@@ -128,7 +128,7 @@ class PeerRecord(msgspec.Struct, eq=False):
     version: str | None = None
     """Its software version, from its last session. 0.1.0 does not send one."""
     last_version: str | None = None
-    """The same, but also from before this daemon started."""
+    """Its last known software version, even from before this daemon started."""
     confirmation: Confirmation | None = None
     """Its newest confirmation that came through a relay or folder since startup."""
     confirmed_at: str | None = None

@@ -34,7 +34,7 @@ def presence_frame(node: NodeKey, states: bytes) -> Presence | None:
 
 
 def presence_frames(live: LiveBodies) -> Sequence[Presence]:
-    """Return who edits which body here, for a device that has just linked."""
+    """Return presence frames of the local editors, for a newly connected device."""
     found = (presence_frame(node, states) for node, states in live.presences())
     return [each for each in found if each is not None]
 
@@ -63,11 +63,11 @@ class Presences(MeshListener):
         self._member_of = member_of
 
     def greeting(self) -> Sequence[Presence]:
-        """Return who edits which body here."""
+        """Return the presence frames of the local editors."""
         return presence_frames(self._live)
 
     def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
-        """Show who edits a body on another device."""
+        """Show another device's editor presences to the local editors."""
         if isinstance(frame, Presence):
             member = None if self._member_of is None else self._member_of(peer) or ""
             show_presence(self._live, peer, frame, member)

@@ -1,8 +1,8 @@
-"""Replaces what relays hold of erased content, by giving them new checkpoints.
+"""Removes erased content from relays by sending them new checkpoints.
 
-Specification: docs/protocol/sync.md. A relay deletes only the envelopes that its former
-checkpoint covered. So it needs two that were both begun after the erasure. The
-same replaces the envelopes from before a member whom this device has invited.
+Specification: docs/protocol/sync.md. A relay deletes only the envelopes that its
+previous checkpoint covered, so it needs two that were both begun after the erasure.
+Envelopes from before a member whom this device invited are replaced in the same way.
 """
 
 import asyncio
@@ -47,7 +47,7 @@ class RelayScrub:
         self._withheld = owner.replica.withheld
         self._scrubs, self._scrubs_read = 1, 0
         self._offered: set[DeviceId] = set()
-        """The relays to which a checkpoint that counts is on its way."""
+        """The relays that are being sent a checkpoint that counts towards the scrub."""
         self._wake = asyncio.Event()
 
     @property
@@ -57,7 +57,9 @@ class RelayScrub:
 
     @property
     def erased(self) -> ErasedRange | None:
-        """What this device has scrubbed, without envelopes that no longer count."""
+        """The range that this device has scrubbed, minus envelopes that no longer
+        count.
+        """
         erased = self._progress.erased
         if erased is None:
             return None
@@ -106,7 +108,7 @@ class RelayScrub:
             self._wake.set()
 
     def session_began(self, peer: DeviceId) -> None:
-        """Note a new session: what the former one had begun is lost."""
+        """Handle a new session: any checkpoint that the previous one began is lost."""
         self._offered.discard(peer)
         self.wake()
 
@@ -152,7 +154,7 @@ class RelayScrub:
         own = self._view.member(self._view.identity.device)
         if own is None or not own.may_write:
             return
-        # A relay credits a checkpoint only with what it knew the giver to hold.
+        # A relay credits a checkpoint only with envelopes it knew the sender had.
         needed: VersionVector = self._held(self._progress.invited)
         if erased is not None:
             needed = merged(needed, merged(erased.envelopes, erased.erasures))

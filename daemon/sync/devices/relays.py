@@ -1,10 +1,10 @@
-"""Relays as members of the space: where they are, and how links with them are made.
+"""Adds relays to a space's roster, finds their addresses, and connects to them.
 
 Rules of this file:
 
-1. A relay has no key. It is told only what is sealed, and nothing that it tells beside
-   the envelopes and statements of devices is believed.
-2. OpenSSL is imported for the first visit to a relay, in a thread.
+1. A relay has no key of the space, and gets only sealed data. Nothing from it is
+   trusted except the envelopes and statements of devices.
+2. OpenSSL is imported for the first connection to a relay, in a thread.
 """
 
 import asyncio
@@ -46,12 +46,12 @@ from transport.relay.relay_address import (
 
 
 def is_relay(member: Member | None) -> bool:
-    """Whether a member stores what it cannot read."""
+    """Whether a roster member is a relay."""
     return member is not None and member.role is Role.RELAY
 
 
 def relay_address(keys: SpaceKeys, member: Member | None) -> RelayAddress | None:
-    """Return the address of a relay, its name; None for a device, or without one."""
+    """Return a relay's address, which is its name; None for a device or if invalid."""
     if member is None or not is_relay(member):
         return None
     try:
@@ -61,21 +61,22 @@ def relay_address(keys: SpaceKeys, member: Member | None) -> RelayAddress | None
 
 
 class RelayVisits(msgspec.Struct, frozen=True):
-    """Visits relays in the name of this device."""
+    """Connects to relays on behalf of this device."""
 
     identity: Identity
     owner: Owner
     clocks: Clocks
     allowances: dict[DeviceId, tuple[bytes, ...]] = msgspec.field(default_factory=dict)
-    """By relay, what it lets the person's circles use."""
+    """Each relay's allowances for the person's circles."""
 
     @property
     def space(self) -> SpaceId:
-        """The space of this device."""
         return self.owner.replica.keys.space
 
     def allowed(self) -> dict[RelayAddress, tuple[bytes, ...]]:
-        """Return the allowances of each relay; none of one that did not answer yet."""
+        """Return each relay's allowances; empty for a relay that has not
+        answered yet.
+        """
         keys, members = self.owner.replica.keys, self.owner.replica.roster.members
         found = {}
         for device, member in members.items():
@@ -85,7 +86,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
         return found
 
     async def call(self, relay: Member) -> Reached | FailedDial:
-        """Return a link with a relay of the roster, or why there is none."""
+        """Connect to a relay of the roster; return the connection or the failure."""
         address = relay_address(self.owner.replica.keys, relay)
         if address is None:
             return FailedDial(FailureCause.NO_ADDRESS)
@@ -105,7 +106,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
         return Reached(link, address=None)
 
     async def enter_attachments(self, relay: Member | None, box: bytes) -> EnteredBox:
-        """Enter a box for attachments at a relay, or raise `RelayError`."""
+        """Open a relay's mailbox for attachments, or raise `RelayError`."""
         address = relay_address(self.owner.replica.keys, relay)
         if address is None or relay is None:
             raise RelayError(RelayFailure.UNREACHABLE)
@@ -116,7 +117,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
         return await enter_attachments(address, relay.public_key, box, own)
 
     def meetings(self) -> dict[Hashable, Callable[..., Awaitable[EnteredMeeting]]]:
-        """Return what enters the meeting of the space at each relay.
+        """Return, for each relay, a function that joins the space's rendezvous.
 
         If it is given a nameplate, it waits there for a new device instead.
         """
@@ -175,9 +176,9 @@ class RelayVisits(msgspec.Struct, frozen=True):
     async def _learn(
         self, address: RelayAddress
     ) -> tuple[DeviceId, Sequence[RosterChange]] | None:
-        """Take the statements of a relay that keeps the space; None if it does not.
+        """Fetch and store a relay's statements; None if it does not host the space.
 
-        Statements prove themselves, so any relay may bring them. Raises `RelayError`.
+        Statements are signed, so any relay may supply them. Raises `RelayError`.
         """
         from transport.relay.visiting import enter
 

@@ -31,11 +31,11 @@ class DeviceReport(msgspec.Struct, frozen=True):
     fix: str | None
     version: str | None = None
     through: str | None = None
-    """The relay or folder by which it is known to be in step, if there is no link."""
+    """The relay or folder through which a disconnected device confirmed its sync."""
     unknown_to: Sequence[str] = ()
-    """Of a relay: names of the devices without a link that may not know it."""
+    """For a relay: the names of disconnected devices that may not know it."""
     keeps_confirmations: bool | None = None
-    """Of a linked relay: False if it is too old for that."""
+    """For a connected relay: False if it is too old to keep confirmations."""
     has_fault: bool = False
     """Whether waiting, or switching it on, will not bring it in sync."""
 
@@ -53,7 +53,7 @@ class PeerReport(msgspec.Struct, frozen=True):
 
 
 class PlanReport(msgspec.Struct, frozen=True):
-    """What this device does now to sync with another one."""
+    """The action that this device is taking to sync with another."""
 
     device: DeviceId
     name: str
@@ -61,7 +61,9 @@ class PlanReport(msgspec.Struct, frozen=True):
 
 
 def unenrolled_report(identity: Identity) -> DeviceReport:
-    """Return this device while it is in no roster, as after an upgrade."""
+    """Return the report on this device while it is in no roster, as after
+    an upgrade.
+    """
     return DeviceReport(
         device=identity.device,
         name=identity.device_name,

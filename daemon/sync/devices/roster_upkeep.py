@@ -41,7 +41,7 @@ def provide_keys(
     now_ms: int,
     reported: Iterable[DeviceId] = (),
 ) -> Sequence[RosterChange]:
-    """Rotate the space's key if a removal asks for it; grant keys to who lacks them.
+    """Rotate the space's key if a removal requires it, and grant missing keys.
 
     `reported` are devices that say that they lack the key of the present epoch. The
     admin that began it may have sealed something else to them. Each other admin gives
@@ -71,10 +71,9 @@ def provide_keys(
 
 
 def state_splits(replica: Replica, now_ms: int) -> Sequence[RosterChange]:
-    """State which removed devices signed several histories, if nobody has done so.
+    """Write a statement for each removed, forked device that has none yet.
 
-    Then all devices can bring the histories together. Returns the changes of the
-    roster.
+    Then all devices can merge its histories. Returns the changes of the roster.
     """
     own = replica.roster.member(replica.identity.device)
     if own is None or not own.may_write:
@@ -90,7 +89,9 @@ def _split(replica: Replica, device: DeviceId, now_ms: int) -> RosterChange:
 
 
 def _is_misled(roster: Roster, helper: DeviceId, device: DeviceId) -> bool:
-    """Whether a device that lacks the present key may have been given another one."""
+    """Whether `helper` should grant the current key to a device that reports it
+    missing, and so may have been sent a wrong one.
+    """
     member, given = roster.member(device), roster.grants(helper, device)
     return (
         member is not None

@@ -210,7 +210,7 @@ class Sessions:
         return self._view.roster_state(peer)
 
     def roster_changed(self, change: RosterChange) -> None:
-        """Pass on new statements."""
+        """Notify the daemon of new roster statements."""
         self._roster_changed(change)
 
     def acknowledged(self, peer: DeviceId, vector: Mapping[DeviceId, int]) -> None:

@@ -39,7 +39,7 @@ from transport.space_sync.actions import (
 )
 
 _ITEMS_PER_ENVELOPE: Final = 10
-"""So many nodes and edges of a checkpoint cost a device as much as one envelope."""
+"""The number of a checkpoint's nodes and edges that cost as much as one envelope."""
 
 
 class StartState(msgspec.Struct, frozen=True):
@@ -58,7 +58,7 @@ class StartState(msgspec.Struct, frozen=True):
     is_paused_with_all: bool = False
 
     def records(self) -> dict[DeviceId, PeerRecord]:
-        """Return what is known of each other device from earlier runs."""
+        """Return each other device's record, as stored by earlier runs."""
         found = {}
         for device in self.acknowledged.keys() | self.notes.keys():
             notes = self.notes.get(device, PeerNotes())
@@ -98,7 +98,7 @@ class SpaceView(msgspec.Struct, eq=False):
 
     identity: Identity
     keys: SpaceKeys
-    """They open the names of devices. Later epochs may be missing."""
+    """The keys that decrypt device names. Later epochs may be missing."""
     holding: ReplicaState
     is_paused: bool = False
     records: dict[DeviceId, PeerRecord] = {}
@@ -119,7 +119,6 @@ class SpaceView(msgspec.Struct, eq=False):
 
     @property
     def this_device(self) -> ThisDevice:
-        """The state of this device."""
         own = self.holding.roster.member(self.identity.device)
         copied = {self.identity.device} if self.is_set_back else set()
         return ThisDevice(
@@ -147,11 +146,10 @@ class SpaceView(msgspec.Struct, eq=False):
 
     @property
     def other_devices(self) -> frozenset[DeviceId]:
-        """The other members that show the graph: all but relays."""
+        """The other members, without relays."""
         return frozenset(each for each in self.others if not self.is_relay(each))
 
     def is_relay(self, device: DeviceId) -> bool:
-        """Whether a member only stores what it cannot read."""
         return is_relay(self.member(device))
 
     def holdings_for(self, peer: DeviceId) -> Holdings:
@@ -188,7 +186,9 @@ class SpaceView(msgspec.Struct, eq=False):
         return name if person in (None, member_of(name)) else f"{person}, {name}"
 
     def member_name(self, device: DeviceId) -> str | None:
-        """Return whose device it is or was; None in a personal space and for relays."""
+        """Return the name of a device's member; None in a personal space or
+        for relays.
+        """
         return self.member_devices.members.get(device) if self.is_shared else None
 
     @property
@@ -210,9 +210,10 @@ class SpaceView(msgspec.Struct, eq=False):
             self.record(device).unknown_relays[relay] = written
 
     def unknown_relays(self, device: DeviceId) -> list[Member]:
-        """Return the relays added here of which a device has shown no sign to know.
+        """Return the relays added on this device that `device` may not know yet.
 
-        An older program confirms nothing. If its changes come, statements reach it.
+        An older release sends no confirmations. If its changes arrive, statements are
+        assumed to reach it.
         """
         record, written = self.record(device), self.holding.vector.get(device, 0)
         return [

@@ -30,7 +30,7 @@ class SpaceState(StrEnum):
 
 
 class Unlinked(msgspec.Struct, frozen=True):
-    """There is no link; dialling gives the reason."""
+    """There is no connection; the dial policy gives the reason."""
 
     reason: Reason
 
@@ -55,7 +55,7 @@ class SyncPaused(msgspec.Struct, frozen=True):
 
 
 class DiskFull(msgspec.Struct, frozen=True):
-    """A store has no room for what arrives."""
+    """A device has no disk space for incoming changes."""
 
     is_here: bool
 
@@ -68,7 +68,7 @@ class Forked(msgspec.Struct, frozen=True):
 
 
 class Misbehaved(msgspec.Struct, frozen=True):
-    """The device signed an envelope that refers to what it cannot have known."""
+    """The device signed an envelope that refers to changes it cannot have known."""
 
 
 class MassDeletion(msgspec.Struct, frozen=True):
@@ -79,7 +79,9 @@ class MassDeletion(msgspec.Struct, frozen=True):
 
 
 class HeldBack(msgspec.Struct, frozen=True):
-    """The device does not take the next envelope of this one, though it lacks none."""
+    """The peer refuses this device's next envelope, although it has all
+    earlier ones.
+    """
 
 
 class DigestsDiffer(msgspec.Struct, frozen=True):
@@ -95,7 +97,7 @@ class Stopped(msgspec.Struct, frozen=True):
 
 
 class Carried(msgspec.Struct, frozen=True):
-    """There is no link, but a folder that both use, and it lacks something."""
+    """There is no connection, but a common transfer folder, and sync is pending."""
 
     folder: str
 
@@ -110,7 +112,9 @@ class AtRelay(msgspec.Struct, frozen=True):
 
 
 class OldRelay(msgspec.Struct, frozen=True):
-    """The same, but the relay keeps no confirmations."""
+    """A relay has everything for the disconnected device, but keeps
+    no confirmations.
+    """
 
     relay: str
 
@@ -188,7 +192,7 @@ _PASSING: Final = (
     BrokenOff(EndCause.STRANGER_HERE),
     BrokenOff(EndCause.STRANGER_THERE),
 )
-"""Two devices that do not know each other yet are introduced within moments."""
+"""Transient troubles: devices that do not know each other are soon introduced."""
 _HIDING: Final = (
     Removed,
     Forked,
@@ -197,7 +201,7 @@ _HIDING: Final = (
     NewerVersion,
     DiskFull,
 )
-"""With these there may be changes of which the other device has not even heard."""
+"""Troubles with which there may be changes that the other device has not heard of."""
 
 
 class PeerStatus(msgspec.Struct, frozen=True):
@@ -216,7 +220,7 @@ class PeerStatus(msgspec.Struct, frozen=True):
     is_stalled: bool = False
     """Whether something is pending without progress, whatever `trouble` is."""
     through: str | None = None
-    """The relay or folder by which it is known to be in step, if there is no link."""
+    """The relay or folder through which a disconnected device confirmed its sync."""
 
     @property
     def is_safe(self) -> bool:
@@ -230,7 +234,7 @@ class PeerStatus(msgspec.Struct, frozen=True):
 
     @property
     def has_fault(self) -> bool:
-        """Whether somebody has to do more than switch a device on."""
+        """Whether the person must do more than switch a device on."""
         trouble = self.trouble
         is_skewed = isinstance(trouble, Unlinked) and isinstance(
             trouble.reason, ClockSkew
@@ -239,7 +243,7 @@ class PeerStatus(msgspec.Struct, frozen=True):
 
     @property
     def is_synced(self) -> bool:
-        """Whether the two devices hold and show the same."""
+        """Whether both devices have the same envelopes and the same graph digest."""
         return self.is_safe and self.pending_in == 0 and self.is_digest_equal
 
 

@@ -41,7 +41,7 @@ Result = TypeVar("Result")
 STATEMENTS_AT_ONCE: Final = 8
 """Statements that are judged and stored in one transaction."""
 _FEW_PARTS: Final = 7
-"""So many parts of a checkpoint keep the owner for up to half a second."""
+"""This many checkpoint parts occupy the owner thread for up to half a second."""
 
 _REFUSALS: Final = {
     EnvelopeFault.GAP: RefusalCode.GAP,
@@ -55,14 +55,14 @@ _REFUSALS: Final = {
     EnvelopeFault.HELD: RefusalCode.GAP,
     EnvelopeFault.COPY_OF_THIS_DEVICE: RefusalCode.FORK,
 }
-"""The faults that a peer is told. No honest peer sends envelopes with other faults."""
+"""The refusals reported to a peer. No honest peer's envelopes have other faults."""
 
 
 class ReplicaOfPeerDeps(Protocol):
     """What a session needs from the device that runs it."""
 
     def may_hand_in(self, peer: DeviceId) -> bool:
-        """Whether a peer was not removed, or may get that undone."""
+        """Whether a peer is not removed, or may still get its removal reversed."""
 
     def holdings(self, peer: DeviceId) -> Holdings:
         """Return the version vector and digest of what is durable here."""
@@ -71,16 +71,18 @@ class ReplicaOfPeerDeps(Protocol):
         """Return the roster as a session with a peer needs it."""
 
     def roster_changed(self, change: RosterChange) -> None:
-        """Pass on new statements."""
+        """Notify the daemon of new roster statements."""
 
     def acknowledged(self, peer: DeviceId, vector: Mapping[DeviceId, int]) -> None:
-        """Note what a peer holds durably; `vector` has the entries that grew."""
+        """Record a peer's acknowledgement; `vector` has the entries that grew."""
 
     def note_set_back(self) -> None:
-        """Note that a member signed that it had more envelopes of this device."""
+        """Record a rollback: a member has more of this device's envelopes than
+        it does.
+        """
 
     def disk_is_full(self) -> None:
-        """Note that the disk had no room for what arrived."""
+        """Record that the disk had no space for incoming data."""
 
     def report(self, peer: DeviceId, news: News) -> None:
         """Note a result or a change of state of a session."""
@@ -110,9 +112,9 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
     spool: CheckpointSpool
     wall_ms: Callable[[], int]
     is_relay: bool = False
-    """Relays may be old: then they want to know at once how many parts there are."""
+    """An older relay needs a checkpoint's number of parts in advance."""
     greetings: list[VersionVector] = []
-    """What the peer held when the session began; a transfer folder has no session."""
+    """The peer's version vector at the session's start; none for a transfer folder."""
 
     async def keep(self, envelopes: Sequence[bytes]) -> StoredEnvelopes:
         """Check and store envelopes.
@@ -129,7 +131,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         is_flowing = bool(self.greetings) and not self.deps.is_resuming(self.peer)
 
         def take_some(replica: Replica) -> bool:
-            """Return whether more may wait."""
+            """Store a batch of envelopes; return whether more may be waiting."""
             nonlocal first
             if first == len(envelopes):
                 return replica.receive_early(self.wall_ms())
@@ -184,7 +186,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         return await self.owner.run(lambda replica: replica.statements_of(hashes))
 
     async def note_acknowledged(self, vector: Mapping[DeviceId, int]) -> None:
-        """Note what the peer holds durably; `vector` has the entries that grew."""
+        """Record the peer's acknowledgement; `vector` has the entries that grew."""
         if not self.greetings:
             self.greetings.append(dict(vector))
         self.deps.acknowledged(self.peer, vector)
@@ -200,7 +202,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         parts = await self.owner.run(Replica.begin_checkpoint)
 
         def begin() -> Checkpoint:
-            # Also if the session ends now: what is begun holds a state of the store.
+            # Even if the session ends now: a begun checkpoint holds a store snapshot.
             begun = self.spool.begin(parts)
             self.threads.submit(self._go_on, begun.id)
             return begun
@@ -221,9 +223,9 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         return await self._in_thread(lambda: self.spool.part(checkpoint, index))
 
     async def keep_checkpoint_parts(self, parts: KeepCheckpointParts) -> Holdings:
-        """Store parts; after the last one the version vector covers all of it.
+        """Store checkpoint parts; after the last, the version vector covers them all.
 
-        Who writes meanwhile waits for few of them.
+        A concurrent write waits for only a few parts.
         """
 
         def install(some: Sequence[bytes], replica: Replica) -> InstalledPart:

@@ -25,7 +25,7 @@ _POSITION_OR_NUMBER: Final = re.compile(
 
 
 def alias_of(client: int, secret: bytes) -> int:
-    """Return the alias of an editor; only who knows the secret can find the editor."""
+    """Return the alias of an editor's client id; reversing it requires the secret."""
     encoded = client.to_bytes(_CLIENT_BYTES)
     return int.from_bytes(
         blake2b(encoded, digest_size=_ALIAS_BYTES, key=secret).digest()

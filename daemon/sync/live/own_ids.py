@@ -22,13 +22,13 @@ MAX_OWN_IDS: Final = 4096
 
 
 class OwnIds:
-    """Translates the messages of one editor."""
+    """Translates client ids and their stored aliases in one editor's messages."""
 
     def __init__(self, clients: Iterable[int] = ()) -> None:
         self.aliases: dict[int, int] = {}
-        """By the id that the editor knows."""
+        """Stored aliases, by the client id that the editor knows."""
         self.originals: dict[int, int] = {}
-        """The same, by alias."""
+        """The client ids that the editor knows, by stored alias."""
         self._has_asked = False
         self.add(clients)
 
@@ -39,7 +39,7 @@ class OwnIds:
             self.originals[alias(client)] = client
 
     def asks_with(self, held: Collection[int]) -> bool:
-        """Note the ids in its state vector; False if it holds letters twice."""
+        """Record the editor's state vector ids; False if it has an id and its alias."""
         self._has_asked = True
         for each in self.originals.keys() & held:
             if self.originals[each] in held:

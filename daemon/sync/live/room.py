@@ -3,16 +3,16 @@
 Rules of this file:
 
 1. An edit is durable before any client sees it. After the commit it is sent to every
-   client, also to its author: an edit that comes back is safe.
+   client, including its author, for whom the echo confirms durability.
 2. The first edit after a pause is committed at once. Edits that arrive during a commit,
    or during the short pause after it, share the next commit.
 3. The queue of edits is bounded (back-pressure): a client that sends more than the disk
-   can store is not read from until there is room.
-4. Some keyboards give a pictograph in two halves. Yjs sends U+FFFD for each half, but
-   the whole once it has both. So an edit with this sign waits, and the client is asked
-   again what it has.
-5. An editor with a reserved client id is stored under an alias. If that puts letters
-   into another order than the editor shows, the editor is told to reload.
+   can store is not read from until the queue has space.
+4. Some keyboards enter an emoji as two separate surrogates. Yjs sends U+FFFD for each,
+   but the whole character once it has both. So an edit with U+FFFD is held back, and
+   the client is asked to resend its changes.
+5. An editor with a reserved client id is stored under an alias. If that orders the
+   characters differently than the editor shows them, the editor is told to reload.
 """
 
 import asyncio
@@ -70,15 +70,15 @@ _PAUSE_FACTOR: Final = 2
 """After a slow commit, the pause is this many times as long as the commit was."""
 _EXPIRE_SECONDS: Final = 5.0
 _COMPARE_MS: Final = 1000
-"""Least time between two comparisons of the order of letters."""
+"""Minimum time between two comparisons of the editors' text with the stored one."""
 _LOST: Final = (REFUSED, NOT_STORED)
 MAX_WAITING: Final = 256
 MAX_WAITING_BYTES: Final = 8 * 1024 * 1024
 _HALF: Final = "\ufffd".encode()
 _HALF_MS: Final = 100
-"""Time for the other half to come."""
+"""How long to wait for the second half of a surrogate pair."""
 _ANSWER_MS: Final = 5000
-"""Time for the client to say what it has. Then its edits are stored as they came."""
+"""How long a client has to resend its changes; then its edits are stored unchanged."""
 _MAX_HALF_BYTES: Final = 64 * 1024
 _NOTHING: Final = b"\x00"
 """The state vector of an empty document."""
@@ -102,12 +102,12 @@ class _Edit(msgspec.Struct, frozen=True):
 
 
 class _Half(msgspec.Struct):
-    """Edits of a client since one with half a character."""
+    """A client's held-back edits, starting with one that may have a lone surrogate."""
 
     updates: list[bytes]
     due_ms: int
     is_asked: bool = False
-    """Whether the client was asked what it has."""
+    """Whether the client was asked to resend its changes."""
 
 
 @dataclass(eq=False, slots=True)
@@ -246,7 +246,7 @@ class Room:
             self._arrived.set()
 
     async def _learn_ids(self, editor: Editor, message: SyncMessage) -> bool:
-        """Find ids of editors in a message: reserved ones that the body lacks.
+        """Set up aliases for a message's reserved client ids that the body lacks.
 
         Returns False if the client was disconnected.
         """
@@ -295,7 +295,9 @@ class Room:
     async def _missing(
         self, editor: Editor, state_vector: bytes
     ) -> tuple[bytes, bytes] | None:
-        """Return what `BodyStore.missing` does, or disconnect the client."""
+        """Call `BodyStore.missing`; on failure, disconnect the client and
+        return None.
+        """
         try:
             return await self.store.missing(self.key, state_vector)
         except NotFoundError:
@@ -305,7 +307,7 @@ class Room:
         return None
 
     def _holds(self, editor: Editor, update: bytes, *, is_answer: bool) -> bool:
-        """Keep an edit back if it may hold half a character, or comes after one.
+        """Hold an edit back if it, or an earlier one, may have a lone surrogate.
 
         `is_answer` says whether the client sends all that the body lacks.
         """
@@ -325,7 +327,9 @@ class Room:
         return True
 
     async def _complete_halves(self) -> None:
-        """Ask clients what they have by now; store what they do not complete."""
+        """Ask clients to resend held-back edits; store them as they are on
+        a timeout.
+        """
         now_ms = self.monotonic_ms()
         for editor, half in list(self._halves.items()):
             if now_ms < half.due_ms:
@@ -387,8 +391,8 @@ class Room:
                 for each in edits:
                     await self._commit([each])
             elif isinstance(refusal, ConflictError) and not edits[0].is_answer:
-                # Who types while the connection comes back sends the newest letters
-                # before those that were typed without it. The answer has them all.
+                # A client that types during a reconnect sends its newest characters
+                # before its offline ones. The answer has them all.
                 await self._ask(edits[0].editor)
             else:
                 why = encode_message(YRefusal(str(refusal)))

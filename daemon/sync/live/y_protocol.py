@@ -106,7 +106,6 @@ def decode_message(data: bytes) -> YMessage:
 
 
 def encode_message(message: YMessage) -> bytes:
-    """Return the bytes of a message."""
     match message:
         case StateVector(encoded=state):
             return bytes((SYNC, STEP_1)) + _block(state)
@@ -204,7 +203,7 @@ def _checked_state(state: str) -> str | None:
 
 
 def _without_half(escape: re.Match[str]) -> str:
-    """JSON may hold half a surrogate pair, as a cut name does; msgspec refuses it."""
+    """Replace an escaped lone surrogate, as in a cut name: msgspec refuses it."""
     return "?" if escape[1] else escape[0]
 
 

@@ -1,7 +1,7 @@
 """Pairs through a relay: the inviter waits there, and the new device calls it.
 
-Specification: docs/protocol/pairing.md, "Through a relay". Rule: all who come through
-relays count as one address. So they share two of the five tries of a code.
+Specification: docs/protocol/pairing.md, "Through a relay". Rule: all callers through
+relays count as one address, so they share two of a code's five attempts.
 """
 
 import asyncio
@@ -82,9 +82,9 @@ class WaitingAtRelays(RunningPart):
     async def offer(
         self, nameplate: int, inviter: Callable[[bytes, str], Awaitable[bytes | None]]
     ) -> Sequence[RelayAddress] | None:
-        """Let `inviter` answer under a number; return the relays that were reached.
+        """Register `inviter` under a nameplate; return the relays that were reached.
 
-        Returns None if somebody else waits under this number.
+        Returns None if another inviter has this nameplate.
         """
         self._keep_waiting()
         self._inviter = inviter

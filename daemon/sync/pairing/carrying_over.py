@@ -1,9 +1,9 @@
-"""Carries over what was written on this device before it joined anew.
+"""Carries over the changes that were made on this device before it rejoined.
 
-The store of the former device lies aside in the home. It waits until this device is in
-step with another one. After that it stays for a month, in case that something is
-missed, and is then deleted. A store that cannot be read is tried again, and stays.
-Notes folders resume when all is carried over: see `daemon.core.home.device_setup`.
+The previous store stays in the home until this device is in sync with another. It is
+then kept for a month, in case something is missing, and deleted. An unreadable store is
+kept and retried. Notes folders resume when all changes are carried over: see
+`daemon.core.home.device_setup`.
 """
 
 import asyncio
@@ -36,29 +36,29 @@ KEPT_SECONDS: Final = 30 * 24 * 3600
 _AGAIN_SECONDS: Final = 3600.0
 _LOOK_SECONDS: Final = 1.0
 _STEP_MS: Final = 30
-"""Other writes wait for a step. It takes a little longer, as it ends what it does."""
+"""Time budget of a step, which blocks other writes; it may overrun slightly."""
 
 
 class CarryingOver(msgspec.Struct, frozen=True):
-    """Looks after the stores of former devices in the home of a running daemon."""
+    """Carries over, and later deletes, the stores that a rejoin left in the home."""
 
     home: Path
     key: StoreKey
     owner: Owner
     is_in_step: Callable[[], bool]
-    """Whether this device holds and shows the same as another one."""
+    """Whether this device is fully in sync with at least one other."""
     clocks: Clocks
     resume: Callable[[str], Awaitable[object]]
     """Starts the notes folder with this path."""
 
     async def run(self) -> None:
-        """Look after all stores from time to time, as long as there are any."""
+        """Process the previous stores periodically, until none is left."""
         while former_stores(self.home):
             await self.look_after_all()
             await asyncio.sleep(_AGAIN_SECONDS)
 
     async def look_after_all(self) -> None:
-        """Carry over what is missing, and delete each store whose time has come."""
+        """Carry over missing changes, and delete each expired previous store."""
         stores = former_stores(self.home)
         carried = [e for e in stores if await self._attempt(self._carry_over, e)]
         for folder in carried:
@@ -76,7 +76,7 @@ class CarryingOver(msgspec.Struct, frozen=True):
         return True
 
     async def _finish(self, folder: Path) -> None:
-        """Resume the notes folders of a store, and delete it if its time has come."""
+        """Resume a previous store's notes folders, and delete the store if expired."""
         device = DeviceId(parse_id(folder.name))
 
         def resume(replica: Replica) -> list[str]:

@@ -99,7 +99,7 @@ class JoiningDevice(msgspec.Struct, frozen=True):
 
 
 def as_own_device(name: str) -> Callable[[Proposal], Awaitable[str]]:
-    """Return what agrees to join a person's devices, and to nothing else."""
+    """Return a `JoiningDevice.agree` callback that declines shared spaces."""
 
     async def agree(proposal: Proposal) -> str:
         if proposal.role:
@@ -155,7 +155,7 @@ async def _inviter_addresses(
 ) -> AsyncIterator[InviterPlace]:
     """Yield the address that the person gave, else all known and discovered ones."""
     nameplate = link.code.nameplate
-    if isinstance(address, Address):  # that of a relay looks the same
+    if isinstance(address, Address):  # a relay's address looks the same
         yield address
         address = RelayAddress(address, "", is_https=False)
     if address is not None:
@@ -202,7 +202,8 @@ class _Attempt(msgspec.Struct, frozen=True):
                     joined = msgspec.structs.replace(joined, addresses=tuple(known))
                 await self.applicant.keep(joined)
             except BaseException:
-                # The inviter removes the device again; without this after a timeout.
+                # The inviter then removes the device at once, rather than after a
+                # timeout.
                 await self._tell(self.joining.finish(is_kept=False).message)
                 raise
             await self._until(self.joining.finish(is_kept=True), Finished)

@@ -69,7 +69,7 @@ class JoinResult(msgspec.Struct, frozen=True):
     inviter_name: str
     key_source: KeySource
     not_kept: Sequence[Message] = ()
-    """What a device that joined anew had set up, and has no longer."""
+    """Messages on the set-up that a rejoining device has lost."""
 
 
 def join_result(
@@ -106,10 +106,10 @@ def new_device_of(
     *,
     is_invited: bool = False,
 ) -> NewDevice:
-    """Return what the store of a device that joined begins with.
+    """Return the initial store data of a device that has joined.
 
-    `former` is the store of this home if it joins anew. Raises `ConflictError` if that
-    belongs to somebody else. `is_invited` is for a member of a shared space.
+    `former` is this home's previous store in a rejoin. Raises `ConflictError` if that
+    belongs to another person. `is_invited` is for a member of a shared space.
     """
     if former is not None and former.shard_secret != joined.keys.shard_secret:
         message = Message(
@@ -135,7 +135,7 @@ def new_device_of(
 
 
 def leave(replica: Replica) -> FormerStore:
-    """Complete the store of a device that joins anew; return what it leaves."""
+    """Flush the store before a rejoin; return the data that the new device inherits."""
     replica.seal()
     replica.freeze()
     device = replica.identity.device
@@ -154,11 +154,12 @@ def leave(replica: Replica) -> FormerStore:
 
 
 def check_replaceable(replica: Replica) -> None:
-    """Raise `ConflictError` if joining would lose thoughts or devices."""
+    """Raise `ConflictError` if joining would lose notes or devices."""
     members = replica.roster.members.values()
     has_others = sum(not member.is_removed for member in members) > 1
     keys = replica.index.keys
-    # The land's node alone may have records of shared spaces, which are written again.
+    # The shared state node does not count: its records of shared spaces are written
+    # again.
     has_nodes = len(keys) > bool(keys.number(SHARED_STATE_KEY))
     if not (replica.totals.journal and has_nodes) and not has_others:
         return
@@ -233,7 +234,7 @@ class HomeJoiner(msgspec.Struct):
     """Set once a device has joined: stop serving, call `install_joined_device`, serve
     again."""
     not_kept: Sequence[Message] = ()
-    """Once it has joined anew: what it had set up, and has no longer."""
+    """After a rejoin: messages on the set-up that was lost."""
     _lock: asyncio.Lock = msgspec.field(default_factory=asyncio.Lock)
 
     async def join(
@@ -284,7 +285,7 @@ class HomeJoiner(msgspec.Struct):
 
 
 def _ask_store(home: Path, key: StoreKey, ask: Callable[[Replica], Found]) -> Found:
-    """Open the store of a home, and return what `ask` does of its replica."""
+    """Open the store of a home, and return the result of `ask` on its replica."""
     with Database(home, key.key) as database:
         held = load_secrets(database.writer)
         replica = Replica(

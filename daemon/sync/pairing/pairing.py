@@ -56,7 +56,7 @@ from transport.waiting import wait_at_most
 logger = logging.getLogger(__name__)
 
 _NAMEPLATE_TRIES: Final = 5
-"""Another person may wait at the same relay under the same number."""
+"""Attempts to find a nameplate that no other inviter uses at the same relay."""
 Offering: TypeAlias = Callable[[int], AbstractContextManager[None]]
 """Announces a nameplate on the local network while the context is open."""
 
@@ -78,25 +78,25 @@ class DeviceAdmission(Protocol):
 
 
 class MemberOffer(msgspec.Struct, frozen=True):
-    """Whom an invitation to a shared space is for."""
+    """The member whom an invitation to a shared space is for."""
 
     member: str
     role: Role
 
 
 class PairingPort:
-    """Passes joiners on to the space that invited last. They do not name one."""
+    """Routes pairing messages, which name no space, to the space that invited last."""
 
     def __init__(self) -> None:
         self.inviting: Pairing | None = None
 
     async def answer(self, message: bytes, address: str) -> bytes | None:
-        """Return what `Pairing.answer` does."""
+        """Pass a joiner's message to the inviting space; return its answer, if any."""
         return await self.inviting.answer(message, address) if self.inviting else None
 
 
 class OpenInvitation(Confidential, frozen=True):
-    """What the person needs to know of an invitation that was just opened."""
+    """The code and addresses of a new invitation, to show to the person."""
 
     code: str
     link: str
@@ -195,7 +195,9 @@ class Pairing:
         )
 
     async def give_way(self) -> None:
-        """End the invitation for that of another space, or raise `ConflictError`."""
+        """End this invitation so that another space can invite.
+        Raises `ConflictError`.
+        """
         await self.cancel()
         self._check_nobody_joins()
         self.leave_port()

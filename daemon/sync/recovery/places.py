@@ -1,7 +1,7 @@
-"""Asks the place that a person named: another device, a relay or a shared folder.
+"""Fetches roster statements from a named device, relay or transfer folder.
 
-Rule: a person need not know what answers at an address. So a device and a relay are
-both asked, and neither learns anything from the question that was meant for the other.
+Rule: the person need not know whether an address is a device or a relay. Both requests
+are tried, and neither learns anything from the request meant for the other.
 """
 
 import time
@@ -54,7 +54,7 @@ def source_at(place: str, home: Path) -> RecoverySource:
 async def _ask_address(
     address: RelayAddress, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
-    """Return what the device or the relay at an address has."""
+    """Fetch the person's statements from the device or relay at an address."""
     may_be_device = False
     if not address.is_https:
         try:
@@ -77,7 +77,9 @@ async def _ask_address(
 def _not_given(
     address: RelayAddress, failure: RelayFailure, *, may_be_device: bool
 ) -> str:
-    """Say why nothing came. A device is silent if the words are not its person's."""
+    """Explain a failed fetch. A device ignores requests with another
+    person's phrase.
+    """
     if failure in _NO_RELAY and may_be_device:
         return Message(
             "recovery.no_answer",
@@ -107,7 +109,9 @@ def _not_given(
 async def _ask_folder(
     folder: SharedFolder, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
-    """Return what is in a folder. The new device will go on reading it."""
+    """Read the statements in a transfer folder, which the new device will
+    keep using.
+    """
     folder = replace(folder, access="read")
     sealed = SealedFolder(
         files_of(folder),

@@ -1,4 +1,4 @@
-"""Makes a home from the 24 words and a source of statements."""
+"""Creates a home from the recovery phrase and a source of roster statements."""
 
 import os
 import time

@@ -42,11 +42,11 @@ from transport.addresses import Address
 from transport.dialing.endpoint import PostError, post
 
 HANDLER_NAME: Final = "recover"
-"""The name of the endpoint's handler for these questions."""
+"""The name of the endpoint's handler for recovery requests."""
 MAX_STATEMENTS: Final = 16_384
 _REPEATS: Final = 5
 _REPEAT_SECONDS: Final = 1.0
-"""The endpoint answers only so many requests at once."""
+"""The delay before a retry, since the endpoint limits concurrent requests."""
 _DEVICE_BYTES: Final = 16
 _ANSWERED: Final = b"fractality/1 recovery answer\0"
 

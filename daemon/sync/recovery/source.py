@@ -17,7 +17,7 @@ from crdt.store.settings import SharedFolder
 
 
 class FoundStatements(msgspec.Struct, frozen=True):
-    """What a source has of a person. It may be old, wrong or of somebody else."""
+    """A person's unverified statements from a source; they may be stale or foreign."""
 
     statements: Sequence[bytes]
     """The roster statements of all spaces of the person."""
@@ -30,7 +30,7 @@ class FoundStatements(msgspec.Struct, frozen=True):
 RecoverySource: TypeAlias = Callable[
     [PersonKeys, Identity], Coroutine[Any, Any, FoundStatements]
 ]
-"""Gets the keys of the person, and the new device, which the person has enrolled.
+"""Fetches statements, given the person's keys and the newly enrolled device.
 
 Raises a `FractalityError` that says what to do."""
 

@@ -1,4 +1,4 @@
-"""Asks a relay for the items of a box, one request after the other."""
+"""A client for a mailbox ("box") at a relay; it sends one request at a time."""
 
 import asyncio
 from collections.abc import (
@@ -48,37 +48,39 @@ from transport.relay.relay_address import RelayAddress
 ANSWER_SECONDS: Final = 60.0
 """The relay has this time for an answer."""
 MAX_LISTED_NAMES: Final = 524_288
-"""Of one box; the largest circle has fewer records. So no relay fills the memory."""
+"""Names per mailbox, so that no relay fills the memory; the largest circle
+has fewer.
+"""
 ITEMS_AT_ONCE: Final = 256
 """Items that are asked for together."""
 
 
 class AllowedRelay(Protocol):
-    """A relay whose boxes may be used."""
+    """A relay with an allowance for its mailboxes."""
 
     @property
     def address(self) -> RelayAddress:
-        """Where it is."""
+        """The relay's address."""
 
     @property
     def allowance(self) -> bytes:
-        """The secret by which it gives room."""
+        """The secret that grants a storage quota at the relay."""
 
 
 class ReachBox(Protocol):
-    """Makes links to boxes."""
+    """Opens connections to mailboxes at relays."""
 
     async def __call__(
         self, relay: AllowedRelay, key: SigningKey, *, is_own: bool
     ) -> EnteredBox:
-        """Enter the box with this key, or raise `RelayError`.
+        """Open the mailbox with this key, or raise `RelayError`.
 
-        `is_own` says that this person has the allowance, so the device tells who it is.
+        With `is_own`, the allowance is this person's, so the device identifies itself.
         """
 
 
 def reaching_as(device: SpaceDevice | None) -> ReachBox:
-    """Return what makes links for this device; None is one without relays."""
+    """Return a `ReachBox` that acts as `device`; None is a device without relays."""
 
     async def reach(
         relay: AllowedRelay, key: SigningKey, *, is_own: bool
@@ -96,7 +98,7 @@ def reaching_as(device: SpaceDevice | None) -> ReachBox:
 async def meet_at_box(
     relay: AllowedRelay, keys: BoxKeys, device: Identity
 ) -> EnteredMeeting:
-    """Meet the devices that have the keys of a box, or raise `RelayError`."""
+    """Join the rendezvous of the devices with a mailbox's keys. Raises `RelayError`."""
     await asyncio.to_thread(import_module, "transport.relay.visiting")
     from transport.relay.visiting import meet_members
 
@@ -110,7 +112,7 @@ MeetAtRelay: TypeAlias = Callable[
 
 
 class BoxRefusedError(FractalityError):
-    """The relay did not do what it was asked; nothing was changed."""
+    """The relay refused a mailbox request; nothing was changed."""
 
     def __init__(self, cause: BoxRefusal) -> None:
         super().__init__(_REFUSALS[cause])
@@ -124,7 +126,7 @@ _REFUSALS: Final = {
 
 
 class BoxView(msgspec.Struct):
-    """What this device knows of a box; it stays when a link ends."""
+    """The cached listing of a mailbox, kept between connections."""
 
     names: set[bytes] = set()
     last: int = 0
@@ -134,7 +136,7 @@ class BoxView(msgspec.Struct):
 
 
 class BoxClient:
-    """The device's end of a link to a box.
+    """The device's end of a connection to a mailbox at a relay.
 
     Each method raises `BoxRefusedError` if the relay refuses, and `LinkClosedError` or
     a `PeerError` if the link ends.
@@ -156,7 +158,7 @@ class BoxClient:
         self._changed = changed
         self._answers: asyncio.Queue[BoxAnswer | FractalityError] = asyncio.Queue()
         self.on_call: Callable[[bytes], None] = lambda number: None
-        """Gets the pass if the phone of the box wants a link."""
+        """Called with the call's number when the mailbox's phone wants to connect."""
 
     async def receive_all(self) -> None:
         """Receive answers until the link ends."""
@@ -170,17 +172,16 @@ class BoxClient:
                     self.on_call(answer.number)
                 elif self._answers.empty():
                     self._answers.put_nowait(answer)
-                else:  # nobody has asked twice, and a relay must not fill the memory
+                else:  # unrequested answers must not fill the memory
                     raise _unexpected()
         except (LinkClosedError, PeerError) as error:
             self._answers.put_nowait(error)
             self._changed.set()
 
     async def list(self, view: BoxView) -> set[bytes]:
-        """Read the names that are new, or all if that does not lead to the digest.
+        """Update `view` with the new names, or with all if the digest then differs.
 
-        Returns the names of what arrived since the last time, also in place of an item
-        with the same name.
+        Returns the names of the items added or replaced since the last call.
         """
         arrived: set[bytes] = set()
         for is_last_try in (False, True):
@@ -200,8 +201,8 @@ class BoxClient:
     async def fetch(
         self, names: Iterable[bytes]
     ) -> AsyncIterator[Sequence[SealedItem]]:
-        """Yield the items with these names that are there, some at a time."""
-        for wanted in _some(names):
+        """Yield the existing items with these names, in batches."""
+        for wanted in _batches(names):
             waiting = set(wanted)
             while waiting:
                 answer = await self._ask(FetchItems(tuple(waiting)))
@@ -220,16 +221,15 @@ class BoxClient:
             view.names.update(each.name for each in part)
 
     async def remove(self, view: BoxView, names: Collection[bytes]) -> None:
-        """Remove items."""
-        for part in _some(names):
+        for part in _batches(names):
             await self._ask(RemoveItems(tuple(part)))
         view.names.difference_update(names)
 
     async def reserve_room(self, former: Sequence[bytes]) -> None:
-        """Let the box use all the room that the relay gives to this person's circle.
+        """Assign this mailbox the whole quota that the relay gives the person's circle.
 
-        Who was removed knows the `former` boxes: the relay empties them. Does nothing
-        if the relay gave the room to another person.
+        The relay empties the `former` mailboxes, which removed members know. Does
+        nothing if the allowance is another person's.
         """
         if self._is_own:
             await self._ask(ReserveRoom(tuple(former[-MAX_RELEASED:])))
@@ -244,7 +244,6 @@ class BoxClient:
         return answer
 
     async def _ask(self, request: BoxRequest) -> BoxAnswer:
-        """Return the answer to a request."""
         await self._link.send(encode_box_frame(request))
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
@@ -269,7 +268,7 @@ async def entered(
     *,
     is_own: bool = False,
 ) -> AsyncIterator[BoxClient]:
-    """Yield a client of the box with these keys. Raises `RelayError`.
+    """Open the mailbox with these keys, and yield its client. Raises `RelayError`.
 
     `is_own` tells whether this person has the allowance.
     """
@@ -282,7 +281,7 @@ async def entered(
 async def talking(
     box: EnteredBox, changed: asyncio.Event, max_item_bytes: int = MAX_ITEM_BYTES
 ) -> AsyncIterator[BoxClient]:
-    """Yield a client of a box that was entered, and leave the box at the end."""
+    """Yield a client for an open mailbox, and close the connection at the end."""
     client = BoxClient(box, changed, max_item_bytes)
     receiving = asyncio.create_task(client.receive_all())
     try:
@@ -293,8 +292,8 @@ async def talking(
         await box.link.aclose()
 
 
-def _some(names: Iterable[bytes]) -> Iterator[Sequence[bytes]]:
-    """Yield names in groups. Statements come first: they tell who is a member."""
+def _batches(names: Iterable[bytes]) -> Iterator[Sequence[bytes]]:
+    """Yield item names in batches; statements first, as they define the members."""
     ordered = sorted(names, key=is_lasting, reverse=True)
     for start in range(0, len(ordered), ITEMS_AT_ONCE):
         yield ordered[start : start + ITEMS_AT_ONCE]

@@ -1,7 +1,7 @@
-"""Renames files so that nothing is overwritten which another program has just written.
+"""Renames files without overwriting a file that another program has just written.
 
-Systems can do that in one step, but not on every disk. Elsewhere, a file that
-appears between a look and the renaming is lost.
+This is atomic only on some file systems. On others, a file that appears between the
+check and the rename is lost.
 """
 
 import errno
@@ -19,7 +19,7 @@ def exchange(path: str, other: str) -> bool:
 
 
 def rename_if_free(path: str, to: str) -> None:
-    """Give a file a name that no file has; raise `FileExistsError` if one has it."""
+    """Rename a file; raise `FileExistsError` if the new name is taken."""
     if not platform.rename_at_once(path, to, is_swap=False):
         if os.path.lexists(to):
             raise FileExistsError(errno.EEXIST, os.strerror(errno.EEXIST))

@@ -107,9 +107,9 @@ class FolderFiles:
         return b""
 
     def write(self, name: str, content: bytes) -> None:
-        """Write a whole new file, durably, or nothing.
+        """Write a new file atomically and durably.
 
-        Carriers do not take files with names like that of the temporary one.
+        File sync tools skip names like that of the temporary file.
         """
         self._check_writable()
         temporary = self._path / f"~{name}.tmp"
@@ -127,12 +127,12 @@ class FolderFiles:
             self._flush_names()
 
     def _flush_names(self) -> None:
-        """Else a stick that is pulled keeps a file under its temporary name."""
+        """Flush the directory, or an unplugged stick may keep a temporary file name."""
         try:
             platform.flush_path(self._path)
         except OSError as error:
             if error.errno not in {errno.EINVAL, errno.ENOTSUP, errno.ENOSYS}:
-                raise  # with these, the file system cannot flush a folder
+                raise  # the listed errors only mean that directories cannot be flushed
 
     def delete(self, name: str) -> None:
         """Delete a file, if it is there."""
@@ -177,7 +177,7 @@ def mount_of(path: Path) -> Path | None:
 
 
 def checked_folder(path: Path, home: Path) -> SharedFolder:
-    """Return a folder for the device in `home`, or raise `InvalidError`."""
+    """Validate a transfer folder for the device in `home`, or raise `InvalidError`."""
     if not path.is_absolute() or not path.is_dir():
         raise InvalidError(
             "path", Message("folder.not_found", "must be an existing folder")
@@ -194,9 +194,9 @@ def checked_folder(path: Path, home: Path) -> SharedFolder:
 
 
 def files_of(folder: SharedFolder, inner: str = "") -> FolderFiles:
-    """Return the files of a folder, which are there only while its disk is.
+    """Return access to a transfer folder's files, valid while its disk is mounted.
 
-    With `inner`, return those of the folder of this name in it.
+    With `inner`, use the subfolder of that name.
     """
     mount = None if folder.mount is None else Path(folder.mount)
     may_write = folder.access == "write"

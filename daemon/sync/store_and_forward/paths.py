@@ -1,4 +1,4 @@
-"""Tells the paths of folders from addresses, as persons type them.
+"""Distinguishes folder paths from network addresses in a person's input.
 
 Rule: this file imports nothing heavy, for the command line begins with it.
 """

@@ -1,4 +1,4 @@
-"""Tells those who wait to hand changes over how far a notes folder was read."""
+"""The progress of a notes folder's scan, for callers that wait to hand changes over."""
 
 import msgspec
 

@@ -1,10 +1,10 @@
-"""The files of this person's devices in one folder, opened and sealed.
+"""Reads and writes the encrypted files of a person's devices in one folder.
 
 Rules of this file:
 
-1. Whatever a carrier did to the name of a file, its beginning still names it. Of
-   several copies the first whole one counts.
-2. A file that is only in the cloud is there, but cannot be opened.
+1. A file is identified by the start of its name, however a file sync tool renamed it.
+   Of several copies, the first intact one counts.
+2. A file that is only in the cloud counts as present, but cannot be opened.
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
@@ -44,7 +44,7 @@ class Files(Protocol):
         """Return the first bytes of a file, none if it is gone."""
 
     def write(self, name: str, content: bytes) -> None:
-        """Write a whole new file, durably, or nothing."""
+        """Write a new file atomically and durably."""
 
     def delete(self, name: str) -> None:
         """Delete a file, if it is there."""
@@ -63,11 +63,11 @@ class FolderEntry(msgspec.Struct, frozen=True):
     name: FileName
     size: int
     is_exact: bool
-    """Whether it is called as it was written: no conflict copy, no temporary file."""
+    """Whether it has its original name, unlike a conflict copy or temporary file."""
 
 
 class _AbsentError(PeerError):
-    """A file is not there any more, or nothing of it yet."""
+    """A file is gone, or none of its content has arrived yet."""
 
 
 class _NotDownloadedError(PeerError):
@@ -209,9 +209,9 @@ class SealedFolder:
         return StoredFile(name, size)
 
     async def tidy(self, listed: Collection[bytes], now_ms: int, spare_ms: int) -> None:
-        """Delete own files that were not `listed` for `spare_ms`, and copies of others.
+        """Delete this device's files that were unlisted, or duplicates, for `spare_ms`.
 
-        The only copy stays, whatever a carrier called it.
+        The only copy of a `listed` file stays, however a file sync tool renamed it.
         """
         before = self._spare_ms
         exact = {each.name.name for each in self._entries.values() if each.is_exact}

@@ -37,10 +37,10 @@ MAX_ASKED_BYTES: Final = 64 * 1024 * 1024
 async def ask_statements(
     link: Link, space: SpaceId, roster: Roster, *, gives: bool = False
 ) -> list[bytes]:
-    """Return the statements that a relay has beyond `roster`, not checked yet.
+    """Return the unverified statements that a relay has beyond `roster`.
 
-    This is the beginning of a session in which nothing is given, or with `gives` one
-    frame of statements. Closes the link. Raises `RelayError`.
+    This runs only the start of a sync session. With `gives`, it also sends one frame of
+    statements. Closes the link. Raises `RelayError`.
     """
     # No roster has this fingerprint, so the relay expects the request.
     hello = Hello(space, bytes(8), 0, bytes(32), {}, 0, Condition.PAUSED)

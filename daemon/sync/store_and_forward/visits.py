@@ -1,4 +1,4 @@
-"""The one loop that visits a relay or a folder, and comes again after a failure."""
+"""The polling loop for relays and transfer folders, with retries and backoff."""
 
 import asyncio
 import logging
@@ -17,10 +17,9 @@ MAX_PAUSE_SECONDS: Final = 600.0
 
 
 class Visits:
-    """Decides when one place is visited. Events wake it; it does not look by itself.
+    """Schedules the exchanges ("visits") with one relay or folder, driven by events.
 
-    A visit fails by raising a `FractalityError`. Then it is tried again after a pause,
-    which doubles each time.
+    A visit that raises a `FractalityError` is retried with exponential backoff.
     """
 
     def __init__(
@@ -32,24 +31,24 @@ class Visits:
     ) -> None:
         """`what` names the visits in the log.
 
-        Each visit waits `gather_seconds` for further reasons. `pauses` are the first
-        and the longest pause, in seconds.
+        Each visit waits `gather_seconds` to batch further events. `pauses` are the
+        first and the longest backoff, in seconds.
         """
         self._what = what
         self._gather_seconds = gather_seconds
         self._pauses = pauses or (FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS)
         self._is_hurried = asyncio.Event()
         self.is_due: Final = asyncio.Event()
-        """Set by each reason to come. A long visit may wait for it, and clear it."""
+        """Set whenever a visit is requested. A long visit may await and clear it."""
         self.fault: FractalityError | None = None
         """Why the last visit failed, if it did."""
 
     def wake(self) -> None:
-        """Note a reason to come. A pause after a failure goes on."""
+        """Request a visit, without ending the backoff after a failure."""
         self.is_due.set()
 
     def hurry(self) -> None:
-        """Come at once, also after a failure: its cause may be gone."""
+        """Request a visit at once, ending any backoff: the cause may be gone."""
         self.is_due.set()
         self._is_hurried.set()
 
@@ -58,9 +57,9 @@ class Visits:
         visit: Callable[[], Awaitable[float | None]],
         is_wanted: Callable[[], bool] = lambda: True,
     ) -> None:
-        """Visit now and whenever it is due, until a visit ends that is not wanted.
+        """Run `visit` now and on each request, until `is_wanted` is False after a run.
 
-        `visit` returns after how many seconds to come again without a reason, if ever.
+        `visit` returns the seconds until it should run unrequested, or None for never.
         """
         while True:
             rest = await self.succeed(visit)
@@ -69,7 +68,7 @@ class Visits:
             await wait_at_most(self.is_due, rest)
 
     async def succeed(self, visit: Callable[[], Awaitable[Result]]) -> Result:
-        """Return the result of the first visit that does not fail."""
+        """Retry `visit` with backoff until it succeeds, and return its result."""
         pause, longest = self._pauses
         while True:
             await asyncio.sleep(self._gather_seconds)

@@ -1,11 +1,11 @@
-"""Exchanges statements, envelopes and checkpoints with other devices by one folder.
+"""Exchanges statements, envelopes and checkpoints through one transfer folder.
 
-Specification: docs/protocol/folder.md. Each step looks at the folder anew: it reads
-what this device lacks, then writes what the folder lacks. Rules of this file:
+Specification: docs/protocol/folder.md. Each step rescans the folder, reads the data
+that this device lacks, then writes the data that the folder lacks. Rules of this file:
 
 1. A file is written before the manifest that lists it, and deleted long after the last
-   manifest that listed it: carriers keep no order. Erased content goes at once.
-2. A fault of the folder ends the step, never more. What was read until then is durable.
+   manifest that listed it: folders may sync out of order. Erased content goes at once.
+2. A folder error ends only the current step. Data read until then is durable.
 3. A device whose home was copied writes nothing: others could not tell the two apart.
 """
 
@@ -52,15 +52,15 @@ from transport.folder_sync.writing import (
 logger = logging.getLogger(__name__)
 
 SETTLING_MS: Final = 60_000
-"""Envelopes of others are written only after this time: mostly their authors do it."""
+"""Delay before writing other devices' envelopes: their authors usually do it."""
 LATE_MS: Final = 600_000
-"""A file that others list and that does not come for so long counts as lost."""
+"""A file that another device lists counts as lost if it is missing for this long."""
 RETRY_MS: Final = 60_000
 """A file that could not be used is read again after this time; so is a full disk."""
 SPARE_MS: Final = 300_000
 """Files stay for this time after they were replaced."""
 WRITE_MS: Final = 15_000
-"""The least time between two manifests of this device, unless somebody waits."""
+"""Minimum time between two manifests of this device, unless a caller waits."""
 
 
 class LocalState(msgspec.Struct, frozen=True):
@@ -73,7 +73,7 @@ class LocalState(msgspec.Struct, frozen=True):
     members: frozenset[DeviceId]
     """All present members, this device included."""
     readers: Sequence[VersionVector]
-    """What the other devices that read hold, as far as this one knows."""
+    """The known version vectors of the other devices that read."""
     epoch: bytes
     """Id of the present epoch."""
     may_write: bool
@@ -88,12 +88,12 @@ class LocalState(msgspec.Struct, frozen=True):
 class FolderPort(Protocol):
     """The replica of this device, as the exchange with a folder uses it.
 
-    What a `keep` method got is durable when it returns, or was refused. They raise
-    `PeerError` for data that no honest device writes.
+    When a `keep_` method returns, its data is durable or was refused. These methods
+    raise `PeerError` for data that no honest device writes.
     """
 
     def state(self) -> LocalState:
-        """Return the present state."""
+        """Return this device's current state."""
 
     def digest(self, epoch: bytes) -> bytes | None:
         """Return the `digest_tag` of the graph by the key of an epoch.
@@ -102,7 +102,7 @@ class FolderPort(Protocol):
         """
 
     def heard(self, device: DeviceId, confirmation: Confirmation) -> None:
-        """Note what a device says in its manifest that it holds and shows."""
+        """Record the confirmation in another device's manifest."""
 
     async def keep_statements(
         self, writer: DeviceId, statements: Sequence[bytes]
@@ -133,15 +133,17 @@ class FolderPort(Protocol):
     async def checkpoint(
         self, store: Callable[[Sequence[bytes]], Awaitable[None]]
     ) -> VersionVector:
-        """Write a checkpoint by calls of `store`; return what it covers at least."""
+        """Write a checkpoint through `store`; return a version vector that
+        it covers.
+        """
 
 
 class FolderStanding(msgspec.Struct, frozen=True):
-    """The result of the last step."""
+    """The state of a transfer folder after the last exchange."""
 
     fault: FolderFault | None = None
     complete: tuple[VersionVector, bytes] | None = None
-    """The vector and the roster of this device, if the folder alone brings all that."""
+    """This device's version vector and roster, if the folder alone has all of them."""
     late: int = 0
     """How many files are listed and have not arrived."""
     is_newer: bool = False
@@ -151,16 +153,17 @@ class FolderStanding(msgspec.Struct, frozen=True):
     devices: frozenset[DeviceId] = frozenset()
     """The other devices that use the folder."""
     given: tuple[VersionVector, bytes] | None = None
-    """The vector and the roster that this device confirms there, as far as the folder
-    brings them."""
+    """The version vector and roster that this device confirms in the folder, limited to
+    the data that the folder has.
+    """
     scrubbed: ErasedFiles | None = None
-    """Files of which the folder has none any more, whichever device wrote them."""
+    """The erased files that are gone from the folder, whichever device wrote them."""
     not_downloaded: tuple[str, ...] = ()
     """Files that this device needs, and that are only in the cloud."""
 
 
 class _Memory(msgspec.Struct):
-    """What is remembered between steps, to save work and to know what is late."""
+    """State kept between steps, to save work and to detect late files."""
 
     tried: set[bytes] = set()
     """Files that were read lately."""
@@ -169,8 +172,9 @@ class _Memory(msgspec.Struct):
     """Since when each listed file is missing."""
     next_write_ms: int = 0
     settled: VersionVector = {}
-    """What this device has held for at least `SETTLING_MS`. It is empty at the start,
-    when the carrier may not have brought the newest files yet."""
+    """The envelopes that this device has had for at least `SETTLING_MS`. It is empty at
+    the start, when the folder's newest files may not have synced yet.
+    """
     settling: VersionVector = {}
     settling_ms: int | None = None
     heard: dict[DeviceId, int] = {}
@@ -182,7 +186,7 @@ class _Memory(msgspec.Struct):
 
 
 class FolderExchange:
-    """Brings this device and one folder into step, one `step` at a time."""
+    """Syncs this device with one transfer folder, one `step` at a time."""
 
     def __init__(
         self,
@@ -207,9 +211,9 @@ class FolderExchange:
         self._memory = _Memory()
 
     async def step(self, *, is_urgent: bool = False) -> FolderStanding:
-        """Read what this device lacks, then write what the folder lacks.
+        """Read the data that this device lacks, then write the data the folder lacks.
 
-        `is_urgent` writes at once what would wait for more.
+        `is_urgent` writes at once, without waiting to batch changes.
         """
         try:
             await self._look()
@@ -222,7 +226,7 @@ class FolderExchange:
             self._memory.erased, self._memory.next_write_ms = erased, 0
         if self._port.state().may_write and not self._manifests.is_copied:
             try:
-                await self._give(is_urgent=is_urgent)
+                await self._write_missing(is_urgent=is_urgent)
             except FolderFaultError as error:
                 fault = error.fault
                 self._memory.next_write_ms = self._awake_ms() + RETRY_MS
@@ -269,7 +273,7 @@ class FolderExchange:
         return None
 
     async def _look(self) -> None:
-        """List the folder, read new manifests, and note what they say."""
+        """List the folder, and read and record new manifests."""
         now_ms, memory = self._awake_ms(), self._memory
         memory.tried -= await self._folder.look()
         if now_ms - memory.tried_ms >= RETRY_MS:
@@ -291,7 +295,7 @@ class FolderExchange:
             memory.settling_ms = now_ms
 
     def _pass_on(self) -> None:
-        """Pass on what other devices say that they hold, if it is new."""
+        """Report other devices' new confirmations to the `FolderPort`."""
         for device, manifest in self._view().manifests.items():
             is_new = self._memory.heard.get(device) != manifest.number
             if device != self._device and is_new:
@@ -319,7 +323,9 @@ class FolderExchange:
         )
 
     async def _take(self) -> None:
-        """Read what this device lacks: statements first, for they bring keys."""
+        """Read the data that this device lacks; statements first, as they
+        carry keys.
+        """
         while await self._take_statements() or await self._take_envelopes():
             pass
         found = needed_checkpoint(self._view(), self._port.state().vector)
@@ -341,7 +347,7 @@ class FolderExchange:
             pass
 
     async def _take_statements(self) -> bool:
-        """Read a file with statements, if one may bring something."""
+        """Read one file that may have new statements; return whether there was one."""
         roster, memory = self._port.state().roster, self._memory
         manifests = self._manifests.all
         found = next_statements(manifests, self._found(), roster, memory.tried)
@@ -359,7 +365,7 @@ class FolderExchange:
         return True
 
     async def _take_envelopes(self) -> bool:
-        """Read a file with envelopes, if one brings something."""
+        """Read one file that has new envelopes; return whether there was one."""
         held = self._port.state().vector
         found = next_envelopes(self._view(), held, self._memory.tried)
         if found is None:
@@ -376,8 +382,8 @@ class FolderExchange:
             )
         return True
 
-    async def _give(self, *, is_urgent: bool) -> None:
-        """Write what the folder lacks, then a manifest, if there is anything new."""
+    async def _write_missing(self, *, is_urgent: bool) -> None:
+        """Write the data that the folder lacks, then a manifest if anything changed."""
         now_ms, memory = self._awake_ms(), self._memory
         if now_ms < memory.next_write_ms and not is_urgent:
             return
@@ -385,8 +391,8 @@ class FolderExchange:
         own = view.manifests.get(self._device)
         vector = self._port.state().vector
         settled = {**memory.settled, self._device: vector.get(self._device, 0)}
-        following = await self._following(
-            view, own or self._nothing(), vector if is_urgent else settled
+        following = await self._next_manifest(
+            view, own or self._empty_manifest(), vector if is_urgent else settled
         )
         if own is not None and _same(own, following):
             return
@@ -411,7 +417,7 @@ class FolderExchange:
         if is_replaced and self._folder.own <= listed:
             self._memory.deleted = erased
 
-    def _nothing(self) -> Manifest:
+    def _empty_manifest(self) -> Manifest:
         """Return the manifest of a device that has no file in the folder yet."""
         return Manifest(
             version=1,
@@ -428,7 +434,7 @@ class FolderExchange:
             missing=(),
         )
 
-    async def _following(
+    async def _next_manifest(
         self, view: FolderView, own: Manifest, held: VersionVector
     ) -> Manifest:
         """Write the files that the folder lacks; return a manifest that lists them.
@@ -475,10 +481,9 @@ class FolderExchange:
     async def _write_envelopes(
         self, view: FolderView, files: tuple[EnvelopeFile, ...], held: VersionVector
     ) -> tuple[tuple[EnvelopeFile, ...], bool]:
-        """Write the envelopes that the folder lacks; return all own files with some.
+        """Write the envelopes that the folder lacks; return our envelope files.
 
-        Also returns whether some are not stored here any more, so that a checkpoint is
-        needed.
+        Also returns whether any were already pruned, so that a checkpoint is needed.
         """
         is_pruned = False
         for device, start in lacking(view, held).items():

@@ -1,12 +1,11 @@
-"""Gives relays and folders what they lack, while a person or the stop waits for it.
+"""Brings relays and transfer folders up to date for `fractality sync` or shutdown.
 
-Rules of this file:
+A *place* is a relay or a transfer folder. Rules of this file:
 
-1. What counts is what this device held when it was asked. Later writes make nobody
-   wait longer.
-2. Who waits is told of each place whether it has everything, and if not, why.
-3. A stop does not wait for a place that has everything, is not there, or is silent.
-4. What was saved in notes folders is read first. Until then no place has everything.
+1. The target is this device's state at the request; later writes do not extend a wait.
+2. The caller learns for each place whether it is up to date, and if not, why.
+3. Shutdown does not wait for a place that is up to date, absent or unresponsive.
+4. Notes folders are scanned first. Until then, no place counts as up to date.
 """
 
 import asyncio
@@ -31,29 +30,28 @@ from transport.space_sync.frames import Condition
 logger = logging.getLogger(__name__)
 
 STOP_MS: Final = 5_000
-"""A stop waits at most so long for the places,"""
+"""The longest time that shutdown waits for relays and transfer folders."""
 STOP_READING_MS: Final = 30_000
-"""and so long for notes folders that are being read."""
+"""The longest time that shutdown waits for notes folders that are being read."""
 SILENT_NOTES_MS: Final = 15_000
-"""A person does not wait for a notes folder in which nothing goes on for so long."""
+"""A sync request stops waiting for a notes folder after this time without progress."""
 SILENT_MS: Final = 2_000
-"""A stop does not wait for a place that says nothing for so long."""
+"""Shutdown stops waiting for a relay or folder that is unresponsive for this long."""
 DIAL_MS: Final = 1_000
-"""A stop waits for a relay that is being dialled at most so long, unless it has
-just failed."""
+"""How long shutdown waits for a relay being dialled, unless a dial has just failed."""
 ANSWER_MS: Final = 20_000
-"""A person gets an answer after this time, and can ask again."""
+"""A sync request is answered after this time at the latest, and can be repeated."""
 _LOOK_SECONDS: Final = 0.02
 
 
 class HandedPlace(msgspec.Struct, frozen=True):
-    """How far a relay or a folder is."""
+    """The handover progress of one relay or transfer folder."""
 
     kind: Literal["relay", "folder"]
     name: str
     has_all: bool
     is_busy: bool
-    """Whether something is still on its way there."""
+    """Whether data is still being sent to it."""
     trouble: tuple[str | None, str | None]
     """The cause and the remedy, if it lacks something."""
 
@@ -62,25 +60,25 @@ class Scanning(Protocol):
     """The notes folders of this device, see `NotesFolders`."""
 
     def scan(self) -> None:
-        """Begin to read all that was saved in them until now."""
+        """Start reading all changes saved in the notes folders so far."""
 
     async def scanned(self, most_ms: int, silent_ms: int) -> Sequence[ScanReport]:
-        """Return how far that is when none is busy, or after `most_ms`."""
+        """Return each folder's scan progress once none is busy, or after `most_ms`."""
 
 
 class _Wait(msgspec.Struct):
-    """One wait for all places."""
+    """The state of one wait for all relays and transfer folders."""
 
     vector: VersionVector
     roster: bytes
     is_stop: bool
     begun_ms: int
     heard: dict[str, tuple[object, int]] = {}
-    """For each relay, how far it was, and since when."""
+    """Each relay's last progress, and the time since which it is unchanged."""
 
 
 class Handover(msgspec.Struct, frozen=True):
-    """Waits until relays and folders durably have what this device holds."""
+    """Waits until relays and transfer folders durably have this device's changes."""
 
     overview: Overview
     folders: SharedFolders
@@ -90,9 +88,9 @@ class Handover(msgspec.Struct, frozen=True):
     async def for_person(
         self, *, rescan: bool = True
     ) -> tuple[list[HandedPlace], Sequence[ScanReport]]:
-        """Return how places and notes folders are when none is busy, or after a while.
+        """Sync for up to `ANSWER_MS`; return the progress of each relay and folder.
 
-        That is `ANSWER_MS`. Without `rescan`, it goes on to wait for the last scan.
+        Without `rescan`, it keeps waiting for the previous scan of the notes folders.
         """
         until_ms = self.awake_ms() + ANSWER_MS
         if rescan:
@@ -102,7 +100,9 @@ class Handover(msgspec.Struct, frozen=True):
         return [_with_notes(each, notes) for each in places], notes
 
     async def before_stop(self) -> None:
-        """Return when all that can be read and handed over soon is."""
+        """Before shutdown, scan notes folders and hand changes over, within time
+        limits.
+        """
         until_ms = self.awake_ms() + STOP_READING_MS
         self.notes.scan()
         with suppress(StoreError):  # it has failed, or another device replaces this one
@@ -145,7 +145,7 @@ class Handover(msgspec.Struct, frozen=True):
                 has_failed = isinstance(mesh.connections.explain(device), DialFailed)
                 is_early = self.awake_ms() < wait.begun_ms + DIAL_MS
                 is_busy = is_busy and is_early and not has_failed
-            has_all = False  # nobody knows whether it has the newest statements
+            has_all = False  # it may lack the newest statements
         else:
             has_all = has_all and mesh.has_agreed(device)
             # Once it has all, a relay that never shows a confirmation back is silent.
@@ -175,7 +175,7 @@ class Handover(msgspec.Struct, frozen=True):
         if wait.is_stop:
             is_busy = not (has_all or folder.is_served or folder.waiting_ms > SILENT_MS)
         else:
-            # The stick may be gone, or another one, so only a new look counts.
+            # The stick may be gone or replaced, so only a new scan counts.
             has_all = has_all and folder.is_served
             is_busy = not ((folder.is_served and folder.has_files) or folder.is_silent)
         trouble = (None, None) if has_all else (report.cause, report.fix)
@@ -184,7 +184,7 @@ class Handover(msgspec.Struct, frozen=True):
 
 
 def _with_notes(place: HandedPlace, notes: Sequence[ScanReport]) -> HandedPlace:
-    """Return how far a place is, counting what is only in notes folders."""
+    """Mark a relay's or folder's progress incomplete if a notes folder is unread."""
     unread = [each for each in notes if not each.is_read]
     if not unread:
         return place

@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 MAX_STRANGERS: Final = 8
 MAX_READ: Final = 64
-"""New manifests that are read at one look."""
+"""Maximum number of new manifests read per scan."""
 
 
 class FolderManifests:
@@ -31,7 +31,7 @@ class FolderManifests:
         self._space = space
         self._device = device
         self._read: dict[bytes, Manifest] = {}
-        """By the names of their files; those of other spaces, too."""
+        """Manifests by file name, including the manifests of other spaces."""
         self._own_number: int | None = None
         self.is_newer = False
         """Whether a device writes manifests of a later version."""
@@ -72,9 +72,10 @@ class FolderManifests:
                 logger.debug("a manifest is still incomplete")
         own = [each.number for each in self.all if each.device == self._device]
         if self._own_number is None:
-            # An earlier one of this device may still be on its way back to the folder.
+            # An earlier manifest of this device may still be syncing back to the
+            # folder.
             self._own_number = max((wall_ms, *own))
-        # Only who has this device's keys can have written a later manifest.
+        # Only a copy with this device's keys can have written a later manifest.
         self.is_copied |= max(own, default=0) > self._own_number
 
     def _keep(

@@ -40,11 +40,10 @@ class MeshPort(msgspec.Struct, frozen=True):
     mesh: Mesh
     owner: Owner
     folder: DeviceId
-    """A random id: stands for the folder where sessions ask who gives a checkpoint."""
+    """A random id that stands for the folder as the sender of a checkpoint."""
     path: str
 
     def state(self) -> LocalState:
-        """Return the present state."""
         view = self.mesh.view
         here, roster = view.this_device, view.holding.roster
         own = roster.member(here.device)
@@ -73,7 +72,7 @@ class MeshPort(msgspec.Struct, frozen=True):
         return digest_tag(key, digest) if key is not None and digest else None
 
     def heard(self, device: DeviceId, confirmation: Confirmation) -> None:
-        """Note what a device says in its manifest that it holds and shows."""
+        """Record the confirmation in another device's manifest."""
         self.mesh.confirmations.hear(device, confirmation, self.path)
 
     async def keep_statements(
@@ -122,7 +121,9 @@ class MeshPort(msgspec.Struct, frozen=True):
     async def checkpoint(
         self, store: Callable[[Sequence[bytes]], Awaitable[None]]
     ) -> VersionVector:
-        """Write a checkpoint by calls of `store`; return what it covers at least."""
+        """Write a checkpoint through `store`; return a version vector that
+        it covers.
+        """
         replica, covered = self._replica(self.folder), self.mesh.view.holding.vector
         made = await replica.write_checkpoint(None)
         waiting: list[bytes] = []

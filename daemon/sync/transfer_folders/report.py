@@ -72,7 +72,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
 
 
 class FolderReport(msgspec.Struct, frozen=True):
-    """A folder that this device uses, and how it is."""
+    """The status of a transfer folder that this device uses."""
 
     path: str
     is_complete: bool
@@ -89,15 +89,15 @@ class FolderReport(msgspec.Struct, frozen=True):
 
 
 class FolderProgress(msgspec.Struct, frozen=True):
-    """How far a folder is, for who waits until it has everything."""
+    """A transfer folder's progress, for a caller that waits until it is up to date."""
 
     report: FolderReport
     given: tuple[VersionVector, bytes] | None
     """See `FolderStanding`."""
     is_served: bool
-    """Whether a whole step was done since somebody last asked for one."""
+    """Whether a complete exchange has run since the last request for one."""
     has_files: bool
-    """The same for the step that leaves attachments."""
+    """Whether a complete exchange of attachments has run since the last request."""
     is_silent: bool
     """Whether it counts as not answering."""
     waiting_ms: int
@@ -107,7 +107,7 @@ class FolderProgress(msgspec.Struct, frozen=True):
 def explain_access(
     folder: SharedFolder, standing: FolderStanding
 ) -> tuple[str, str] | None:
-    """Return why a folder is paused and how to resume it; None if that is no cause."""
+    """Return (cause, fix) if a restore or recovery paused a folder, else None."""
     fix = Message(
         "shared_folder.paused.fix",
         "To sync through it: {command}",
@@ -127,7 +127,7 @@ def explain_access(
 def explain_folder(
     standing: FolderStanding, *, is_silent: bool, is_paused: bool
 ) -> tuple[str | None, str | None]:
-    """Return what keeps a folder from being in step, and what a person can do.
+    """Return the cause and the remedy if a transfer folder is not in sync.
 
     `is_silent` says that it has not answered for a long time.
     """

@@ -48,23 +48,23 @@ from transport.lifetime import RunningPart
 logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 3.0
-"""A listing takes less than a millisecond on a disk, and some on a network."""
+"""Polling interval. A listing takes under 1 ms on a disk, and a few on a network."""
 SILENT_MS: Final = 60_000
-"""No file takes so long, if the disk or network answers at all."""
+"""A folder counts as unresponsive if one file operation takes this long."""
 FolderStep: TypeAlias = Callable[[], Awaitable[None]]
 
 
 class _Steps(msgspec.Struct):
-    """The steps in one folder, and whether somebody waits for one."""
+    """The polling loop of one folder, with its counts of sync requests."""
 
     visits: Visits
     asked: int = 0
     served: int = 0
-    """How many of those who asked got a whole step that began afterwards."""
+    """How many sync requests were followed by a complete step."""
 
     @property
     def is_wanted(self) -> bool:
-        """Whether somebody waits, so that nothing should wait for more."""
+        """Whether a sync request is pending, so that writes should not be delayed."""
         return self.served < self.asked
 
     def ask(self) -> None:
@@ -93,7 +93,7 @@ class _Used(msgspec.Struct, eq=False):
 
 
 class SharedFolders(RunningPart):
-    """Exchanges with all folders, and knows how each of them is."""
+    """Syncs through all transfer folders, and tracks the status of each."""
 
     def __init__(
         self,
@@ -105,7 +105,9 @@ class SharedFolders(RunningPart):
         *,
         inner_step: Callable[[SealedFolder], FolderStep],
     ) -> None:
-        """`inner_step` returns what is run repeatedly in each inner folder."""
+        """`inner_step` creates the step that is repeated in each
+        attachment subfolder.
+        """
         self._home = home
         self._identity = identity
         self._owner = owner
@@ -115,19 +117,19 @@ class SharedFolders(RunningPart):
         self._inner_step = inner_step
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Begin with the stored folders."""
+        """Start syncing the stored transfer folders."""
         parts.push_async_callback(self._stop)
         stored = await self._owner.run(lambda each: each.read_store(read_folders))
         for folder in stored:
             self._begin(folder)
 
     async def _stop(self) -> None:
-        """Stop; what is half written vanishes with the next start."""
+        """Stop syncing; half-written files are removed at the next start."""
         for path in list(self._used):
             await self._end(path)
 
     def reports(self) -> list[FolderReport]:
-        """Return how each folder is."""
+        """Return the status of each transfer folder."""
         return [self._report(each) for each in self._used.values()]
 
     def unscrubbed(self) -> list[str]:
@@ -145,14 +147,14 @@ class SharedFolders(RunningPart):
         ]
 
     def sync_now(self) -> None:
-        """Look at every folder now, and write what would wait for more."""
+        """Scan every folder now, and write pending changes without delay."""
         for each in self._used.values():
             if each.folder.access != "none":
                 each.steps.ask()
                 each.inner_steps.ask()
 
     def progress(self) -> list[FolderProgress]:
-        """Return how far each folder is with what `sync_now` asked for."""
+        """Return each folder's progress since the last `sync_now`."""
         return [
             FolderProgress(
                 self._report(each),
@@ -166,7 +168,7 @@ class SharedFolders(RunningPart):
         ]
 
     async def add(self, text: str) -> FolderReport:
-        """Use a folder from now on, also one that came back paused.
+        """Start using a transfer folder, or resume a paused one.
 
         Raises `InvalidError` or `ConflictError`.
         """
@@ -186,7 +188,7 @@ class SharedFolders(RunningPart):
                 "This device uses that folder already; nothing was changed.",
             )
             raise ConflictError(message)
-        # It is used before it is stored, so that two calls do not lose each other's.
+        # Start it before storing the list, so that concurrent calls lose no folder.
         used = self._begin(folder)
         if not is_writable:
             used.standing = FolderStanding(FolderFault.READ_ONLY)
@@ -200,7 +202,7 @@ class SharedFolders(RunningPart):
         return self._report(used)
 
     async def remove(self, path: str) -> None:
-        """Use a folder no longer; its files stay. Raises `NotFoundError`."""
+        """Stop using a transfer folder; its files stay. Raises `NotFoundError`."""
         if path not in self._used:
             thread = FolderThread(self._clocks.awake_ms)
             path = str(await thread(Path(path).resolve))
@@ -270,7 +272,9 @@ class SharedFolders(RunningPart):
         await steps.visits.keep(partial(self._visit, steps, step))
 
     async def _visit(self, steps: _Steps, step: FolderStep) -> float:
-        """Do a step; return when to look again, for no folder tells of its changes."""
+        """Run a step; return the seconds until the next poll, as folders send no
+        events.
+        """
         if self._mesh.view.is_paused or self._mesh.view.awaits_member:
             return LOOK_SECONDS
         asked = steps.asked
