@@ -1,4 +1,4 @@
-"""The attachments of a running daemon: what the graph describes, and where it is.
+"""Tracks the attachments that the graph describes, and the devices that have them.
 
 Everything here runs on the event loop; the disk and the graph are read in the thread of
 `LocalFiles`.
@@ -58,38 +58,39 @@ from transport.waiting import wait_at_most
 logger = logging.getLogger(__name__)
 
 _GATHER_SECONDS: Final = 0.5
-"""Changes of the graph are looked at together after this time, or as soon as somebody
-asks: most have nothing to do with files, and each look wakes a thread."""
+"""Graph changes are batched for this long, unless a caller waits: most do not concern
+files, and each check wakes a thread.
+"""
 _RETRY_SECONDS: Final = 2.0
 """Time between tries while the store cannot be read."""
 _SAVE_SECONDS: Final = 2.0
-"""What other devices hold is written to the store at most this often."""
+"""Minimum time between two saves of other devices' file lists."""
 _TIDY_SECONDS: Final = 600.0
 
 
 class AttachmentDeps(msgspec.Struct, frozen=True):
-    """What the attachments depend on."""
+    """The dependencies of `Attachments`."""
 
     owner: Owner
     reader: GraphReader
-    """Nobody else may use it."""
+    """For the exclusive use of `Attachments`."""
     home: Path
     others: Callable[[], Collection[DeviceId]]
     """Returns the person's other devices."""
     clocks: Clocks
     limit: int | None
-    """How many bytes of files this device holds: those it opened last. None for all."""
+    """Maximum bytes to store here, of the most recently opened files; None for all."""
 
 
 class FileCopies(msgspec.Struct, frozen=True):
-    """Where a file is."""
+    """The copies of an attachment on this device and on others."""
 
     received: int
-    """How many bytes of it are here."""
+    """Bytes of the file that are on this device."""
     holders: frozenset[DeviceId]
-    """The other devices that hold it whole."""
+    """The other devices that have the complete file."""
     is_pending: bool
-    """Whether a device lacks it that holds all files."""
+    """Whether a device that stores all files still lacks this file."""
 
 
 async def files_key(owner: Owner, randomness: Randomness) -> bytes:
@@ -127,19 +128,19 @@ class Attachments(RunningPart):
         self._changed: dict[str, None] = {}
         self._is_changed = asyncio.Event()
         self._is_followed = asyncio.Event()
-        """Set while `references` are those of the last commit."""
+        """Set while `references` is up to date with the last commit."""
         self._is_asked = asyncio.Event()
-        """Set while somebody waits for `_is_followed`."""
+        """Set while a caller waits for `_is_followed`."""
         self._is_tried = asyncio.Event()
-        """Set when it was tried to find out what is here."""
+        """Set after an attempt to list the local files."""
         self._fault: StoreError | None = None
-        """Why that is not known."""
+        """The error that prevented listing the local files."""
         self._listeners: list[Callable[[bool], None]] = []
 
     def on_change(self, listener: Callable[[bool], None]) -> None:
-        """Call `listener` whenever it may have changed who lacks which file.
+        """Call `listener` whenever the files that any device lacks may have changed.
 
-        It is told whether the graph describes a new file.
+        Its argument is whether the graph describes a new file.
         """
         self._listeners.append(listener)
 
@@ -149,7 +150,7 @@ class Attachments(RunningPart):
             listener(has_new)
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Begin to find out what is here and what the graph describes."""
+        """Start loading the local files and the graph's file descriptions."""
         parts.push_async_callback(self._save_at_end)
         await parts.enter_async_context(self.local_files)
         await parts.enter_async_context(self.exchange)
@@ -172,7 +173,7 @@ class Attachments(RunningPart):
             self._is_changed.set()
 
     async def find(self, file: FileHash) -> DescribedFile | None:
-        """Return what the graph says about a file, None if no node describes it.
+        """Return the graph's description of a file, None if no node describes it.
 
         Raises a `StoreError`, as `add` and `read` do, while attachments cannot be used.
         """
@@ -182,9 +183,9 @@ class Attachments(RunningPart):
         return self.references.described(file)
 
     async def follow_up(self) -> None:
-        """Return when `references` are those of the last commit.
+        """Wait until `references` is up to date with the last commit.
 
-        At the start, and if the store cannot be read, they may be incomplete.
+        At the start, and if the store cannot be read, it may be incomplete.
         """
         if self._has_begun and not self._is_followed.is_set():
             self._is_asked.set()
@@ -214,11 +215,10 @@ class Attachments(RunningPart):
         request: bytes,
         placing: Callable[[Replica], Sequence[Executable]] = lambda _: (),
     ) -> bool:
-        """Add the node of a file and its edge, unless they are there.
+        """Add a file's node and edge if missing; return whether the edge is new.
 
-        `request` is a new name, so that both are undone together. `placing` returns
-        what gives the file a path. Returns whether the edge is new. Raises the
-        `RefusedError`.
+        `request` is a new id under which both are undone together. `placing` returns
+        commands that give the file a path. Raises a `RefusedError`.
         """
         added, linked, *_ = await self._deps.owner.run(
             lambda replica: replica.apply(
@@ -227,14 +227,14 @@ class Attachments(RunningPart):
         )
         if isinstance(added, RefusedError):
             raise added
-        if isinstance(linked, RefusedError):  # its thought went during the upload
+        if isinstance(linked, RefusedError):  # the note was deleted during the upload
             if added.is_created:
                 await self._deps.owner.write(DeleteNode(file.key))
             raise linked
         return linked.is_created
 
     def note_added(self, file: WantedFile) -> None:
-        """Note a file that was added to the store in another way, as by an import."""
+        """Register a file that was stored without `add`, as by an import."""
         self.local_files.note_whole(file.hash, file.size)
         self.exchange.added(file.hash)
         self.has_changes.set()
@@ -242,9 +242,9 @@ class Attachments(RunningPart):
     async def read(
         self, file: WantedFile, start: int, end: int
     ) -> AsyncIterator[bytes]:
-        """Yield the bytes from `start` to before `end`, if need be from elsewhere.
+        """Yield a file's bytes from `start` to before `end`, fetching them if needed.
 
-        Raises `NotFoundError` if no linked device holds the file.
+        Raises `NotFoundError` if no connected device has the file.
         """
         await self._wait_begun()
         while start < end:
@@ -256,11 +256,11 @@ class Attachments(RunningPart):
 
     @property
     def keeps_all(self) -> bool:
-        """Whether all files shall be here, as far as that is known already."""
+        """Whether this device stores all files; False until its files are loaded."""
         return self._deps.limit is None and self._has_begun
 
     def awaited(self, devices: Collection[DeviceId]) -> list[HeldFile]:
-        """Return the files here that one of some devices lacks, the newest first."""
+        """Return the local files that any of `devices` lacks, newest first."""
         lacks = self.exchange.copies.lacks
         found = (
             held
@@ -270,9 +270,10 @@ class Attachments(RunningPart):
         return sorted(found, key=lambda held: held.used_ms, reverse=True)
 
     def unreachable(self, *, by_relays: bool = True) -> list[WantedFile]:
-        """Return the files that shall be here, and that no linked device can give.
+        """Return the missing files that no connected device can supply.
 
-        Nor a relay, if they count.
+        With `by_relays`, also omit files that a relay can supply. Empty unless
+        `keeps_all`.
         """
         if not self.keeps_all:
             return []
@@ -289,7 +290,7 @@ class Attachments(RunningPart):
         ]
 
     async def lacking(self, files: Iterable[FileHash]) -> list[FileHash]:
-        """Return those of some files that are not here, unless `tidy` would drop them.
+        """Return the `files` that are missing here, unless `tidy` would delete them.
 
         Raises a `StoreError` while attachments cannot be used.
         """
@@ -303,12 +304,12 @@ class Attachments(RunningPart):
         ]
 
     def held_size(self, file: FileHash) -> int | None:
-        """Return the size of a file that is whole here, else None."""
+        """Return the size of a complete local file, else None."""
         held = self.local_files.held.get(file)
         return None if held is None else held.size
 
     async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
-        """Return bytes of a file that is whole here.
+        """Return a byte range of a complete local file.
 
         Raises `NotFoundError`, or a `StoreError`.
         """
@@ -316,9 +317,9 @@ class Attachments(RunningPart):
         return await asyncio.to_thread(lambda: b"".join(read()))
 
     async def take(self, file: WantedFile, chunks: AsyncIterator[bytes]) -> bool:
-        """Store a file that came by another way than a link.
+        """Store a file that did not arrive over a connection.
 
-        Returns whether it is the right one; raises as `add` does.
+        Returns whether its content matches `file`; raises as `add` does.
         """
         if (await self.add(chunks)).hash != file.hash:
             return False
@@ -326,7 +327,6 @@ class Attachments(RunningPart):
         return True
 
     def copies(self, file: FileHash) -> FileCopies:
-        """Return where a file is."""
         known, others = self.exchange.copies, self._deps.others()
         is_lacking = self._deps.limit is None and file not in self.local_files.held
         return FileCopies(
@@ -343,9 +343,9 @@ class Attachments(RunningPart):
         return sum(not self.copies(each).holders for each in held)
 
     def safe_on(self, node: Node) -> tuple[int, bool] | None:
-        """Return how many devices hold a node's file, and if another one will.
+        """Return how many devices have a node's file, and whether a copy is pending.
 
-        Returns None for a node without a file. As long as nobody knows, it is one.
+        Returns None for a node without a file. Until files are loaded, the count is 1.
         """
         described = described_file(node)
         if described is None:
@@ -358,17 +358,19 @@ class Attachments(RunningPart):
 
     @property
     def _has_begun(self) -> bool:
-        """Whether it is known what is here."""
+        """Whether the list of local files is loaded."""
         return self._is_tried.is_set() and self._fault is None
 
     async def _wait_begun(self) -> None:
-        """Return when it is known what is here, or raise why it is not."""
+        """Wait until the local files are listed, or raise the error that
+        prevented it.
+        """
         await self._is_tried.wait()
         if self._fault is not None:
             raise self._fault.with_traceback(None)
 
     async def _keep(self) -> None:
-        """Follow the graph, and do from time to time what is due."""
+        """Track the graph's changes, and run the periodic tasks."""
         await self._try_to_begin()
         while self._fault is not None:
             await asyncio.sleep(_RETRY_SECONDS)
@@ -379,7 +381,7 @@ class Attachments(RunningPart):
             tasks.create_task(self._repeat(self.tidy, _TIDY_SECONDS))
 
     async def _try_to_begin(self) -> None:
-        """Find out what is here, or note why that is not possible."""
+        """List the local files, or record the error that prevented it."""
         try:
             await self._begin()
         except StoreError as error:
@@ -439,7 +441,9 @@ class Attachments(RunningPart):
                 self._tell(has_new=not after <= before)
 
     async def _wait_after_fault(self, unread: dict[str, None]) -> None:
-        """Let who waits go on without the `unread` nodes, and read them later."""
+        """Release waiting callers after a read error, and retry `unread`
+        nodes later.
+        """
         self._is_asked.clear()
         self._is_followed.set()
         await asyncio.sleep(_RETRY_SECONDS)
@@ -455,7 +459,9 @@ class Attachments(RunningPart):
         )
 
     def _fetch(self, files: Iterable[FileHash]) -> None:
-        """Fetch files that nodes describe, unless only opened ones are held here."""
+        """Fetch described files, unless this device stores only files that
+        it opened.
+        """
         if self._deps.limit is not None:
             return
         for file in files:
@@ -475,12 +481,12 @@ class Attachments(RunningPart):
                 logger.warning("attachment task failed: %s", logged(error))
 
     async def _save_news(self) -> None:
-        """Wait until another device says something, and store it."""
+        """Wait until another device announces a change of its files, and store it."""
         await self.exchange.copies.has_news.wait()
         await self._save()
 
     async def _save(self) -> None:
-        """Store what other devices said that they hold."""
+        """Store the file lists that other devices announced."""
         copies = self.exchange.copies
         known = {device: copies.stored(device) for device in copies.unsaved}
         copies.unsaved.clear()
@@ -505,15 +511,15 @@ class Attachments(RunningPart):
         carried = await run(lambda r: r.read_store(read_carried))
         erased = await run(lambda r: r.read_store(read_erased_files))
         if erased:
-            await self.follow_up()  # else a request could fetch such a file again
-        # Thoughts of a former device of this home may still come, with their files.
+            await self.follow_up()  # else a request could fetch an erased file again
+        # Notes of this home's previous device may still arrive, and need their files.
         is_whole = not waiting_stores(self._deps.home, carried)
         described = await self.local_files.run(lambda _: self._all_described())
         described |= _hashes(await run(lambda r: r.erasures.kept_files()))
         bases = _hashes(await run(lambda r: r.read_store(base_files)))
         held, limit = self.local_files.held, self._deps.limit
         now_ms = self._deps.clocks.wall_ms()
-        # A change that `references` lack has not begun the grace period of its file.
+        # A file's grace period starts only when `references` has seen the change.
         needed = described.union(self.references, bases)
         removed = unneeded(held.values(), needed, now_ms) if is_whole else []
         removed += (_hashes(erased) & held.keys()).difference(described, removed)

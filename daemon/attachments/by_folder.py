@@ -1,9 +1,9 @@
-"""Carries out the plan for attachments in one shared folder.
+"""Executes the transfer plan for attachments in one transfer folder.
 
 Specification: docs/protocol/folder.md. Rules of this file:
 
-1. A device writes only what another one lacks, and takes only what it lacks itself.
-2. Texts have a task of their own, so none waits for a file.
+1. A device writes only files that another lacks, and reads only files that it lacks.
+2. Texts sync in a separate task, so they never wait for a file.
 """
 
 import logging
@@ -35,7 +35,7 @@ from transport.folder_sync.sealed_file import FILE_BYTES, FileKind
 logger = logging.getLogger(__name__)
 
 _SPARE_MS: Final = 300_000
-"""Files stay for this time after nobody lacks them: carriers keep no order."""
+"""How long files stay after no device lacks them: folders may sync out of order."""
 _RETRY_MS: Final = 60_000
 
 
@@ -43,20 +43,20 @@ class CarriedAttachments(Protocol):
     """The attachments of this device, as the exchange with a folder uses them."""
 
     def unreachable(self) -> list[WantedFile]:
-        """Return the files that shall be here, and that no linked device can give."""
+        """Return the missing files that no connected device can supply."""
 
     def held_size(self, file: FileHash) -> int | None:
-        """Return the size of a file that is whole here, else None."""
+        """Return the size of a complete local file, else None."""
 
     async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
-        """Return bytes of a file that is whole here."""
+        """Return a byte range of a complete local file."""
 
     async def take(self, file: WantedFile, chunks: AsyncIterator[bytes]) -> bool:
-        """Store a file durably; return whether it is the right one."""
+        """Store a file durably; return whether its content matches `file`."""
 
 
 class FilesByFolder:
-    """Brings the attachments of this device and one folder into step."""
+    """Syncs this device's attachments through one transfer folder."""
 
     def __init__(
         self,
@@ -65,7 +65,7 @@ class FilesByFolder:
         epochs: Callable[[], tuple[EpochKey, Callable[[bytes], EpochKey | None]]],
         wall_ms: Callable[[], int],
     ) -> None:
-        """`epochs` returns the current key, and finds others by id."""
+        """`epochs` returns the current epoch key, and a lookup of epoch keys by id."""
         self._folder = folder
         self._keys = folder.keys
         self._files = files
@@ -73,12 +73,12 @@ class FilesByFolder:
         self._wall_ms = wall_ms
         self._lists: dict[bytes, Wishes] = {}
         self._tried: dict[FileHash, int] = {}
-        """When files were read in vain, in milliseconds since 1970."""
+        """When reading each file last failed, in milliseconds since 1970."""
         self._left: Collection[FileHash] = ()
         """The files that were to be in the folder at the last step."""
 
     async def step(self) -> None:
-        """Take what this device lacks, then give what others lack."""
+        """Read the files that this device lacks, then write the files others lack."""
         try:
             await self._folder.look()
             await self._read_lists()
@@ -146,7 +146,7 @@ class FilesByFolder:
             yield open_part(epoch_of, file, index, records)
 
     async def _ask(self, files: tuple[FileHash, ...]) -> None:
-        """Say what this device lacks, if that is new."""
+        """Write a list that requests `files`, unless the folder already has it."""
         if files and not self._own_lists(files):
             wishes = Wishes(1, self._wall_ms(), files)
             stored = await self._folder.write(FileKind.WISHES, [encode_wishes(wishes)])
@@ -162,7 +162,7 @@ class FilesByFolder:
         }
 
     async def _leave(self, files: Mapping[FileHash, int]) -> None:
-        """Write the parts that the folder lacks, as long as there is room."""
+        """Write the missing parts of `files` to the folder, while it has space."""
         used = sum(size for _, size in self._folder.sizes)
         names = by_nonce(self._folder.names)
         for file, size in files.items():
@@ -187,10 +187,10 @@ class FilesByFolder:
         await self._folder.write(FileKind.PART, records, nonce)
 
     async def _tidy(self, plan: FilePlan) -> None:
-        """Delete own files that nobody needs any more.
+        """Delete this device's files in the folder that no device needs any more.
 
-        Those of a file that is gone from this device go at once: it may be erased, and
-        a device that is off would go on asking for it.
+        Parts of an attachment that is gone from this device are deleted at once: it may
+        be erased, and an offline device would keep requesting it.
         """
         listed, names = self._own_lists(plan.ask), by_nonce(self._folder.names)
         for file, size in plan.leave.items():

@@ -1,4 +1,4 @@
-"""Visits the person's relays for attachments, whenever there is a reason.
+"""Exchanges attachments through the person's relays whenever a transfer is due.
 
 Specification: docs/protocol/files.md, "By a relay". Without a relay nothing runs here.
 """
@@ -21,13 +21,13 @@ from transport.file_sync.frames import (
 from transport.relay.box_frames import MAX_PIECE_BYTES
 
 GATHER_SECONDS: Final = 1.0
-"""Changes within this time are looked at together."""
+"""Changes within this time are handled together."""
 REVISIT_SECONDS: Final = 600.0
-"""While others lack files, a device comes again to learn what they have taken."""
+"""While other devices lack files, a relay is polled this often for their progress."""
 
 
 class FilesByRelays(MeshListener):
-    """Exchanges attachments by each relay that is to be used."""
+    """Exchanges attachments through each active relay."""
 
     def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
         self._files = files
@@ -37,7 +37,7 @@ class FilesByRelays(MeshListener):
         files.on_change(self._note)
 
     async def run(self) -> None:
-        """Keep a visitor for each relay, until cancelled."""
+        """Run a polling task for each relay, until cancelled."""
         async with asyncio.TaskGroup() as tasks:
             while True:
                 relays = frozenset(self._deps.relays())
@@ -54,42 +54,44 @@ class FilesByRelays(MeshListener):
                 self._has_other_relays.clear()
 
     def left(self, _peer: DeviceId, /) -> None:
-        """Note that a device may need a relay from now on."""
+        """Handle a disconnect: the device may now need its files through a relay."""
         self._note(is_urgent=False)
 
     def check_now(self) -> None:
-        """Follow the roster: its relays, devices and keys."""
+        """React to a change of the roster's relays, devices or keys."""
         self._has_other_relays.set()
         self._note(is_urgent=False)
 
-    def pause(self, *, is_paused: bool) -> None:  # `relays` knows it
-        """Leave all relays, or come again."""
+    def pause(self, *, is_paused: bool) -> None:  # `relays` reflects the flag
+        """Disconnect from all relays, or reconnect."""
         self._has_other_relays.set()
 
     def network_changed(self) -> None:
-        """Try again what failed."""
+        """Retry failed relays at once."""
         self._note(is_urgent=True)
 
     sync_now = network_changed
 
     def _note(self, is_urgent: bool) -> None:  # noqa: FBT001  # a callback
-        """Wake all visitors; what is urgent ends the pause after a failure."""
+        """Wake each relay's task; `is_urgent` also ends the backoff after a failure."""
         for visits, _ in self._visitors.values():
             (visits.hurry if is_urgent else visits.wake)()
 
 
 class _Visitor:
-    """Goes to one relay if anything is to be done there."""
+    """Connects to one relay whenever there are attachments to exchange."""
 
     def __init__(self, relay: DeviceId, known: RelayKnowledge) -> None:
         self._relay = relay
         self._known = known
         self._awaited = frozenset[FileHash]()
-        """What others lacked after the last visit."""
+        """The files that other devices still lacked after the last exchange."""
         self._revisit_s = 0.0
 
     async def visit_if_due(self) -> float | None:
-        """Return after how many seconds to look again without any event."""
+        """Exchange files if due; return the seconds until the next check, or None to
+        wait for an event.
+        """
         known, clock = self._known, asyncio.get_running_loop().time
         if not known.files.keeps_all:
             return None

@@ -1,4 +1,4 @@
-"""Knows which other devices hold which files, as they said last, also while off."""
+"""Remembers the files that each other device last announced, also while offline."""
 
 import asyncio
 from collections.abc import Collection
@@ -12,20 +12,20 @@ from transport.file_sync.piece_tree import HASH_BYTES
 
 
 class Copies:
-    """What each other device holds."""
+    """The files that each other device has."""
 
     def __init__(self) -> None:
         self._held: dict[DeviceId, set[FileHash]] = {}
         self._keepers: set[DeviceId] = set()
         """Devices that remove no file as long as the graph has it."""
         self._met: set[DeviceId] = set()
-        """Devices that had a link since the start."""
+        """Devices that have connected since the daemon started."""
         self.unsaved: Final[set[DeviceId]] = set()
         self.has_news: Final = asyncio.Event()
-        """Set whenever a device says something."""
+        """Set whenever a device announces its files."""
 
     def load(self, stored: dict[DeviceId, HeldFiles]) -> None:
-        """Take over what was stored."""
+        """Load the stored file lists of other devices."""
         for device, known in stored.items():
             joined = known.joined
             self._held[device] = {
@@ -36,12 +36,12 @@ class Copies:
                 self._keepers.add(device)
 
     def stored(self, device: DeviceId) -> HeldFiles:
-        """Return what is to be stored about a device."""
+        """Return a device's file list in its stored form."""
         joined = b"".join(sorted(self._held.get(device, ())))
         return HeldFiles(device in self._keepers, joined)
 
     def told_held(self, device: DeviceId, told: FilesHeld) -> None:
-        """Note what a device says that it holds."""
+        """Record the files that a device announces it has."""
         held = self._held.setdefault(device, set())
         if told.is_first:
             held.clear()
@@ -53,12 +53,14 @@ class Copies:
         self._note_news(device)
 
     def told_dropped(self, device: DeviceId, told: FilesDropped) -> None:
-        """Note what a device says that it does not hold."""
+        """Record the files that a device announces it does not have."""
         self._held.setdefault(device, set()).difference_update(told.files)
         self._note_news(device)
 
     def told_lacked(self, device: DeviceId, told: FilesDropped) -> None:
-        """Note which files a device lacks that holds all others."""
+        """Record the files that a device lacks, and that it wants to store
+        all files.
+        """
         self._keepers.add(device)
         self.told_dropped(device, told)
 
@@ -69,21 +71,21 @@ class Copies:
     def holders(
         self, file: FileHash, among: Collection[DeviceId]
     ) -> frozenset[DeviceId]:
-        """Return which of some devices hold a file."""
+        """Return the devices in `among` that have a file."""
         return frozenset(each for each in among if file in self._held.get(each, ()))
 
     def is_kept(self, file: FileHash, among: Collection[DeviceId]) -> bool:
-        """Whether one of some devices holds a file and will not remove it.
+        """Whether a device in `among` has a file and will not remove it.
 
-        What it said before this start does not count. Else two devices that both got
-        less room could remove the last copies: each remembers that the other kept all.
+        Announcements from before this start do not count. Otherwise two devices that
+        both got a size limit could remove the last copies, each relying on the other.
         """
         return not self._keepers.isdisjoint(self.holders(file, self._met & {*among}))
 
     def lacks(self, file: FileHash, among: Collection[DeviceId]) -> bool:
-        """Whether one of some devices lacks a file that it wants to hold.
+        """Whether a device in `among` lacks a file that it wants.
 
-        A device that never said anything about files may want it, too.
+        A device that has never announced its files may want it, too.
         """
         return any(
             file not in self._held.get(each, ())

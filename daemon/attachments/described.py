@@ -63,7 +63,6 @@ class DescribedFile(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 def describe(file: WantedFile, media_type: str) -> DescribedFile:
-    """Return what a node says about a file."""
     tree = None if file.size <= PIECE_BYTES else file.root.hex()
     return DescribedFile(file.hash.hex(), file.size, safe_type(media_type), tree)
 
@@ -76,7 +75,7 @@ def file_metadata(file: WantedFile, media_type: str) -> Metadata:
 def describe_unkept(
     chunks: Iterable[bytes], media_type: str, _likely: str = ""
 ) -> Metadata:
-    """Return the metadata for a node of a file that is only looked at."""
+    """Hash a file without storing it, and return the metadata for its node."""
     reader, whole, size = ByteReader(chunks), hashlib.sha256(), 0
     pieces: list[bytes] = []
     while (piece := reader.read(PIECE_BYTES)) or not pieces:
@@ -112,6 +111,6 @@ def hash_of(text: str) -> FileHash:
 
 
 def safe_type(media_type: str) -> str:
-    """Return a media type without parameters, `UNKNOWN_TYPE` if it is none."""
+    """Return a media type without parameters, `UNKNOWN_TYPE` if it is invalid."""
     kind = media_type.partition(";")[0].strip().lower()
     return kind if _MEDIA_TYPE.fullmatch(kind) else UNKNOWN_TYPE

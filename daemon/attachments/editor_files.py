@@ -1,6 +1,6 @@
-"""Describes the files of an editor's settings, as fields of the land's node.
+"""Describes an editor's settings files as fields of the shared state node.
 
-They are no nodes. So no list, search or export has them, no token or phone can write
+They are not nodes. So no list, search or export has them, no token or phone can write
 them, and earlier releases pass them on unread. Specification: docs/protocol/files.md.
 """
 
@@ -17,12 +17,13 @@ from daemon.attachments.described import DescribedFile
 _KEY: Final = "\teditor/"
 """No key of a node has a control character."""
 _MODE: Final = "/mode"
-"""Ends the field with a file's later mode. If `chmod` wrote the description, it could
-undo a concurrent edit or deletion, or be undone by one."""
+"""Suffix of the field with a file's changed mode. If `chmod` wrote the description, it
+could undo a concurrent edit or deletion, or be undone by one.
+"""
 
 
 class EditorFile(msgspec.Struct, frozen=True, omit_defaults=True):
-    """One such file."""
+    """A settings file of an editor, such as Obsidian."""
 
     source: str
     item: str
@@ -33,22 +34,22 @@ class EditorFile(msgspec.Struct, frozen=True, omit_defaults=True):
 
     @property
     def key(self) -> NodeKey:
-        """What stands for it where attachments have the key of a node."""
+        """The pseudo-key that stands in for the node key of an attachment."""
         return editor_key(self.source, self.item)
 
 
 def editor_key(source: str, item: str) -> NodeKey:
-    """Return the `key` of a file."""
+    """Return the `EditorFile.key` of a settings file."""
     return NodeKey(_KEY + editor_name(source, item))
 
 
 def is_editor_key(key: str) -> bool:
-    """Whether a key is that of such a file."""
+    """Whether a key is an `EditorFile.key` rather than a node's."""
     return key.startswith(_KEY)
 
 
 def encode_editor_file(file: EditorFile) -> Metadata:
-    """Return the field of a file."""
+    """Return the field of the shared state node that describes a settings file."""
     return {_field(file.key): msgspec.json.decode(msgspec.json.encode(file))}
 
 
@@ -57,28 +58,31 @@ def encode_editor_mode(key: str, mode: int) -> Metadata:
     return {_field(key) + _MODE: mode}
 
 
-def decode_editor_file(land: Metadata, key: str) -> EditorFile | None:
-    """Return a file, also a deleted one, but no nonsense that a device wrote."""
+def decode_editor_file(state: Metadata, key: str) -> EditorFile | None:
+    """Return a settings file, even a deleted one; None if missing or malformed."""
     try:
-        found = msgspec.convert(land.get(_field(key)), EditorFile)
+        found = msgspec.convert(state.get(_field(key)), EditorFile)
     except msgspec.ValidationError:
         return None
-    if type(mode := land.get(_field(key) + _MODE)) is int:
+    if type(mode := state.get(_field(key) + _MODE)) is int:
         found = msgspec.structs.replace(found, mode=mode & SHARED)
     return found if found.key == key else None
 
 
-def decode_editor_files(land: Metadata) -> list[EditorFile]:
-    """Return the files of all sources."""
-    keys = editor_fields(land)
-    return [file for key in keys if (file := decode_editor_file(land, key))]
+def decode_editor_files(state: Metadata) -> list[EditorFile]:
+    """Return the editor's settings files of all sources."""
+    keys = editor_fields(state)
+    return [file for key in keys if (file := decode_editor_file(state, key))]
 
 
-def editor_fields(land: Metadata) -> dict[NodeKey, object]:
+def editor_fields(state: Metadata) -> dict[NodeKey, object]:
     """Return the fields of all files by their keys, unchecked."""
     return {
-        NodeKey(_KEY + name.removeprefix(EDITOR_FIELD)): (value, land.get(name + _MODE))
-        for name, value in land.items()
+        NodeKey(_KEY + name.removeprefix(EDITOR_FIELD)): (
+            value,
+            state.get(name + _MODE),
+        )
+        for name, value in state.items()
         if name.startswith(EDITOR_FIELD) and not name.endswith(_MODE)
     }
 

@@ -1,7 +1,7 @@
 """Exchanges files with the person's other devices, while its context is open.
 
-Everything here runs on the event loop. What is asked of whom is decided by
-`transport.file_sync.fetching`; this file carries it out.
+Everything here runs on the event loop. `transport.file_sync.fetching` decides which
+pieces to request from which device; this module performs the requests.
 """
 
 import asyncio
@@ -64,11 +64,11 @@ logger = logging.getLogger(__name__)
 _TICK_SECONDS: Final = 1.0
 _RETRY_TICKS: Final = 30
 _TELL_SECONDS: Final = 0.05
-"""Attachments that become whole within this time are told in one frame."""
+"""Attachments that are completed within this time are announced in one frame."""
 _PIPE_REST_SECONDS: Final = 60.0
 """After a pipe has ended, another one is tried after this time."""
 PATIENCE_SECONDS: Final = 60.0
-"""Whoever reads a file that is being fetched waits at most so long for a piece."""
+"""How long a reader of a file that is being fetched waits for each piece."""
 _NOWHERE: Final = Message(
     "file.unavailable",
     "This file is not on this device, and no connected device has it. It comes as soon"
@@ -82,13 +82,13 @@ _SLOW: Final = Message(
 
 
 class FilePeers(Protocol):
-    """The links to other devices, as the exchange of files uses them."""
+    """The connections to other devices, as `FileExchange` uses them."""
 
     def tell(self, peer: DeviceId, news: FileNews, /) -> None:
         """Send a small frame."""
 
     async def give_piece(self, peer: DeviceId, piece: FilePiece, /) -> None:
-        """Send a piece after everything else; raises `LinkClosedError`."""
+        """Send a piece at the lowest priority; raises `LinkClosedError`."""
 
     async def wait_quiet(self, peer: DeviceId, /) -> None:
         """Return when nothing else is to be sent; raises `LinkClosedError`."""
@@ -101,7 +101,7 @@ class FilePeers(Protocol):
 
 
 class FileExchange(RunningPart, MeshListener):
-    """Fetches wanted files from linked devices, and gives them what they ask for."""
+    """Fetches wanted files from connected devices, and serves their requests."""
 
     def __init__(
         self,
@@ -129,26 +129,26 @@ class FileExchange(RunningPart, MeshListener):
         self._giving: dict[DeviceId, tuple[Giving, asyncio.Task[None]]] = {}
         self._has_begun = False
         self._agreed: set[DeviceId] = set()
-        """Linked devices that listen."""
+        """Connected devices that are ready for file announcements."""
         self._giving_pipes: dict[DeviceId, tuple[bytes, GivingPipe]] = {}
         """By device, the pipe that it opened to get pieces, with its name."""
         self._relays: dict[DeviceId, Callable[[PiecesWanted], None]] = {}
-        """Linked relays that have files, and how each is asked for pieces."""
+        """Connected relays with files, each with a function that requests pieces."""
         self._taking_pipes: dict[DeviceId, asyncio.Task[None]] = {}
         self._finishing: set[FileHash] = set()
         """Files of which all pieces are here, and which are not durable yet."""
         self._postponed: list[WantedFile] = []
-        """Files that the disk did not take; they are tried again."""
+        """Files that could not be written to disk; they are retried."""
         self._is_due = asyncio.Event()
-        """Set while there is a reason to watch the time."""
+        """Set while the timer task has work."""
         self._told: set[DeviceId] = set()
-        """Linked devices that know what this one holds."""
+        """Connected devices that were sent this device's file list."""
         self._untold: list[FileHash] = []
         self._moved = asyncio.Event()
         self._tasks = asyncio.TaskGroup()
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Watch the time. What was fetched in part stays for the next start."""
+        """Start the timer task. Partly fetched files stay for the next start."""
         await parts.enter_async_context(self._tasks)
         parts.callback(self._leave_all)
         parts.callback(self._tasks.create_task(self._keep_time()).cancel)
@@ -158,18 +158,18 @@ class FileExchange(RunningPart, MeshListener):
             self.left(peer)
 
     def want(self, file: WantedFile) -> None:
-        """Fetch a file as soon as a linked device holds it, unless it is here."""
+        """Fetch a missing file as soon as a connected device has it."""
         if file.hash in self._finishing or file.hash in self._local_files.held:
             return
         self._perform(self._fetching.want(file, self._now()))
 
     async def forget(self, file: FileHash) -> None:
-        """Fetch a file no longer."""
+        """Stop fetching a file."""
         self._fetching.forget(file)
         await self._local_files.run(lambda store: store.pause(file))
 
     def added(self, file: FileHash) -> None:
-        """Tell all devices that a file is whole here."""
+        """Announce to all devices that this device has a complete file."""
         if not self._untold:
             loop = asyncio.get_running_loop()
             loop.call_later(_TELL_SECONDS, self._tell_new)
@@ -194,7 +194,7 @@ class FileExchange(RunningPart, MeshListener):
             try:
                 return await self._held_piece(file.hash, index)
             except DamagedError:
-                if not await self._set_back(file.hash):
+                if not await self._refetch_damaged(file.hash):
                     raise
         piece = await self._coming_piece(file, index)
         return await self._held_piece(file.hash, index) if piece is None else piece
@@ -205,7 +205,7 @@ class FileExchange(RunningPart, MeshListener):
         return await asyncio.to_thread(next, pieces, b"")
 
     async def _coming_piece(self, file: WantedFile, index: int) -> bytes | None:
-        """Wait for a piece of a file; return None if all of it is here by then."""
+        """Wait for a piece of a file; return None if the file is complete by then."""
         try:
             async with asyncio.timeout(PATIENCE_SECONDS):
                 while file.hash not in self._local_files.held:
@@ -226,7 +226,7 @@ class FileExchange(RunningPart, MeshListener):
         return None
 
     def can_fetch(self, file: FileHash, *, by_relays: bool = True) -> bool:
-        """Whether a linked device holds a file, or a relay if they count."""
+        """Whether a connected device, or with `by_relays` a relay, has a file."""
         return self._fetching.has_holder(file, () if by_relays else self._relays)
 
     def received(self, file: FileHash) -> int:
@@ -235,7 +235,7 @@ class FileExchange(RunningPart, MeshListener):
         return self._fetching.kept_bytes(file) if held is None else held.size
 
     def greeted(self, peer: DeviceId, /) -> None:
-        """Note a new link with a device."""
+        """Register a new connection to a device."""
         self.left(peer)
         self._fetching.linked(peer, self._now())
         giving = Giving(
@@ -248,20 +248,20 @@ class FileExchange(RunningPart, MeshListener):
     def relay_linked(
         self, relay: DeviceId, ask: Callable[[PiecesWanted], None]
     ) -> None:
-        """Fetch pieces from a relay, too; `ask` is told which ones it shall give.
+        """Add a relay as a source of pieces; `ask` requests pieces from it.
 
-        It gets no news and no pieces in this way.
+        The relay is not sent announcements or pieces in this way.
         """
         self._relays[relay] = ask
         self._fetching.linked(relay, self._now())
 
     def relay_left(self, relay: DeviceId) -> None:
-        """Ask a relay for nothing more."""
+        """Stop requesting pieces from a relay."""
         del self._relays[relay]
         self._perform(self._fetching.unlinked(relay, self._now()))
 
     def relay_holds(self, relay: DeviceId, files: Iterable[FileHash]) -> None:
-        """Note which files a relay has whole."""
+        """Record the complete files that a relay has."""
         held = FilesHeld(tuple(files), is_first=True, keeps_all=False)
         self._perform(self._fetching.told_held(relay, held, self._now()))
 
@@ -271,7 +271,9 @@ class FileExchange(RunningPart, MeshListener):
         self._perform(self._fetching.told_dropped(relay, dropped, self._now()))
 
     def relay_gave(self, relay: DeviceId, piece: PieceGiven) -> None:
-        """Take a piece; raise `MalformedError` if nobody asked for it."""
+        """Accept a piece from a relay; raise `MalformedError` if it was
+        not requested.
+        """
         self._perform(self._fetching.receive(relay, piece, self._now()))
 
     def begin(self) -> None:
@@ -281,7 +283,7 @@ class FileExchange(RunningPart, MeshListener):
             self.agreed(peer)
 
     def agreed(self, peer: DeviceId, /) -> None:
-        """Tell a linked device what this one holds, once."""
+        """Send a connected device the list of local files, once."""
         if peer in self._told or peer not in self._giving:
             return
         self._agreed.add(peer)
@@ -291,7 +293,7 @@ class FileExchange(RunningPart, MeshListener):
         self._tasks.create_task(self._tell_all(peer))
 
     async def _tell_all(self, peer: DeviceId) -> None:
-        """Tell a device everything that is here, without filling its link."""
+        """Send a device the list of local files, in batches to avoid congestion."""
         held = tuple(self._local_files.held)
         with suppress(LinkClosedError):
             for start in range(0, max(1, len(held)), MAX_TOLD):
@@ -301,7 +303,7 @@ class FileExchange(RunningPart, MeshListener):
                     await self._peers.wait_quiet(peer)
 
     def left(self, peer: DeviceId, /) -> None:
-        """Note that a link ended."""
+        """Handle the end of the connection to a device."""
         self._told.discard(peer)
         self._agreed.discard(peer)
         giving = self._giving.pop(peer, None)
@@ -323,7 +325,7 @@ class FileExchange(RunningPart, MeshListener):
         if peer not in self._giving:
             return
         try:
-            if (said := _said(frame)) is not None:
+            if (said := _decoded(frame)) is not None:
                 self._perform(self._answer(peer, said))
         except PeerError:
             self._peers.break_off(peer)
@@ -398,10 +400,10 @@ class FileExchange(RunningPart, MeshListener):
         else:
             self._perform(self._fetching.stored(peer, piece, self._now()))
             await self._finish_whole(file)
-        self._move()
+        self._wake_readers()
 
     async def _finish_whole(self, file: WantedFile) -> None:
-        """Make a file whole if all its pieces are here."""
+        """Finalise a file if all its pieces have arrived."""
         if not self._fetching.is_complete(file.hash):
             return
         self._fetching.forget(file.hash)
@@ -425,34 +427,34 @@ class FileExchange(RunningPart, MeshListener):
             logger.warning(
                 "deleted an attachment that does not match its node's metadata"
             )
-        self._move()
+        self._wake_readers()
 
     async def read_piece(self, file: FileHash, index: int) -> tuple[bytes, bytes]:
-        """Return a piece of a file that is whole here, and its proof.
+        """Return a piece of a complete local file, and its Merkle proof.
 
         Raises `NotFoundError` or a `StoreError`.
         """
         try:
             return await self._local_files.run(lambda store: store.piece(file, index))
         except DamagedError:
-            await self._set_back(file)
+            await self._refetch_damaged(file)
             raise
 
-    async def _set_back(self, file: FileHash) -> bool:
-        """Fetch what is damaged of a file here; return False if nobody can give it.
+    async def _refetch_damaged(self, file: FileHash) -> bool:
+        """Refetch the damaged pieces of a local file; return False if no peer has it.
 
-        Then it stays as it is: its other pieces may be the only ones that there are.
+        Then the file is left alone: its intact pieces may be the only copies.
         """
         if not self._fetching.has_holder(file):
             return False
-        if file in self._local_files.held:  # else somebody else has just done it
+        if file in self._local_files.held:  # else another task has just done it
             await self._local_files.set_back(file)
             self.dropped([file])
             self.lost(file)
         return True
 
     def pipe_of(self, name: bytes) -> Stream | None:
-        """Return what uses a connection to the endpoint, if a device announced it."""
+        """Return the handler for an incoming TCP pipe, if a device announced `name`."""
         for known, pipe in self._giving_pipes.values():
             if compare_digest(known, name) and pipe.is_waiting:
                 return pipe.use
@@ -508,8 +510,8 @@ class FileExchange(RunningPart, MeshListener):
             if self._postponed:
                 self._is_due.set()
 
-    def _move(self) -> None:
-        """Wake those who wait for a piece."""
+    def _wake_readers(self) -> None:
+        """Wake the readers that wait for a piece."""
         self._moved.set()
         self._moved = asyncio.Event()
 
@@ -517,11 +519,11 @@ class FileExchange(RunningPart, MeshListener):
         return self._clocks.steady_ms()
 
 
-def _said(frame: FileNews | FilePiece) -> FileFrame | None:
-    """Return what a frame says, None if it may be ignored.
+def _decoded(frame: FileNews | FilePiece) -> FileFrame | None:
+    """Decode a frame's content; return None if it may be ignored.
 
-    Raises `MalformedError`, also if there is no piece where one is expected: news are
-    limited in number and size, but only where they belong.
+    Raises `MalformedError`, also if a `FilePiece` contains no piece: that would bypass
+    the limits on the number and size of announcements.
     """
     said = decode(frame.content)
     if isinstance(frame, FilePiece) and not isinstance(said, PieceGiven):

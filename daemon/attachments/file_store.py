@@ -1,16 +1,15 @@
-"""The attachments of a home, by their hash, in the folder `files`.
+"""Stores a home's attachments by hash, in the folder `files`.
 
-NAME        a whole file; the name is derived from the hash by a secret key
-NAME.part   a file that is being fetched; after a crash it goes on with the pieces in it
-*.new       a file that is being added; a crash leaves it to be deleted
+- `NAME`: a complete file; the name is derived from the hash with a secret key.
+- `NAME.part`: a file that is being fetched; it is resumed after a crash.
+- `*.new`: a file that is being added; it is deleted after a crash.
 
-A file that no key of this home opens is moved to `former/files`: another store had it.
+A file that no key of this home opens is from another store, and moves to
+`former/files`. Rules of this file:
 
-Rules of this file:
-
-1. A file has its final name when all of it is on the disk, and only then it counts.
-2. Nothing here waits for the event loop or knows it: call it in a thread. `add` and
-   `read` may be called in any thread, the rest in one.
+1. A file gets its final name, and counts as stored, only when it is durable.
+2. All calls block, so make them in a thread. `add` and `read` may be called in any
+   thread, all other methods in a single one.
 """
 
 import errno
@@ -55,7 +54,7 @@ _KEPT_OPEN: Final = 8
 
 
 class HeldFile(msgspec.Struct, frozen=True):
-    """A file that is whole and durable here."""
+    """An attachment that is complete and durable on this device."""
 
     hash: FileHash
     size: int
@@ -71,7 +70,7 @@ class _Partial(msgspec.Struct):
     """The hash of each piece, empty for those that are missing."""
     whole: Any = msgspec.field(default_factory=hashlib.sha256)
     hashed: int = 0
-    """How many pieces, from the first on, are in `whole`."""
+    """The number of leading pieces that were fed to the running hash `whole`."""
 
     def note(self, index: int, content: bytes, hashed: bytes) -> None:
         """Note a piece that is written, and its hash."""
@@ -94,7 +93,7 @@ class NewFile:
     def __init__(
         self, file: SealedFile, path: Path, path_of: Callable[[FileHash], Path]
     ) -> None:
-        """Write to `file` at `path`; `path_of` gives the place of a whole file."""
+        """Write to `file` at `path`; `path_of` returns the final path for a hash."""
         self._file = file
         self._path = path
         self._path_of = path_of
@@ -111,7 +110,7 @@ class NewFile:
             del self._waiting[:PIECE_BYTES]
 
     def finish(self) -> WantedFile:
-        """Return the whole file when it is on the disk; raises a `StoreError`."""
+        """Make the file durable, and return its description; raises a `StoreError`."""
         self._write_piece(bytes(self._waiting))
         with disk_errors():
             self._file.write_head(FileHash(self._whole.digest()), self._size)
@@ -123,7 +122,7 @@ class NewFile:
         return WantedFile(self._file.hash, self._size, PieceTree(self._pieces).root)
 
     def abandon(self) -> None:
-        """Leave nothing of the file."""
+        """Delete the unfinished file."""
         self._file.close()
         self._path.unlink(missing_ok=True)
 
@@ -157,7 +156,7 @@ class FileStore:
         self._open: OrderedDict[FileHash, tuple[SealedFile, PieceTree]] = OrderedDict()
 
     def load(self) -> list[HeldFile]:
-        """Return the files that are here, and delete what a crash left.
+        """Return the stored files, and delete the leftovers of a crash.
 
         A file that does not open is set aside: it is damaged, or of another store.
         """
@@ -190,11 +189,10 @@ class FileStore:
     def add(
         self, chunks: Iterable[bytes], likely: FileHash | None = None
     ) -> WantedFile:
-        """Store a file from chunks of any size; return its hash, size and tree.
+        """Store a file durably from chunks of any size; return its hash, size and tree.
 
-        When this returns, the file is on the disk. If it is the `likely` one, and that
-        is here, nothing is written. Raises a `StoreError`, a `DiskFullError` if there
-        is no room; then nothing of it stays.
+        Nothing is written if it equals the stored file with the hash `likely`. Raises a
+        `StoreError`, such as `DiskFullError`; then no part of the file remains.
         """
         if likely is not None:
             compared = self._compared(likely, chunks)
@@ -228,7 +226,7 @@ class FileStore:
                 start += len(part)
 
     def piece(self, file: FileHash, index: int) -> tuple[bytes, bytes]:
-        """Return a piece of a whole file, and the proof that it belongs to it."""
+        """Return a piece of a complete file, and its Merkle proof."""
         if file not in self._open:
             opened = self._found(file)
             try:
@@ -255,7 +253,7 @@ class FileStore:
             return self._partial[file].file.read_piece(index)
 
     def resume(self, wanted: WantedFile) -> list[int]:
-        """Begin to fetch a file, or go on; return the pieces that are here already."""
+        """Start or resume fetching a file; return the indexes of its stored pieces."""
         self.pause(wanted.hash)
         pieces = [b""] * piece_count(wanted.size)
         with disk_errors():
@@ -268,7 +266,7 @@ class FileStore:
         return [index for index, piece in enumerate(pieces) if piece]
 
     def _resumed(self, wanted: WantedFile) -> SealedFile:
-        """Return what was fetched of a file before, or an empty one."""
+        """Open the partly fetched file, or create an empty one."""
         path = self.path(wanted.hash).with_suffix(_PART)
         with suppress(FileNotFoundError, DamagedError):
             file = self._opened(path)
@@ -287,7 +285,7 @@ class FileStore:
     def keep(
         self, wanted: WantedFile, index: int, proof: bytes, content: bytes
     ) -> None:
-        """Store a piece that another device gave.
+        """Verify and store a piece from another device.
 
         Does nothing if the file is not fetched any more. Raises `ForgedError` if the
         piece does not belong to it, or a `StoreError`.
@@ -302,9 +300,9 @@ class FileStore:
         partial.note(index, content, hashed)
 
     def finish(self, file: FileHash) -> bool:
-        """Make a fetched file whole and durable; return False if it is another one.
+        """Make a fully fetched file durable; return whether its hash matches.
 
-        Then it is deleted: whoever described it made a mistake.
+        If not, its description was wrong, and it is deleted.
         """
         partial = self._partial.pop(file)
         path = self.path(file).with_suffix(_PART)
@@ -319,20 +317,20 @@ class FileStore:
         return True
 
     def pause(self, file: FileHash) -> None:
-        """Fetch a file no longer; what is here of it stays for `resume`."""
+        """Stop fetching a file; its stored pieces remain for `resume`."""
         partial = self._partial.pop(file, None)
         if partial is not None:
             partial.file.close()
 
     def set_back(self, file: FileHash) -> None:
-        """Let a damaged file count as one that is fetched: `resume` keeps the rest."""
+        """Turn a damaged file into a partial one; `resume` keeps its intact pieces."""
         self._close_given(file)
         path = self.path(file)
         with disk_errors():
             path.replace(path.with_suffix(_PART))
 
     def remove(self, file: FileHash) -> None:
-        """Delete a file, also one that is here in part."""
+        """Delete a file, whether complete or partial."""
         self.pause(file)
         self._close_given(file)
         with disk_errors():
@@ -340,7 +338,7 @@ class FileStore:
             self.path(file).with_suffix(_PART).unlink(missing_ok=True)
 
     def remove_parts(self, wanted: Collection[FileHash]) -> None:
-        """Delete what is here of files that are not wanted any more."""
+        """Delete the partly fetched files that are not in `wanted`."""
         names = {self.path(file).name for file in wanted}
         with disk_errors():
             for path in self._folder.glob(f"*{_PART}"):
@@ -353,7 +351,6 @@ class FileStore:
             os.utime(self.path(file))
 
     def close(self) -> None:
-        """Close all files."""
         for file in list(self._partial):
             self.pause(file)
         for opened, _ in self._open.values():
@@ -368,7 +365,9 @@ class FileStore:
     def _compared(
         self, file: FileHash, chunks: Iterable[bytes]
     ) -> WantedFile | Iterable[bytes]:
-        """Return a file that is here if it has these bytes, else all of the bytes."""
+        """Return the stored `file` if it equals `chunks`; otherwise return all bytes of
+        `chunks` again, since comparing consumes them.
+        """
         try:
             opened = self._found(file)
         except (NotFoundError, DamagedError):
@@ -402,13 +401,13 @@ class FileStore:
         return SealedFile.open(path, self._key)
 
     def path(self, file: FileHash) -> Path:
-        """Return the place of a whole file; its name does not tell the hash."""
+        """Return the path of a complete file; its name does not reveal the hash."""
         return self._folder / derive(self._key, _NAME_LABEL, context=file)[:16].hex()
 
 
 @contextmanager
 def disk_errors() -> Iterator[None]:
-    """Turn errors of the disk into those of the store."""
+    """Convert disk errors to a `StoreError`."""
     try:
         yield
     except OSError as error:

@@ -1,4 +1,4 @@
-"""Limits a program to the attachments of the thoughts that it may use."""
+"""Limits a program to the attachments of the notes in its scope."""
 
 from collections.abc import AsyncIterator
 from typing import Final
@@ -20,19 +20,19 @@ from transport.file_sync.frames import FileHash
 class GrantedFiles:
     """The attachments as a program sees them.
 
-    It has only what routes for programs use, so a route that wants more fails.
+    It has only the methods that routes for programs use, so other calls fail.
     """
 
     def __init__(
         self, files: Attachments, reader: ScopedReader, sent: set[bytes]
     ) -> None:
-        """Let a program see what belongs to the nodes of its reader.
+        """Expose the attachments of the nodes that `reader` can see.
 
-        `sent` has the hashes of the files that it has stored, and gets further ones.
+        `sent` has the hashes of the program's uploads; new ones are added to it.
         """
         self._sent = sent
         self.unscoped: Final = files
-        """For work of which the program sees nothing."""
+        """All attachments, for work whose results the program does not see."""
         self._reader = reader
 
     async def add(self, chunks: AsyncIterator[bytes]) -> WantedFile:
@@ -42,22 +42,22 @@ class GrantedFiles:
         return added
 
     async def may_describe(self, command: Executable) -> bool:
-        """Whether a command describes no file but one whose bytes the program has.
+        """Whether a command refers only to a file whose bytes the program already has.
 
-        Else it could read any file by putting its hash into a node of its own.
+        Otherwise it could read any file by putting the hash into its own node.
         """
         described = self._described_by(command)
         if described is None or self._reader.scope == NodeScope():
             return True
         file = hash_of(described.hash)
         if file not in self._sent and not self._is_granted(file):
-            await self.unscoped.follow_up()  # a granted node may be just new
+            await self.unscoped.follow_up()  # a granted node may be very recent
         return file in self._sent or self._is_granted(file)
 
     def _described_by(self, command: Executable) -> DescribedFile | None:
-        """Return the file that a command names in a node that may become a file.
+        """Return the file description that a command writes into a node, if any.
 
-        Its present type does not matter: another request may change that meanwhile.
+        The node's type is ignored: a concurrent request may change it to `file`.
         """
         match command:
             case Once():
@@ -75,9 +75,9 @@ class GrantedFiles:
                 return None
 
     async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
-        """Add the node of a new file, and attach it to a thought of the scope.
+        """Add the node of a new file, and attach it to a note in the scope.
 
-        The node itself can be outside: it belongs to the thought.
+        The file's node may be outside the scope: it belongs to the note.
         """
         self._reader.node(to.source)
         if self._reader.has(file.key) or self._reader.is_hidden(file.key):
@@ -92,13 +92,13 @@ class GrantedFiles:
         return self.unscoped.read(file, start, end)
 
     async def find(self, file: FileHash) -> DescribedFile | None:
-        """Return what the graph says about a file, None if it is not granted.
+        """Return a file's description, None if the program may not read it.
 
-        A file is granted if its node is, or a thought to which it is attached.
+        It may if the file's node, or a note that it is attached to, is in its scope.
         """
         described = await self.unscoped.find(file)
         if not self._is_granted(file):
-            await self.unscoped.follow_up()  # a granted node may be just new
+            await self.unscoped.follow_up()  # a granted node may be very recent
         return described if self._is_granted(file) else None
 
     def _is_granted(self, file: FileHash) -> bool:

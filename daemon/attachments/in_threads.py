@@ -20,7 +20,7 @@ from transport.file_sync.piece_tree import piece_count
 Result = TypeVar("Result")
 
 _REMEMBERED_PIECES: Final = 32
-"""Pieces of a file that is opened: 8 MiB, so that most are read only once."""
+"""Pieces that `open` buffers: 8 MiB, so that most files are read only once."""
 
 
 class AttachmentsInThreads:
@@ -48,14 +48,14 @@ class AttachmentsInThreads:
         return file_metadata(file, media_type)
 
     def _note(self, file: WantedFile) -> None:
-        """Note a file that is here; only of a new one the other devices are told."""
+        """Register a stored file, and announce it to other devices if it is new."""
         if file.hash in self._attachments.local_files.held:
             self._attachments.local_files.note_used(file.hash)
         else:
             self._attachments.note_added(file)
 
     def lacking(self, hashes: Collection[str]) -> set[str]:
-        """Return those of some files that should be stored here, and are not."""
+        """Return the hashes whose files should be stored here, but are missing."""
         files = self._wait(self._attachments.lacking([*map(hash_of, hashes)]))
         return {file.hex() for file in files}
 
@@ -85,9 +85,9 @@ class AttachmentsInThreads:
     def open(self, node: Node) -> tuple[int, Iterator[bytes]] | None:
         """Return the size and the bytes of the file that a node describes.
 
-        None if neither this nor a linked device has all of such a file. Whoever puts it
-        into an archive cannot take its first bytes back. So all of it is read before,
-        and a large file is read twice.
+        None if neither this nor a connected device has the complete file. A streamed
+        archive cannot retract bytes, so the whole file is read first; a large one is
+        thus read twice.
         """
         described = described_file(node)
         wanted = None if described is None else described.wanted

@@ -13,11 +13,11 @@ from transport.lifetime import RunningPart
 Result = TypeVar("Result")
 
 _NOTED_MS: Final = 60_000
-"""How exactly the time of the last use is known."""
+"""The resolution of a file's last-use time."""
 
 
 class LocalFiles(RunningPart):
-    """Knows which files are whole and durable here, and uses the disk in a thread."""
+    """Tracks the complete local attachments, and does their disk I/O in a thread."""
 
     def __init__(self, store: FileStore, wall_ms: Callable[[], int]) -> None:
         self.store = store
@@ -31,7 +31,7 @@ class LocalFiles(RunningPart):
         parts.push_async_callback(self.run, FileStore.close)
 
     async def load(self) -> None:
-        """Find out which files are here."""
+        """Load the list of stored files."""
         for file in await self.run(FileStore.load):
             self.held[file.hash] = file
 
@@ -41,22 +41,21 @@ class LocalFiles(RunningPart):
         return await loop.run_in_executor(self._threads, work, self.store)
 
     def note_whole(self, file: FileHash, size: int) -> None:
-        """Note that a file is whole and durable now."""
+        """Record that a file is now complete and durable."""
         self.held[file] = HeldFile(file, size, self._wall_ms())
 
     def note_used(self, file: FileHash) -> None:
-        """Note that somebody reads a file."""
+        """Update the last-use time of a file."""
         held, now_ms = self.held[file], self._wall_ms()
         if now_ms - held.used_ms > _NOTED_MS:
             self.held[file] = HeldFile(file, held.size, now_ms)
             self._threads.submit(self.store.touch, file)
 
     async def set_back(self, file: FileHash) -> None:
-        """Note that a file is damaged; what is whole of it need not come again."""
+        """Mark a damaged file as partial; its intact pieces need not be refetched."""
         del self.held[file]
         await self.run(lambda store: store.set_back(file))
 
     async def remove(self, file: FileHash) -> None:
-        """Delete a file."""
         self.held.pop(file, None)
         await self.run(lambda store: store.remove(file))

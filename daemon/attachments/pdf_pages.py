@@ -67,7 +67,7 @@ def _annotations(page: pypdfium2.PdfPage) -> Iterator[str]:
 
 
 def _field_values(form: Any, widget: Any) -> list[str]:
-    """Return what a field shows. The value of a button or check box is no text."""
+    """Return the visible texts of a form field; none for buttons and check boxes."""
     kind = raw.FPDFAnnot_GetFormFieldType(form, widget)
     if kind in _CHOICES:
         labels = [

@@ -39,7 +39,7 @@ _REACH: Final = 120
 _TOUCHING: Final = 0.1
 """A gap of less than this share of a letter's size is no space between words."""
 _CONTEXT: Final = 40
-"""Characters on each side of the second reading of a hyphen, so that phrases match."""
+"""Characters repeated on each side of a line-end hyphen, so that phrases match."""
 _SEPARATOR: Final = "\n\N{BROKEN BAR} "
 """A search term of its own, so that no phrase matches across it."""
 

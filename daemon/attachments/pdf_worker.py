@@ -63,7 +63,9 @@ def main() -> PdfExit:
 
 
 def _enforce(seconds: float, memory: float) -> None:
-    """Unlike setrlimit, this works on all systems. PDFium runs without the GIL."""
+    """Exit the process once it exceeds its CPU or memory limit. Unlike setrlimit,
+    polling works on all systems; PDFium runs without the GIL.
+    """
     while time.process_time() < seconds and platform.used_memory() < memory:
         time.sleep(_CHECK_SECONDS)
     os._exit(PdfExit.OVER_LIMIT)

@@ -1,4 +1,4 @@
-"""Gives pieces of files to the devices that ask for them, one after the other."""
+"""Serves other devices' requests for pieces of files, in order."""
 
 import asyncio
 from collections import deque
@@ -11,11 +11,11 @@ from transport.file_sync.frames import FileHash, PieceGiven, PiecesWanted
 from transport.link import LinkClosedError
 
 MAX_WAITING: Final = 8 * WINDOW
-"""Pieces that a device may ask for at once. An honest one repeats what did not come."""
+"""Maximum pending pieces per device. An honest device may repeat its requests."""
 
 
 class Giving:
-    """Answers one device, until it is cancelled."""
+    """Serves one device's requests for pieces, until cancelled."""
 
     def __init__(
         self,
@@ -23,7 +23,7 @@ class Giving:
         give: Callable[[PieceGiven], Awaitable[None]],
         lacking: Callable[[FileHash], None],
     ) -> None:
-        """`read` returns a piece and its proof; `lacking` is told of a file without."""
+        """`read` returns a piece and its proof; `lacking` reports a missing file."""
         self._read = read
         self._give = give
         self._lacking = lacking
@@ -31,7 +31,7 @@ class Giving:
         self._is_asked = asyncio.Event()
 
     def ask(self, wanted: PiecesWanted) -> None:
-        """Note what the device wants; raise `MalformedError` if it is too much."""
+        """Queue a request; raise `MalformedError` if too many pieces are pending."""
         if len(self._waiting) + wanted.count > MAX_WAITING:
             detail = "A device asked for too many pieces of files at once."
             raise MalformedError(detail)
@@ -40,7 +40,7 @@ class Giving:
         self._is_asked.set()
 
     async def run(self) -> None:
-        """Give pieces as long as the link lasts."""
+        """Send the requested pieces until the connection closes."""
         while True:
             await self._is_asked.wait()
             while self._waiting:

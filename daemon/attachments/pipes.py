@@ -19,16 +19,17 @@ from transport.link import LinkClosedError, LinkEnd
 
 STREAM_NAME: Final = "files"
 IDLE_SECONDS: Final = 60.0
-"""A pipe that carries nothing for so long is closed."""
+"""Idle time after which a pipe is closed."""
 SLOW_SECONDS: Final = 0.25
-"""TCP slows down on lines that lose packets, and the link does not. If a piece takes
-longer than this, the following ones go over the link, where they cost more work."""
+"""TCP slows down under packet loss, unlike the sync connection. If a piece takes longer
+than this, later ones use that connection, although it costs more CPU.
+"""
 _AVOIDED_SECONDS: Final = 30.0
 _MAX_ADDRESSES: Final = 4
 
 
 class GivingPipe:
-    """The end of a pipe that gives pieces."""
+    """The sending end of a pipe: a TCP connection for pieces of files."""
 
     def __init__(self, key: bytes) -> None:
         """Wait for the other device to connect."""
@@ -44,7 +45,7 @@ class GivingPipe:
 
     @property
     def is_quick(self) -> bool:
-        """Whether a piece should go here, not over the link."""
+        """Whether to send the next piece by this pipe, not by the sync connection."""
         if self._writer is None or self._writer.is_closing():
             return False
         return asyncio.get_running_loop().time() >= self._avoided_until
@@ -53,11 +54,11 @@ class GivingPipe:
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         """Send pieces over a connection, until one side closes it."""
-        # What waits in the kernel would be in the way of texts on the link.
+        # Data queued in the kernel would delay texts on the sync connection.
         platform.limit_unsent(writer.get_extra_info("socket"), PIECE_BYTES)
         writer.transport.set_write_buffer_limits(high=PIECE_BYTES)
         self._writer = writer
-        await reader.read(1)  # nothing comes there but the end
+        await reader.read(1)  # the peer sends nothing; wait for EOF
 
     async def send(self, frame: bytes) -> None:
         """Send a frame; raise `LinkClosedError` if the pipe has ended."""
@@ -76,7 +77,6 @@ class GivingPipe:
             self._avoided_until = loop.time() + _AVOIDED_SECONDS
 
     def close(self) -> None:
-        """End the pipe."""
         self._is_closed = True
         if self._writer is not None:
             self._writer.transport.abort()
@@ -106,6 +106,6 @@ async def _frames(
                 sealed = await reader.readexactly(size)
             yield seal.open(sealed)
     except (OSError, EOFError, PeerError):
-        pass  # what was under way is asked for again
+        pass  # pieces in flight are requested again
     finally:
         writer.transport.abort()

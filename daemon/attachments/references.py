@@ -15,9 +15,9 @@ from transport.file_sync.frames import FileHash
 
 _PAGE: Final = 1_000
 _MANY: Final = 2_000
-"""If more nodes changed, all that describe a file are read anew."""
+"""If more nodes than this changed, all file descriptions are reloaded."""
 _BASE: Final = "\tbase"
-"""After a key, for the `base` of its description. No key has a control character."""
+"""Key suffix for a description's `base` file. No node key has a control character."""
 
 
 def read_files(
@@ -47,7 +47,7 @@ def read_files(
 def read_changed(
     reader: GraphReader, keys: Collection[str]
 ) -> tuple[dict[NodeKey, DescribedFile | None], bool]:
-    """Return the files of nodes that changed, and whether these are all there are."""
+    """Return the files of changed nodes, and whether all nodes were read instead."""
     if len(keys) > _MANY:
         return dict(read_files(reader)), True
     found: dict[NodeKey, DescribedFile | None] = {}
@@ -70,7 +70,7 @@ def read_changed(
 def _with_base(
     key: NodeKey, file: DescribedFile | None
 ) -> Iterator[tuple[NodeKey, DescribedFile]]:
-    """Yield a file, and the base that a folder needs to settle its conflict."""
+    """Yield a file, and its merge base, which a notes folder needs for a conflict."""
     if file is not None:
         yield key, file
         if (base := file.base) is not None:
@@ -79,7 +79,7 @@ def _with_base(
 
 
 class References:
-    """The nodes that describe each file. The event loop has it."""
+    """Maps each file to the nodes that describe it. Used only on the event loop."""
 
     def __init__(self) -> None:
         self._by_node: dict[NodeKey, DescribedFile] = {}
@@ -92,7 +92,7 @@ class References:
         return iter(self._by_file)
 
     def update(self, changed: dict[NodeKey, DescribedFile | None]) -> None:
-        """Note what nodes describe now."""
+        """Update the file descriptions of changed nodes; None removes one."""
         for key, file in changed.items():
             before = self._by_node.pop(key, None)
             if before is not None:
@@ -105,7 +105,7 @@ class References:
                 self._by_file[hash_of(file.hash)][key] = None
 
     def replace(self, files: dict[NodeKey, DescribedFile | None]) -> None:
-        """Note what all nodes describe; others describe nothing."""
+        """Replace the file descriptions of all nodes."""
         self.update({**dict.fromkeys(self._by_node), **files})
 
     def nodes(self, file: FileHash) -> list[NodeKey]:
@@ -114,14 +114,14 @@ class References:
         return [e for e in keys if not is_editor_key(e) and not e.endswith(_BASE)]
 
     def described(self, file: FileHash) -> DescribedFile | None:
-        """Return how the first node describes a file that can be fetched."""
+        """Return the first description of a file that suffices to fetch it."""
         found = [self._by_node[key] for key in self._by_file.get(file, ())]
         return next((each for each in found if each.wanted is not None), None)
 
     def described_otherwise(
         self, files: Iterable[DescribedFile | None]
     ) -> set[FileHash]:
-        """Return those of some files that are known with another size or tree."""
+        """Return the hashes of `files` whose known size or tree is different."""
         known = ((e, self.described(hash_of(e.hash))) for e in files if e is not None)
         return {
             hash_of(new.hash) for new, old in known if old and old.wanted != new.wanted

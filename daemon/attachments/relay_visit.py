@@ -1,14 +1,14 @@
-"""Carries out the plan for attachments in the box at a relay, during one visit.
+"""Exchanges attachments with the mailbox at a relay, during one connection.
 
 Specification: docs/protocol/files.md, "By a relay". Rules of this file:
 
-1. For the exchange of files, a relay is one more source of pieces. So each piece is
-   checked, and what is here in part stays, as with a device.
-2. Texts go first: a piece is given only while nothing else waits for the relay.
-3. Each device says which files it lacks and holds. Who sees that nobody lacks one any
-   more removes its pieces. So does who has left one that no node describes any more.
-4. A device says what it has before it removes pieces, and comes again until a visit
-   ends in order. So a break at any moment costs nobody news.
+1. To `FileExchange`, a relay is one more source of pieces: each piece is verified, and
+   partial files are kept, as with a device.
+2. Texts go first: a piece is uploaded only while nothing else waits for the relay.
+3. Each device announces the files that it lacks and has. Any device removes a file that
+   no device lacks; its uploader also does when no node describes it.
+4. A device announces its files before it removes pieces, and reconnects until an
+   exchange ends cleanly. So an interruption loses no announcement.
 """
 
 import asyncio
@@ -67,31 +67,32 @@ from transport.relay.box_frames import BoxRefusal
 from transport.waiting import wait_at_most
 
 LOOK_SECONDS: Final = 3.0
-"""During a visit, the plan is made anew after this time."""
+"""While connected to a relay, the transfer plan is recomputed this often."""
 LINGER_SECONDS: Final = 30.0
-"""A device that lacks nothing leaves a relay after this time without any work."""
+"""A device that lacks no file disconnects from a relay after this idle time."""
 RECENT_MS: Final = 30 * 86_400_000
-"""Files that were used in this time are left without being asked for."""
+"""Files that were used within this time are uploaded without a request."""
 AGAIN_SECONDS: Final = 86_400.0
-"""A file that others removed from a relay is left there again after this time, or when
-a device begins to ask for it."""
+"""A file that another device removed from a relay is uploaded again after this time, or
+when a device starts requesting it.
+"""
 
 
 class RelayedDeps(msgspec.Struct, frozen=True):
-    """What the exchange of files by relays depends on."""
+    """The dependencies of the file exchange through relays."""
 
     space: SpaceId
     device: DeviceId
     relays: Callable[[], Collection[DeviceId]]
     """Returns the relays to be used now."""
     enter: Callable[[DeviceId, bytes], Awaitable[EnteredBox]]
-    """Enters the box with this id at a relay, or raises `RelayError`."""
+    """Opens the mailbox with this id at a relay, or raises `RelayError`."""
     epochs: Callable[[], Sequence[EpochKey]]
     """Returns the keys of all epochs, the present one last."""
     others: Callable[[], Collection[DeviceId]]
     """Returns the person's other devices."""
     linked: Callable[[], Collection[DeviceId]]
-    """Returns the devices with a link to this one."""
+    """Returns the connected devices."""
     wait_quiet: Callable[[DeviceId], Awaitable[None]]
     """Returns when no text waits for a relay; raises `LinkClosedError`."""
     wall_ms: Callable[[], int]
@@ -100,33 +101,33 @@ class RelayedDeps(msgspec.Struct, frozen=True):
 
 
 class RelayKnowledge:
-    """What this device knows of the files at one relay, from visit to visit."""
+    """The known state of the files at one relay, kept between connections."""
 
     def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
         self.files: Final = files
         self.deps: Final = deps
         self.wished: Final[dict[DeviceId, Collection[FileHash]]] = {}
-        """By device, which files it says that it lacks."""
+        """The files that each device announces it lacks."""
         self.seen: Final[dict[bytes, float]] = {}
-        """When a file was last whole at the relay, by the name of its first piece."""
+        """When a file was last complete at the relay, by its first piece's name."""
         self.left: Final[set[FileHash]] = set()
-        """The files of which this device may have left pieces at the relay."""
+        """The files of which this device may have uploaded pieces."""
         self.told: tuple[EpochKey, frozenset[FileHash]] | None = None
-        """The epoch of the last visit, and which files others learn by it are here.
+        """The epoch of the last exchange, and the local files announced in it.
 
-        None if that visit has not ended in order, and before the first one.
+        None if that exchange did not end cleanly, and before the first one.
         """
 
     def lacking(self) -> tuple[FileHash, ...]:
-        """Return what this device asks for: files that no linked device has."""
+        """Return the missing files to request: no connected device has them."""
         return files_to_ask(self.files.unreachable(by_relays=False))
 
     def awaited(self) -> frozenset[FileHash]:
-        """Return the files here that a device lacks which has no link."""
+        """Return the local files that a disconnected device lacks."""
         return frozenset(each.hash for each in self._awaited())
 
     def has_news(self) -> bool:
-        """Whether others may not know which files are here, and have no link to ask."""
+        """Whether this device's file list at the relay needs an update."""
         here = self.to_tell()
         if self.told is None or self.told[0] != self.deps.epochs()[-1]:
             return bool(here) or self.deps.has_erased()
@@ -137,11 +138,13 @@ class RelayKnowledge:
         return {each for each in self.left if each not in self.files.references}
 
     def to_tell(self) -> tuple[FileHash, ...]:
-        """Return the files that others shall know to be here, always in one order."""
+        """Return the local files to announce, sorted."""
         return tuple(sorted(each.hash for each in self.recent()[:MAX_TOLD]))
 
     def needs(self) -> FileNeeds:
-        """Return who lacks which files. Nothing is left for linked devices."""
+        """Return the files that this device lacks, and the files that others need.
+        Nothing is uploaded for connected devices.
+        """
         wished = frozenset[FileHash]().union(*self.wished.values())
         awaited = self._awaited()
         return FileNeeds(
@@ -152,10 +155,10 @@ class RelayKnowledge:
         )
 
     def may_leave(self, first_piece: bytes) -> bool:
-        """Whether to leave a file of which pieces are missing at the relay.
+        """Whether to upload a file whose pieces are missing at the relay.
 
-        If it was whole there, another device has removed it, and may know better than
-        this one that nobody lacks it.
+        If it was recently complete there, another device has removed it, and may know
+        that no device lacks it.
         """
         seen = self.seen.get(first_piece, -AGAIN_SECONDS)
         return asyncio.get_running_loop().time() - seen >= AGAIN_SECONDS
@@ -182,7 +185,7 @@ class RelayKnowledge:
 
 
 class RelayVisit:
-    """What this device does while it is linked with the box of the attachments."""
+    """One exchange of attachments, while connected to their mailbox at a relay."""
 
     def __init__(
         self,
@@ -204,32 +207,32 @@ class RelayVisit:
         self._offered: Mapping[FileHash, int] = {}
         """The sizes of the files that the relay has whole, and this device lacks."""
         self._said: dict[bytes, FileFrame] = {}
-        """What the relay has from this device about its files, by name."""
+        """This device's file announcements at the relay, by item name."""
         self._is_full = False
         """Whether the relay had no room for a piece."""
         self._is_silenced = False
-        """Whether it had no room for what this device says."""
+        """Whether the relay had no space for this device's announcement."""
         self._to_give: Iterator[tuple[FileHash, int]] = iter(())
         self._chosen_s = -LOOK_SECONDS
         """When `_to_give` was chosen."""
         self._names: dict[tuple[FileHash, int], Sequence[bytes]] = {}
 
     def ask(self, wanted: PiecesWanted) -> None:
-        """Note which pieces the exchange of files wants."""
+        """Queue a request of `FileExchange` for pieces."""
         self._asked.append(wanted)
         self._wake.set()
 
     async def run(self) -> None:
-        """Take, give and remove files until nothing is left to do.
+        """Download, upload and remove files until nothing is left to do.
 
-        Raises the errors of `BoxClient`, also if the relay took no news to the end.
+        Raises the errors of `BoxClient`, also if the announcement never fitted.
         """
         clock, epochs = asyncio.get_running_loop().time, self._known.deps.epochs
         present, worked = epochs()[-1], clock()
         self._known.told = None
         await self._look()
-        await self._remove_undescribed()  # while our former news still names them
-        await self._say()  # before pieces take all the room
+        await self._remove_undescribed()  # while our old announcement names them
+        await self._announce()  # before pieces fill the mailbox
         while epochs()[-1] == present:
             if await self._work():
                 worked = clock()
@@ -242,15 +245,15 @@ class RelayVisit:
                 return
 
     async def _work(self) -> bool:
-        """Do what is most urgent; return whether there was anything."""
+        """Do the most urgent task; return whether there was one."""
         if self._wake.is_set():
             self._wake.clear()
             await self._look()
         await self._remove_undescribed()
         if self._asked:
-            await self._take(self._asked.popleft())
+            await self._download(self._asked.popleft())
             return True
-        if await self._give():
+        if await self._upload_next():
             return True
         plan = plan_files(
             self._known.needs(), self._known.files.held_size, self._is_there
@@ -258,13 +261,17 @@ class RelayVisit:
         self._offer(plan.take)
         self._to_give = iter(plan.leave.items())
         self._chosen_s = asyncio.get_running_loop().time()
-        return await self._give() or await self._say() or await self._remove(plan.keep)
+        return (
+            await self._upload_next()
+            or await self._announce()
+            or await self._remove(plan.keep)
+        )
 
     def _is_there(self, file: WantedFile) -> bool:
         return self._view.names.issuperset(self._pieces(file.hash, file.size))
 
     async def _look(self) -> None:
-        """Read what other devices say, if it is new."""
+        """Read the new file announcements of other devices."""
         arrived = await self._client.list(self._view)
         own = self._known.deps.device
         devices = {
@@ -286,11 +293,11 @@ class RelayVisit:
         await self._use_room()
 
     async def _use_room(self) -> None:
-        """Try again what the relay had no room for: words first, then pieces."""
+        """Retry uploads that a full relay refused: announcements first, then pieces."""
         self._is_full, self._chosen_s = False, -LOOK_SECONDS
         if self._is_silenced:
             self._is_silenced = False
-            await self._say()
+            await self._announce()
 
     def _hear(self, device: DeviceId, said: FileFrame) -> None:
         copies = self._exchange.copies
@@ -307,14 +314,14 @@ class RelayVisit:
                 pass
 
     def _offer(self, files: Collection[WantedFile]) -> None:
-        """Tell the exchange of files which ones can be fetched here."""
+        """Tell `FileExchange` which files it can fetch from this relay."""
         there = {each.hash: each.size for each in files}
         if there != self._offered:
             self._offered = there
             self._exchange.relay_holds(self._relay, there)
 
-    async def _take(self, wanted: PiecesWanted) -> None:
-        """Fetch pieces for the exchange of files."""
+    async def _download(self, wanted: PiecesWanted) -> None:
+        """Download the pieces that `FileExchange` requested."""
         file, end = wanted.file, wanted.first + wanted.count
         names = self._pieces(file, self._offered.get(file, 0))
         missing = set(names[wanted.first : end])
@@ -328,8 +335,8 @@ class RelayVisit:
         if missing or not names[wanted.first : end]:
             self._exchange.relay_lacks(self._relay, file)
 
-    async def _give(self) -> bool:
-        """Leave the next file of a fresh plan; return whether there was one."""
+    async def _upload_next(self) -> bool:
+        """Upload the next file if the plan is recent; return whether there was one."""
         now_s = asyncio.get_running_loop().time()
         if self._is_full or now_s - self._chosen_s >= LOOK_SECONDS:
             return False
@@ -341,7 +348,7 @@ class RelayVisit:
             if not self._known.may_leave(names[0]):
                 continue
             try:
-                await self._give_pieces(file, size, names)
+                await self._upload_pieces(file, size, names)
             except BoxRefusedError:
                 self._is_full = True
                 return False
@@ -350,10 +357,10 @@ class RelayVisit:
             return True
         return False
 
-    async def _give_pieces(
+    async def _upload_pieces(
         self, file: FileHash, size: int, names: Sequence[bytes]
     ) -> None:
-        """Leave the pieces that the relay lacks, until others are wanted here."""
+        """Upload the pieces that the relay lacks; stop if a download is waiting."""
         self._known.left.add(file)
         for index, name in enumerate(names):
             if name in self._view.names:
@@ -369,7 +376,7 @@ class RelayVisit:
         self._known.seen[names[0]] = asyncio.get_running_loop().time()
 
     async def _remove(self, keep: Collection[FileHash]) -> bool:
-        """Remove the pieces of files that nobody lacks; return whether there were."""
+        """Remove the files that no device lacks; return whether there were any."""
         there = self._view.names
         needless = [
             self._pieces(held.hash, held.size)
@@ -396,22 +403,23 @@ class RelayVisit:
         self._known.left.difference_update(gone)
 
     async def _remove_pieces(self, files: Collection[Sequence[bytes]]) -> None:
-        # The first pieces go last: by them the others are found after a break.
+        # Remove first pieces last: after an interruption, they identify the rest.
         further = {name for names in files for name in names[1:]}
         await self._client.remove(self._view, further & self._view.names)
         await self._client.remove(self._view, {names[0] for names in files})
 
     def _pieces(self, file: FileHash, size: int) -> Sequence[bytes]:
-        """Return the names of the pieces of a file, which are worked out only once."""
+        """Return the cached mailbox names of a file's pieces."""
         names = self._names.get((file, size))
         if names is None:
             names = self._names[file, size] = piece_names(self._keys, file, size)
         return names
 
-    async def _say(self) -> bool:
-        """Tell the others what this device has and lacks; return whether it is new.
+    async def _announce(self) -> bool:
+        """Upload this device's lists of stored and missing files, if they changed.
 
-        A full relay may take it after `_remove`, or when others have made room.
+        Returns whether any was stored. A full relay may accept them after `_remove`, or
+        when other devices have freed space.
         """
         here = self._known.to_tell()
         has_said = False

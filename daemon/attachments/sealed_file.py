@@ -1,4 +1,4 @@
-"""One attachment on the disk: sealed pieces behind a head, and their hashes at the end.
+"""The disk format of an attachment: a header, sealed pieces, then their hashes.
 
 Specification: docs/protocol/files.md. Each file has a random salt, and so keys of its
 own: nothing is ever sealed twice under one key, also if a file is fetched again.
@@ -47,7 +47,7 @@ class SealedFile:
 
     @classmethod
     def create(cls, path: Path, key: bytes, salt: bytes) -> Self:
-        """Make a new file, without a head yet; `key` is that of all files."""
+        """Create a file without a header yet; `key` is the home's key for all files."""
         flags = os.O_RDWR | os.O_CREAT | os.O_EXCL
         descriptor = platform.open_file(path, flags)
         platform.write_at(descriptor, MAGIC + salt, 0)
@@ -55,9 +55,9 @@ class SealedFile:
 
     @classmethod
     def open(cls, path: Path, key: bytes) -> Self:
-        """Open a file with a head.
+        """Open an existing file, and read its header.
 
-        Raises `OSError`, or `DamagedError` if it is none of this home.
+        Raises `OSError`, or `DamagedError` if it does not belong to this home.
         """
         opened = cls(platform.open_file(path, os.O_RDWR), b"")
         try:
@@ -75,7 +75,7 @@ class SealedFile:
         return opened
 
     def write_head(self, hash_: FileHash, size: int) -> None:
-        """Say which file this is."""
+        """Write the header, with the file's hash and size."""
         self.hash, self.size = hash_, size
         plain = hash_ + size.to_bytes(_SIZE_BYTES)
         sealed = self._sealed(_HEAD_INDEX, plain)
@@ -139,7 +139,7 @@ class SealedFile:
 
 
 def verified_chunks(file: IO[bytes], key: bytes, hash_: FileHash) -> Iterator[bytes]:
-    """Yield the bytes of a sealed file; raise `DamagedError` unless it is that one."""
+    """Yield a sealed file's bytes; raise `DamagedError` unless they match `hash_`."""
 
     def read(count: int) -> bytes:
         try:
@@ -164,7 +164,6 @@ def verified_chunks(file: IO[bytes], key: bytes, hash_: FileHash) -> Iterator[by
 
 
 def piece_hash(content: bytes) -> bytes:
-    """Return the SHA-256 of a piece."""
     return hashlib.sha256(content).digest()
 
 

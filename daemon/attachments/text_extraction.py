@@ -37,7 +37,7 @@ _PROBLEMS: Final[dict[int, Problem | None]] = {
 
 
 class Limits(msgspec.Struct, frozen=True):
-    """What one file may cost."""
+    """The resource limits for extracting the text of one file."""
 
     pdf_bytes: int = 200_000_000
     text_bytes: int = 16_000_000
@@ -48,7 +48,7 @@ class Limits(msgspec.Struct, frozen=True):
 
 
 class Extracted(msgspec.Struct, frozen=True):
-    """The text of a file as (page, text), and why that is not all."""
+    """A file's text as (page, text) pairs, and the reason if it is incomplete."""
 
     pages: list[tuple[int | None, str]]
     problem: Problem | None = None

@@ -26,15 +26,17 @@ _RETRY_SECONDS: Final = 60.0
 
 
 class TextIndexer:
-    """Follows the attachments of one space."""
+    """Keeps the full-text index of one space's attachments up to date."""
 
     def __init__(self, owner: Owner, files: Attachments, reader: GraphReader) -> None:
-        """`reader` is the one of the files' thread."""
+        """`reader` is the graph reader of the `LocalFiles` thread."""
         self._owner = owner
         self._files = files
         self._reader = reader
         self._crashed: set[str] = set()
-        """Hashes to try again at the next start: the file may not be the cause."""
+        """Files whose extraction crashed. They are retried at the next start, since the
+        file may not be the cause.
+        """
 
     async def run(self) -> None:
         """Index files as they arrive, until it is cancelled."""

@@ -1,4 +1,4 @@
-"""Decides which files this device deletes: those that nobody needs, or too many."""
+"""Selects the attachments to delete: unreferenced ones, or any above the limit."""
 
 from collections.abc import Callable, Collection, Iterable
 from typing import Final
@@ -7,7 +7,7 @@ from daemon.attachments.file_store import HeldFile
 from transport.file_sync.frames import FileHash
 
 GRACE_MS: Final = 7 * 24 * 3600 * 1000
-"""A file that no thought has stays so long after its last use: a thought may come."""
+"""How long an unreferenced file stays after its last use: its note may yet arrive."""
 
 
 def unneeded(
@@ -24,9 +24,9 @@ def unneeded(
 def superfluous_files(
     held: Iterable[HeldFile], limit: int, is_kept: Callable[[FileHash], bool]
 ) -> list[FileHash]:
-    """Return what to delete to have at most `limit` bytes, the longest unused first.
+    """Return the files to delete to fit `limit` bytes, least recently used first.
 
-    A file goes only if another device keeps it for good (`is_kept`).
+    A file is deleted only if another device keeps it permanently (`is_kept`).
     """
     latest_last = sorted(held, key=lambda file: file.used_ms)
     excess = sum(file.size for file in latest_last) - limit
