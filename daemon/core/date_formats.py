@@ -23,18 +23,18 @@ _TOKEN: Final = re.compile(
 _PLAIN_SIGNS: Final = "0123456789,"
 _WIDELY_USED: Final = "en de fr es pt it nl ru pl uk tr sv da nb fi cs id zh-cn ja ko"
 _Runs: TypeAlias = list[tuple[int, str]]
-"""Each value of a function, with the first number for which it holds."""
+"""A step function, as (first number, value) pairs."""
 
 
 class DateLocale(msgspec.Struct, frozen=True):
     """How one language and region write dates."""
 
     names: dict[str, list[tuple[str, list[str]]]]
-    """By token, the months or weekdays for the formats that match a pattern."""
+    """By format token: (pattern of formats, month or weekday names to use in them)."""
     ordinals: dict[str, _Runs]
-    """By token; `%` stands for the number."""
+    """Ordinal forms by format token; `%` stands for the number."""
     meridiems: dict[str, _Runs]
-    """By token, and then by the minute of the day."""
+    """AM/PM words by format token, and then by the minute of the day."""
     long_formats: dict[str, str]
     first_weekday: int
     """Sunday is 0."""
@@ -51,7 +51,7 @@ class _LocaleFile(msgspec.Struct, frozen=True):
 
 
 def formatted(form: str, time: datetime, locale: DateLocale) -> str:
-    """Return a time in a format."""
+    """Format a time with a Moment.js format string."""
     form = _expanded(form, locale)
     text = "".join(_text(each[0], form, time, locale) for each in _TOKEN.finditer(form))
     return text.translate(str.maketrans(_PLAIN_SIGNS, locale.signs))
@@ -208,7 +208,7 @@ def _pattern(token: str, form: str, locale: DateLocale) -> str:
 
 
 def _parsed(texts: dict[str, str], form: str, locale: DateLocale) -> datetime | None:
-    """Return the day that the texts of some tokens give, None if they give none."""
+    """Return the date described by `texts` (matched text by token), if any."""
     numbers: dict[str, int] = {}
     for token, text in texts.items():
         if token in ("MMM", "MMMM"):

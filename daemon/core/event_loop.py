@@ -11,10 +11,9 @@ _Ready: TypeAlias = tuple[selectors.SelectorKey, int]
 
 
 class _StallSelector(selectors.DefaultSelector):
-    """Measures how long the event loop does not look for new events.
+    """Measures how long the event loop goes without polling for I/O.
 
-    That is all the time in which it is neither waiting nor just asking the system. So
-    an idle loop needs no timer for this.
+    That is all the time outside of `select`, so an idle loop needs no timer for this.
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
@@ -22,10 +21,10 @@ class _StallSelector(selectors.DefaultSelector):
         self._clock = clock
         self.longest_seconds = 0.0
         self._since = clock()
-        """When it last asked the system."""
+        """The time of the last poll."""
 
     def select(self, timeout: float | None = None) -> list[_Ready]:
-        """Return what is ready; note how long the loop was busy before."""
+        """Return the ready files, and record how long the loop was busy before."""
         asked = self._clock()
         busy = asked - self._since
         ready = super().select(timeout)
@@ -49,7 +48,7 @@ class MeasuredLoop(asyncio.SelectorEventLoop):
 
     @property
     def longest_stall_seconds(self) -> float:
-        """The longest time in which it answered nobody."""
+        """The longest time for which the loop was blocked."""
         return self._stalls.longest_seconds
 
     def forget_stalls(self) -> None:
@@ -72,7 +71,7 @@ def longest_stall_seconds() -> float:
 
 
 def forget_stalls() -> None:
-    """Let only later stalls of the running loop count, as its start took long."""
+    """Reset the running loop's longest stall, to exclude the slow start-up."""
     loop = asyncio.get_running_loop()
     if isinstance(loop, MeasuredLoop):
         loop.forget_stalls()

@@ -46,9 +46,9 @@ def places(error: BaseException) -> str:
 
 
 def logged(error: Exception) -> str:
-    """Return what the log says of an error that ended some work in the background.
+    """Return the log text for an error that ended a background task.
 
-    This is the name of an expected error, and the `places` of a fault of the program.
+    This is the name of an expected error, or the traceback (`places`) of a bug.
     """
     is_known = isinstance(error, FractalityError)
     return type(error).__name__ if is_known else places(error)

@@ -13,9 +13,9 @@ from typing import Final
 from fractality_client import platform
 
 GROWN_BYTES: Final = 8 * 1024 * 1024
-"""Memory is released when a process takes so much more than after the last time."""
+"""Memory is released once the process has grown this much since the last release."""
 _EXAMINE_SECONDS: Final = 3600.0
-"""After this time all objects are examined, however few there are."""
+"""Maximum time between two full garbage collections."""
 
 
 @contextmanager
@@ -34,23 +34,25 @@ def uncollected() -> Iterator[None]:
 
 
 class MemoryWatch:
-    """Releases memory after work that took much: it stops all threads for a while."""
+    """Releases memory only after the process has grown, since that pauses
+    all threads.
+    """
 
     def __init__(self) -> None:
         self._least_bytes = platform.resident_bytes()
         self._examined = gc.get_freeze_count()
-        """How many objects remained when all of them were last examined."""
+        """The number of objects that survived the last full collection."""
         self._due = time.monotonic() + _EXAMINE_SECONDS
-        """When all of them are examined at the latest, on the monotonic clock."""
+        """The deadline of the next full collection, on the monotonic clock."""
 
     def release(self, drop: Callable[[], None] = lambda: None) -> None:
-        """Collect garbage and return free memory, if the process has grown since.
+        """Collect garbage and return free memory, if the process has grown enough.
 
-        `drop` frees what can be had again.
+        `drop` is called first, to clear caches.
         """
         now = platform.resident_bytes()
         self._least_bytes = min(self._least_bytes, now)
-        # If the system does not tell, both are 0.
+        # Both are 0 if the system does not report resident memory.
         if now and now < self._least_bytes + GROWN_BYTES:
             return
         drop()

@@ -5,7 +5,9 @@ from typing import Any
 
 
 def record_lines(records: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """Yield the objects of the lines, given the answer of the route `records`."""
+    """Yield one JSON object per line, from the response of a circle's
+    `records` route.
+    """
     yield from records["members"]
     yield from ({"record": each} for each in records["contributions"])
     yield from ({"vote": each} for each in records["votes"])

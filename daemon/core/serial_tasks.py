@@ -1,4 +1,4 @@
-"""Runs the changing methods of an object one after the other, each to its end."""
+"""Serialises an object's mutating methods, and runs each to completion."""
 
 import asyncio
 from collections.abc import Callable, Coroutine
@@ -9,7 +9,7 @@ Result = TypeVar("Result")
 
 
 class SerialTasks:
-    """Runs one coroutine at a time, even if whoever waits for it is cancelled."""
+    """Runs one coroutine at a time, to completion even if its caller is cancelled."""
 
     def __init__(self) -> None:
         self._lock = asyncio.Lock()
@@ -41,7 +41,7 @@ class Changing(Protocol):
 
     @property
     def changes(self) -> SerialTasks:
-        """The queue in which they run."""
+        """The queue in which the object's `serial` methods run."""
 
 
 _Changing = TypeVar("_Changing", bound=Changing)

@@ -10,11 +10,11 @@ from typing import Final
 MAX_TERMINALS: Final = 32
 """Beyond this, the terminal whose list is the oldest is forgotten."""
 MAX_NUMBERED: Final = 300
-"""Nodes of one list. With the longest keys, they just fit into a request."""
+"""Maximum nodes per list. With the longest keys, they just fit into a request."""
 
 
 class ShownNumbers:
-    """The last list of each terminal."""
+    """The numbered list of nodes that each terminal displayed last."""
 
     def __init__(self) -> None:
         self._lists: OrderedDict[str, Sequence[str]] = OrderedDict()

@@ -15,7 +15,7 @@ class SingleFlight:
 
     @property
     def is_running(self) -> bool:
-        """Whether the work was asked for and is not done."""
+        """Whether the work has started and is not finished."""
         return self._task is not None
 
     async def __call__(self) -> None:

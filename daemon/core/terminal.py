@@ -1,4 +1,4 @@
-"""Hears what a person types into the terminal of the daemon, without waiting for it."""
+"""Reads lines from the daemon's terminal without blocking."""
 
 import sys
 from collections.abc import Callable

@@ -14,13 +14,13 @@ from typing import IO, Final
 _BLOCK: Final = tarfile.BLOCKSIZE
 _NAME, _SIZE, _MAGIC = slice(100), slice(124, 136), slice(257, 262)
 _OWN_NAME: Final = re.compile(r"(?:files/[^/.]+|spaces/\w{26}\.backup|[^/]+)$")
-"""Without the folder that repacking may have put before it."""
+"""Matches a member's name without any leading folder that repacking added."""
 _MOST_FINAL_ZEROS: Final = 4
-"""Of a member, whose last bytes are random."""
+"""How many trailing zeros may belong to a member, whose last bytes are random."""
 
 
 class ArchiveMembers:
-    """The members of an open file."""
+    """The members of an open, possibly damaged tar file."""
 
     def __init__(self, file: IO[bytes]) -> None:
         self._file, self._size = file, file.seek(0, os.SEEK_END)
@@ -37,7 +37,7 @@ class ArchiveMembers:
         self.is_archive: Final = has_magic or bool(self._whole)
 
     def open(self, name: str) -> IO[bytes] | None:
-        """Return a member, None if there is no such."""
+        """Open the member with this name; None if there is none."""
         field = name.encode().ljust(_NAME.stop, b"\0")
         similar = (member for own, member in self._damaged if _is_nearly(own, field))
         member = self._whole.get(name) or next(similar, None)
@@ -48,7 +48,7 @@ class ArchiveMembers:
         return self._file.read(_BLOCK)
 
     def _read_member(self, at: int) -> int | None:
-        """Return where the next header is; None if this one is damaged."""
+        """Read the header at `at`; return the next header's offset, None if damaged."""
         self._file.seek(at)
         try:
             member = tarfile.TarInfo.fromtarfile(self._tar)
@@ -60,7 +60,7 @@ class ArchiveMembers:
         return max(self._tar.offset, at + _BLOCK)
 
     def _read_damaged(self, at: int) -> int:
-        """Take all up to the next header for a member; return where that header is."""
+        """Treat all bytes up to the next header as one member; return that offset."""
         header, member = self._block(at), tarfile.TarInfo()
         member.offset_data = end = at + _BLOCK
         filled = 0

@@ -23,14 +23,14 @@ from fractality_client import platform
 
 STORE_MEMBER: Final = "store.backup"
 _CONTENTS_MEMBERS: Final = ("contents.json", "contents-copy.json")
-"""There are two, because no shared space can be restored without one."""
+"""Two copies of the manifest, because no shared space can be restored without it."""
 _MAX_CONTENTS_BYTES: Final = 1024 * 1024
 _CHUNK_BYTES: Final = 256 * 1024
 END_OF_TAR: Final = bytes(2 * tarfile.BLOCKSIZE)
 
 
 class ArchiveContents(msgspec.Struct, frozen=True):
-    """What a tar file should have. One of 0.6.0 has these defaults."""
+    """The manifest of a backup archive. The defaults describe an archive of 0.6.0."""
 
     personal: bool = True
     """Whether it has `STORE_MEMBER`, which in 0.6.0 could also be a shared space."""
@@ -42,13 +42,13 @@ class ArchiveContents(msgspec.Struct, frozen=True):
     checksum: str = ""
 
     def with_checksum(self) -> "ArchiveContents":
-        """Return it as it is stored."""
+        """Return a copy with `checksum` filled in."""
         encoded = msgspec.json.encode(replace(self, checksum=""))
         return replace(self, checksum=hashlib.sha256(encoded).hexdigest())
 
 
 def contents_chunks(contents: ArchiveContents) -> Iterator[bytes]:
-    """Yield the first members."""
+    """Yield the archive's first members: the copies of its manifest."""
     encoded = msgspec.json.encode(contents.with_checksum())
     for member in map(tarfile.TarInfo, _CONTENTS_MEMBERS):
         member.size, member.mode = len(encoded), 0o600
@@ -86,7 +86,7 @@ class BackupArchive(ArchiveMembers):
     """An open tar file."""
 
     def contents(self) -> ArchiveContents:
-        """Return what it should have, or raise `DamagedError`."""
+        """Return the archive's manifest, or raise `DamagedError`."""
         files = [*filter(None, map(self.open, _CONTENTS_MEMBERS))]
         for file in files:
             with suppress(msgspec.DecodeError, UnicodeDecodeError):
@@ -107,7 +107,7 @@ class BackupArchive(ArchiveMembers):
 
 @contextmanager
 def open_archive(path: Path) -> Iterator[BackupArchive | None]:
-    """Yield the tar file at a path; None if it is none. Raises `DamagedError`."""
+    """Open a backup archive; yield None if it is no tar file. Raises `DamagedError`."""
     with path.open("rb") as file:
         try:
             archive = BackupArchive(file)

@@ -27,7 +27,7 @@ _LOOKALIKES: Final = {
     "Pf": 'Replace it with a straight quote (")',
     "Ps": 'Replace it with a straight quote (")',
 }
-"""The remedies, by Unicode category."""
+"""Advice for characters that only look like ASCII, by Unicode category."""
 _PREFIX: Final = "FRACTALITY_"
 _NOT_SETTINGS: Final = (
     "FRACTALITY_HOME",
@@ -35,7 +35,7 @@ _NOT_SETTINGS: Final = (
     "FRACTALITY_RELAY_",
     "FRACTALITY_TOKEN",
 )
-"""The beginnings of variables for other parts of the program."""
+"""Prefixes of environment variables that are not settings."""
 _ENGLISH: Final = ("", "C", "POSIX", "en")
 Port = Annotated[int, msgspec.Meta(ge=0, le=65535)]
 
@@ -153,7 +153,7 @@ def change_settings(
     read_config: Callable[[], Config],
     values: Mapping[str, str | bool | None],
 ) -> None:
-    """Write settings that are to hold after the next start, too.
+    """Write settings to config.toml, and check that they take effect.
 
     Raises `ConflictError` if another source overrides one; then nothing is changed.
     """
@@ -177,12 +177,12 @@ def change_settings(
 
 
 def speaks_english(environment: Mapping[str, str]) -> bool:
-    """Whether the programs of this person speak English, or no known language."""
+    """Whether the system language is English or unknown."""
     return system_language(environment).partition("_")[0] in _ENGLISH
 
 
 def system_language(environment: Mapping[str, str]) -> str:
-    """Return the language of this person's programs, such as `de_AT`; may be empty."""
+    """Return the system language, such as `de_AT`; it may be empty."""
     variables = ("LC_ALL", "LC_MESSAGES", "LANG")
     locale = next(filter(None, map(environment.get, variables)), "")
     return re.split("[.@]", locale)[0]

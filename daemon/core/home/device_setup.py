@@ -1,8 +1,8 @@
-"""Passes the set-up of a device on to the one that joins anew in its home.
+"""Transfers a device's local set-up to the device that rejoins in its home.
 
 The set-up is written with the new store, so a kill leaves either device with all of it.
-A notes folder waits, paused, until the graph has what the former device had. Only then
-does it get its baseline: against an empty graph, all its notes would seem deleted.
+A notes folder stays paused until the previous device's changes are in the graph. Only
+then does it get its baseline: against an empty graph, all its notes would seem deleted.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -57,11 +57,11 @@ _LAST_USE: Final = 2**62
 
 
 class DeviceSetup(Confidential, frozen=True):
-    """What a person has set up on one device, and no other device has."""
+    """A device's local configuration, which is not synced to other devices."""
 
     notes_folders: Sequence[NotesFolder]
     waiting: Mapping[str, WaitingFolder]
-    """Those of them that need a baseline, by their marks."""
+    """The notes folders that still need a baseline, by their marks."""
     transfer_folders: Sequence[SharedFolder]
     programs: Sequence[Program]
     uses: Sequence[ProgramUse]
@@ -69,9 +69,9 @@ class DeviceSetup(Confidential, frozen=True):
     spaces: LocalSpaces
     addresses: KnownAddresses
     relays: Mapping[DeviceId, str]
-    """The addresses of the relays. The roster has them, so they cannot be written."""
+    """The relays' addresses. Relays are in the roster, so they cannot be copied."""
     phones: Sequence[str]
-    """Their names. A phone knows its device by the key, so it cannot be kept."""
+    """The phones' names. A phone is paired with the device's key, so it is lost."""
 
 
 def read_setup(
@@ -79,7 +79,7 @@ def read_setup(
 ) -> DeviceSetup:
     """Return the set-up in the store of a device."""
     folders, programs = read_notes_folders(store).values(), read_programs(store)
-    earlier = read_waiting_folders(store)  # it may have joined anew a moment ago
+    earlier = read_waiting_folders(store)  # it may have just rejoined
     waiting = {
         each.mark: earlier[each.mark]
         if each.mark in earlier and _is_untouched(each)
@@ -106,7 +106,7 @@ def read_setup(
 
 
 def write_setup(store: Connection, setup: DeviceSetup) -> None:
-    """Give a new store a set-up, in the caller's transaction."""
+    """Write a device's set-up to a new store, in the caller's transaction."""
     for folder in setup.notes_folders:
         write_notes_folder(store, replace(folder, is_paused=True, is_joining=True))
     write_waiting_folders(store, setup.waiting)
@@ -119,7 +119,7 @@ def write_setup(store: Connection, setup: DeviceSetup) -> None:
 
 
 def among(setup: DeviceSetup, members: Collection[DeviceId]) -> DeviceSetup:
-    """Return a set-up that names no personal device which the new roster lacks."""
+    """Return `setup` with its spaces' device lists limited to `members`."""
     spaces = {
         space: replace(local, devices={e for e in local.devices if e[0] in members})
         for space, local in setup.spaces.spaces.items()
@@ -128,7 +128,9 @@ def among(setup: DeviceSetup, members: Collection[DeviceId]) -> DeviceSetup:
 
 
 def not_kept(setup: DeviceSetup, members: Collection[DeviceId]) -> Iterator[Message]:
-    """Name what the new device lacks, whose roster has or had these `members`."""
+    """Yield a message for each relay and phone that the new device loses. `members` are
+    the current and past members of its roster.
+    """
     for relay, address in setup.relays.items():
         if relay not in members:
             yield Message(
@@ -149,10 +151,10 @@ def not_kept(setup: DeviceSetup, members: Collection[DeviceId]) -> Iterator[Mess
 def resume_folders(
     store: Connection, former: Connection, device: DeviceId
 ) -> list[str]:
-    """Give the waiting folders of a former device their baselines.
+    """Copy the baselines of waiting notes folders from the previous device's store.
 
-    Call it in a transaction, when all is carried over. Returns the paths of those that
-    are no longer paused.
+    Call it in a transaction, after all changes are carried over. Returns the paths of
+    the folders that were resumed.
     """
     waiting, resumed = read_waiting_folders(store), list[str]()
     before = {e.mark: (number, e) for number, e in read_notes_folders(former).items()}
@@ -171,7 +173,7 @@ def resume_folders(
 
 
 def _is_untouched(folder: NotesFolder) -> bool:
-    """Whether a folder still waits. If the person resumed it, it began anew."""
+    """Whether a folder still awaits its baseline; a manual resume starts afresh."""
     return folder.is_paused and folder.is_joining
 
 

@@ -125,7 +125,7 @@ def locked(home: Path) -> Iterator[None]:
 
 
 def home_token_check(home: Path) -> Callable[[str], bool]:
-    """Return what tells whether a text is the token of the API."""
+    """Return a function that checks whether a string is the home's API token."""
     token = api_token(home).encode()
     return lambda given: hmac.compare_digest(given.encode(errors="replace"), token)
 

@@ -49,7 +49,7 @@ from fractality_client import platform
 
 
 class FormerStore(Confidential, frozen=True):
-    """What a device leaves to the one that takes its place in the same home."""
+    """The data that a rejoining device inherits from the home's previous device."""
 
     device: DeviceId
     shard_secret: bytes
@@ -57,12 +57,12 @@ class FormerStore(Confidential, frozen=True):
     files_key: bytes | None
     """The key of the attachments in the home, None if there are none."""
     carried: Mapping[DeviceId, int]
-    """How far it has carried over what devices before it had written."""
+    """For each earlier device of the home, how far its changes are carried over."""
     setup: DeviceSetup
 
 
 class NewDevice(Confidential, frozen=True):
-    """All that a new device starts with."""
+    """The initial data of a new device's store."""
 
     held: Secrets
     statements: Sequence[Statement]
@@ -70,13 +70,13 @@ class NewDevice(Confidential, frozen=True):
     addresses: Sequence[tuple[DeviceId, str]]
     """Other devices, each with an address."""
     folders: Sequence[SharedFolder] = ()
-    """Shared folders through which it syncs from the beginning."""
+    """Transfer folders through which it syncs from the beginning."""
     former: FormerStore | None = None
-    """That of the device which joins anew; None if an empty one is replaced."""
+    """The data inherited in a rejoin; None if an empty device is replaced."""
     versions: Sequence[tuple[DeviceId, str]] = ()
     """Other devices, each with the version of its program."""
     sponsor: Identity | None = None
-    """In a shared space: the lost device by whose key it gets in."""
+    """In a shared space: the lost device whose key admits the new one."""
     recovery_seed: bytes | None = None
     """In a personal space: opens the escrows of shared spaces when they arrive."""
     is_invited: bool = False
@@ -179,15 +179,15 @@ def _set_aside(home: Path, folder: Path) -> None:
 
 
 def former_stores(home: Path) -> list[Path]:
-    """Return the folders of former devices that joined anew."""
+    """Return the store folders of this home's devices from before a rejoin."""
     found = (home / FORMER_NAME).glob(f"*/{DATABASE_NAME}")
     return sorted(path.parent for path in found)
 
 
 def waiting_stores(home: Path, carried: Mapping[DeviceId, int]) -> list[Path]:
-    """Return the folders of former devices whose thoughts are not all here yet.
+    """Return the folders of previous devices whose notes are not all carried over.
 
-    `carried` says how far each one is.
+    `carried` has the progress for each device.
     """
     return [
         folder

@@ -17,7 +17,7 @@ _RUNNING_SYSTEMD: Final = Path("/run/systemd/system")
 
 
 def give_back(home: Path) -> None:
-    """Give what root has made in the machine's home to the account of the service."""
+    """Make the service's account the owner of root's files in the machine's home."""
     if home == SYSTEM_HOME and platform.user_id() == 0 and home.exists():
         platform.give_to_owner(home.resolve())
 

@@ -1,4 +1,4 @@
-"""Names what a restored or recovered device leaves paused, and how to resume it."""
+"""Lists the paused parts of a restored or recovered device, with resume commands."""
 
 from collections.abc import Mapping
 from typing import Final, Literal, TypeAlias
@@ -29,7 +29,7 @@ class PausedPart(msgspec.Struct, frozen=True):
     """The command that resumes it."""
 
     def in_space(self, space: str | None) -> "PausedPart":
-        """Return it as a part of the shared space with this id, if one is given."""
+        """Return a copy whose command targets the shared space `space`, if given."""
         return PausedPart(self.kind, self.path, with_space(self.command, space))
 
 

@@ -98,7 +98,7 @@ class InitResult(Confidential, frozen=True):
         source: KeySource,
         paused: Sequence[PausedPart] = (),
     ) -> Self:
-        """Return the report on a device; `words` are empty if they were given."""
+        """Describe a new device; `words` is empty if the person supplied the phrase."""
         person, device = format_id(identity.person), format_id(identity.device)
         return cls(words, person, device, source, paused)
 
@@ -145,17 +145,17 @@ def initialise(
 
 
 def choose_model(home: Path, environment: Mapping[str, str]) -> None:
-    """Choose the model of a new home for search by meaning.
+    """Choose the embedding model of a new home.
 
-    If the person's programs speak another language than English, it is the one of many
-    languages. A home that has settings already keeps them.
+    It is the multilingual model unless the system language is English. A home that
+    already has settings keeps them.
     """
     if not speaks_english(environment) and not (home / CONFIG_NAME).exists():
         write_model(home, MULTILINGUAL.name)
 
 
 def new_words() -> str:
-    """Return 24 words that nobody has yet."""
+    """Generate a new recovery phrase."""
     return new_phrase(secrets.token_bytes(ENTROPY_BYTES))
 
 
@@ -225,7 +225,7 @@ def restored_store(
 
 
 def paused_parts(restored: Connection) -> list[PausedPart]:
-    """Return what is paused in a restored store, in the best order to resume it."""
+    """Return the paused parts of a restored store, in the best order to resume them."""
     with store_errors():
         notes, schedule = read_notes_folders(restored).values(), read_schedule(restored)
         return [
@@ -343,7 +343,7 @@ def new_home_key(
     ask_passphrase: AskPassphrase | None,
     environment: Mapping[str, str],
 ) -> StoreKey:
-    """Return the key for a home without a store: a new one, or one of a failed try."""
+    """Return a new key for a home without a store, or reuse a failed attempt's key."""
     if has_store_key(home):
         return open_key(home, ask_passphrase, environment=environment)
     if source is None and provide_credential(home, secrets.token_bytes(KEY_BYTES)):
@@ -379,7 +379,7 @@ def _moved_on_success(home: Path) -> Iterator[Path]:
 
 
 def refuse_existing(home: Path) -> None:
-    """Raise `ConflictError` if the home holds a store, or the rest of one."""
+    """Raise `ConflictError` if the home has a store, or leftover files of one."""
     if has_store(home):
         message = f"There is a device in {home} already; nothing was changed."
         raise ConflictError(message)

@@ -1,4 +1,4 @@
-"""Knows which commands work in a shared space, and names it where a text quotes one."""
+"""Lists the commands that accept `--space`, and adds it to commands in messages."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -24,7 +24,7 @@ _WORD: Final = re.compile(r"[a-z-]+")
 
 
 def works_in_a_space(words: Sequence[str]) -> bool:
-    """Whether the command that begins with these words takes the option."""
+    """Whether the command that begins with `words` accepts `--space`."""
     return any(" ".join(words[:end]) in _IN_A_SPACE for end in (1, 2))
 
 

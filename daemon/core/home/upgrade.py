@@ -32,7 +32,7 @@ _NO_ROOM: Final = (
 
 
 def announce_in_terminal(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
-    """Say what an upgrade will do. If that has a price, ask whoever is there."""
+    """Print an upgrade notice; with `has_steps`, ask a terminal user to confirm."""
     sys.stderr.write(f"{text}\n")
     if has_steps and sys.stdin.isatty():
         sys.stderr.write("Upgrade now? [y/N]: ")
@@ -87,7 +87,7 @@ def check_enrolled(roster: Roster) -> None:
 
 
 def steps_left(left: LeftBehind, *, is_enrolled: bool) -> list[str]:
-    """Return what a person has to do to get devices and circles back."""
+    """Return the manual steps that restore devices and circles after an upgrade."""
     steps = []
     if left.devices:
         first = "" if is_enrolled else f"'{_ENROLLING}' and "

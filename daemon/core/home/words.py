@@ -1,4 +1,4 @@
-"""Shows the 24 words of a person, and says what they are for."""
+"""Formats and checks a person's recovery phrase."""
 
 from typing import Final
 
@@ -14,7 +14,7 @@ _WORDS_A_ROW: Final = 4
 
 
 def words_shown(words: str) -> str:
-    """Return the text that shows the words, numbered, and says what to do with them."""
+    """Return the numbered recovery phrase, with instructions for keeping it."""
     return (
         "These are your 24 words. They are your recovery phrase, which is shown only"
         f" once.\nWrite them down.\n{WORDS_PURPOSE}\n\n{words_grid(words)}\n"
@@ -30,8 +30,8 @@ def words_grid(words: str) -> str:
 
 
 def are_words_of(words: str, person: str) -> bool:
-    """Whether the words are those of the person with this id.
+    """Whether a recovery phrase belongs to the person with this id.
 
-    Raises `InvalidError` if they are nobody's, and says which one is wrong if it can.
+    Raises `InvalidError` if it is invalid, naming the wrong word if possible.
     """
     return format_id(new_device(parse_phrase(words), None).person) == person

@@ -25,9 +25,11 @@ GROUP_BYTES: Final = 256 * 1024
 LONE_GROUP_BYTES: Final = 2 * 1024 * 1024
 """Size of a commit while nobody else writes; larger ones cost less per line."""
 MAX_GROUP_LINES: Final = 10_000
-"""A short line takes as much time as a long one, and nothing ends a commit early."""
+"""Lines per commit: a short line costs as much as a long one, and a commit cannot be
+interrupted.
+"""
 _FEW_LINES: Final = 100
-"""So few leave no garbage that would be worth a thought."""
+"""Up to this many lines, turning off the garbage collector is not worthwhile."""
 
 _decoder = msgspec.json.Decoder(AnyCommand)
 
@@ -74,9 +76,9 @@ def apply_lines(
 
 
 def written_keys(lines: Sequence[bytes]) -> dict[NodeKey, bool]:
-    """Return the nodes whose label, metadata or text some lines write.
+    """Return the keys of the nodes whose label, metadata or text `lines` write.
 
-    Each says whether it gets a body that begins like front matter.
+    Each maps to whether the node gets a body that begins like front matter.
     """
     keys: dict[NodeKey, bool] = {}
     for each in (_decoded(line) for line in lines if line.strip()):

@@ -15,7 +15,7 @@ from crdt.graph.events import Event
 
 CAPACITY: Final = 10_000
 _RETURN_SECONDS: Final = 60.0
-"""Watchers whose connection broke come back within this time, and go on."""
+"""How long a disconnected watcher is expected to take to reconnect and resume."""
 
 
 class EventsLost(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -29,10 +29,10 @@ class EventsLost(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class RestartGap(msgspec.Struct, frozen=True):
-    """Events from before the daemon started. The store has those of nodes."""
+    """Marks events from before the daemon started; only node events are stored."""
 
     has_others: bool
-    """Whether a watcher would miss some of them, such as those of edges."""
+    """Whether the gap includes events that are not stored, such as edge events."""
 
 
 class Numbered(msgspec.Struct, frozen=True):
@@ -50,7 +50,7 @@ class EventLog:
     def __init__(self, last: int, last_unstored: int | None = None) -> None:
         """The next event has the number `last` + 1.
 
-        `last_unstored` is `Totals.unstored_event`; None if any event may be such a one.
+        `last_unstored` is `Totals.unstored_event`; None if any event may be unstored.
         """
         self.last = last
         self._last_at_start = last
@@ -63,11 +63,11 @@ class EventLog:
 
     @property
     def is_followed(self) -> bool:
-        """Whether anybody follows the events now."""
+        """Whether a watcher is subscribed now."""
         return self._watchers > 0
 
     def is_awaited(self) -> bool:
-        """Whether anybody follows the events, or may come back and want what came."""
+        """Whether a watcher is subscribed, or left so recently that it may resume."""
         now = asyncio.get_running_loop().time()
         return self.is_followed or now < self._left_at + _RETURN_SECONDS
 

@@ -25,7 +25,7 @@ _PAUSE_MS: Final = 10_000
 _REST_MS: Final = 3_000
 """Time without changes before tidying up: editors save every two seconds."""
 _OVERDUE_MS: Final = 60_000
-"""Changes that go on put it off for no longer."""
+"""The longest time for which continual changes can postpone maintenance."""
 _RELEASE_MS: Final = 2_000
 """Time between two releases of memory during many steps: each stops all threads."""
 _FEW_EVENTS: Final = 200
@@ -83,7 +83,7 @@ class Upkeep:
         return max(0, due_ms - self._monotonic_ms()) / 1000
 
     def note_work(self) -> None:
-        """Note that the store was written to, and that who asked for it was told."""
+        """Postpone maintenance after a write whose caller has been answered."""
         events, now_ms = self._replica.totals.events, self._monotonic_ms()
         if events != self._seen_events:
             self._seen_events = events
@@ -100,9 +100,9 @@ class Upkeep:
         return last_ms is None or now_ms - last_ms > _SAME_FAULT_MS
 
     def step(self, is_awaited: Callable[[], bool] = lambda: False) -> None:
-        """Do the most urgent maintenance; raises what the store raises.
+        """Do the most urgent maintenance; store errors propagate.
 
-        A scan gives up as soon as the thread `is_awaited`.
+        A scan is abandoned as soon as `is_awaited` reports waiting work.
         """
         replica = self._replica
         if self._wait == _AFTER_FAULT_SECONDS:
@@ -164,7 +164,7 @@ class Upkeep:
             self._wait = max(0, self._remains_due_ms - self._monotonic_ms()) / 1000
 
     def _drop_remains(self, replica: Replica) -> bool:
-        """Clear what deleted excerpts left, if it is due; return whether more waits.
+        """Clear the space freed by deleted excerpts, if due; return if more remains.
 
         A failure is logged and tried again later; other maintenance goes on.
         """
