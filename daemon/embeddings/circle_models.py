@@ -31,7 +31,7 @@ class OwnSearch(Protocol):
 
     @property
     def embedder(self) -> Embedder:
-        """The embedder of new texts. Raises `NoModelError` if everything is off."""
+        """The embedder of new texts. Raises `NoModelError` if embeddings are off."""
 
     async def present_tag(self) -> bytes | None:
         """Return the tag of its model, None without one."""
@@ -86,11 +86,13 @@ class CircleModel(RunningPart):
         return None
 
     async def embed_approximately(self, texts: Sequence[str]) -> list[bytes]:
-        """Return vectors that nobody checks, quickly, or raise an `EmbeddingError`."""
+        """Return fast, inexact vectors that no member will verify. Raises an
+        `EmbeddingError`.
+        """
         return await (await self._present_embedder()).embed(texts)
 
     async def embed_in_background(self, texts: Sequence[str]) -> list[bytes]:
-        """Return the vectors of texts, without hurry, or raise an `EmbeddingError`."""
+        """Embed texts at low priority, or raise an `EmbeddingError`."""
         return await (await self._present_embedder()).embed(texts, is_exact=True)
 
     async def embedded(self, text: str, timeout_seconds: float) -> Embedding:
@@ -101,7 +103,7 @@ class CircleModel(RunningPart):
     async def all_embedded(
         self, texts: Sequence[str], timeout_seconds: float
     ) -> list[Embedding]:
-        """Do the same for many texts, in batches; each batch has so many seconds."""
+        """Embed texts in batches, each within the timeout. Raises `EmbeddingError`."""
         embedder = await self._present_embedder()
         vectors: list[bytes] = []
         for start in range(0, len(texts), MAX_TEXTS):
@@ -116,7 +118,7 @@ class CircleModel(RunningPart):
         return [Embedding(each, self._model.tag) for each in vectors]
 
     async def _present_embedder(self) -> Embedder:
-        """Return what embeds now. Raises `NoModelError` if there is no model."""
+        """Return the current embedder. Raises `NoModelError` if there is no model."""
         if not self._is_on or serves(await self._own.present_tag(), self._model):
             return self._own.embedder
         if self._embedder is None:
@@ -156,11 +158,9 @@ class CircleModels(RunningPart):
 
     @property
     def all(self) -> Sequence[CircleModel]:
-        """The models of all presets."""
         return self._english, self._multilingual
 
     def of(self, preset: Preset) -> CircleModel:
-        """Return the model for circles with a preset."""
         return self._multilingual if preset is Preset.MULTILINGUAL else self._english
 
     async def embedded(
@@ -175,5 +175,5 @@ class CircleModels(RunningPart):
     async def all_embedded(
         self, preset: Preset, texts: Sequence[str], timeout_seconds: float
     ) -> list[Embedding]:
-        """Do the same for many texts, in batches."""
+        """Embed texts in batches, with the model of a circle preset."""
         return await self.of(preset).all_embedded(texts, timeout_seconds)

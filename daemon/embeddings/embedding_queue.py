@@ -1,18 +1,18 @@
-"""Embeds the queued texts of the graph in the background, one page after the other.
+"""Embeds the queued texts of the graph in the background, one page at a time.
 
 First come the nodes that were just written, then the two stages of the backlog, which
 `crdt.read_model.meaning.queue_pages` describes.
 
 Rules of this file:
-1. The vectors of a step are durable before the next step begins. If the program ends,
-   the rest stays in the queue.
-2. A text is computed only if neither the store nor a connected device has its vector.
-   What was just written on this device waits for no other device, nor do passages.
-3. Every failure is followed by a pause and another try.
-4. Embedding gives way to writes, for which somebody waits. While they go on, only a
-   few texts are embedded now and then.
-5. After a write the newest nodes come first. The others follow from the oldest on: in
-   the other order they take nearly twice the disk.
+1. A step's vectors are durable before the next step begins. If the daemon stops, the
+   remaining texts stay queued.
+2. A text is embedded only if neither the store nor a connected device has its vector.
+   Recent local edits and passages never wait for another device.
+3. Every failure is retried after a pause.
+4. Embedding yields to writes, which have a waiting caller. While writes continue, only
+   a few texts are embedded now and then.
+5. After a write the newest nodes come first. The others follow oldest first: the
+   reverse order uses nearly twice the disk space.
 """
 
 import asyncio
@@ -59,11 +59,11 @@ WaitsFor: TypeAlias = Literal["power", "device"]
 PROGRESS: Final = "embedding.progress"
 """The type of the events that tell how many texts wait."""
 QUIET_SECONDS: Final = 0.3
-"""Embedding goes on when nobody has written for so long."""
+"""Embedding resumes after this time without writes."""
 PATIENCE_SECONDS: Final = 5.0
-"""The longest time for which a step gives way."""
+"""The longest time for which a step yields to writes."""
 TEXTS_BESIDE_WRITES: Final = 16
-"""So many texts are embedded after that time."""
+"""Texts to embed if writes still continue after `PATIENCE_SECONDS`."""
 LONG_BACKLOG: Final = 200
 """With more queued nodes, a machine on battery waits."""
 POLL_SECONDS: Final = 2.0
@@ -78,16 +78,16 @@ _LEAST_PAUSE_SECONDS: Final = 0.1
 
 
 class Read(Protocol):
-    """Asks the vector search a question, in its thread."""
+    """Runs a query on the `VectorSearch`, in its reader thread."""
 
     def __call__(
         self, question: Callable[[VectorSearch], Result], /
     ) -> Coroutine[Any, Any, Result]:
-        """Return the answer."""
+        """Return the query's result."""
 
 
 class QueueDeps(msgspec.Struct, frozen=True):
-    """What the queues of all models work with."""
+    """The dependencies that the embedding queues of all models share."""
 
     owner: Owner
     reader: VectorSearch
@@ -130,7 +130,7 @@ class EmbeddingQueue(RunningPart):
         """The last node of the first stage that other devices were asked for."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Embed until the end; the other texts stay in the queue."""
+        """Embed until the context closes; the remaining texts stay queued."""
         self._sharing.on_news = self._wake.set
         parts.callback(self._sharing.announce, None, is_computing=False)
         run_apart(parts, self._run())
@@ -143,7 +143,7 @@ class EmbeddingQueue(RunningPart):
         self._recent.note(changes)
         if any(each.origin == LOCAL for each in changes):
             self._changed_here.set()
-            # Said at once, or the devices that get the commit would begin, too.
+            # Announce now, or devices that receive the commit would embed it, too.
             self._announce(is_computing=self.embedder.life.cause is None)
         self._changed.set()
         self._wake.set()
@@ -174,7 +174,7 @@ class EmbeddingQueue(RunningPart):
                     await wait_at_most(self._wake, pause)
 
     async def _give_way(self) -> bool:
-        """Wait for the end of the writes, but not for ever; return whether it came."""
+        """Wait a limited time for writes to stop; return whether they did."""
         with suppress(TimeoutError):
             async with asyncio.timeout(PATIENCE_SECONDS):
                 while self._changed.is_set() or self._owner.is_busy():
@@ -195,8 +195,8 @@ class EmbeddingQueue(RunningPart):
         if model is None:
             if not await self._read(VectorSearch.queue_length):
                 return None
-            await self.embedder.embed(["probe"])  # raises what is wrong
-            return None if await self.tag() is None else 0  # the process has told it
+            await self.embedder.embed(["probe"])  # raises the cause
+            return None if await self.tag() is None else 0  # the probe may set the tag
         if await self._embed_recent(model):
             return 0
         backlog = await self._count()
@@ -281,7 +281,9 @@ class EmbeddingQueue(RunningPart):
         return "device" if backlog.first and self._sharing.is_connecting else None
 
     async def _note_wait(self, reason: WaitsFor | None) -> None:
-        """Tell devices that this one waits, and clients if a long wait has changed."""
+        """Record why embedding waits, and notify other devices. Clients are notified if
+        the reason changed and the backlog is long.
+        """
         before, self.waits_for = self.waits_for, reason
         if reason is not None:
             self._stop_computing()
@@ -292,7 +294,7 @@ class EmbeddingQueue(RunningPart):
             await self._owner.run(lambda replica: replica.note_events([event]))
 
     async def _poll(self, model: StoredModel) -> float:
-        """Store the digests' vectors that other devices have; return the pause."""
+        """Fetch digest vectors from other devices; return the seconds to pause."""
         is_behind = False
         if self._sharing.has_sources:
             after, number = self._polled_up_to, model.number
@@ -332,7 +334,7 @@ class EmbeddingQueue(RunningPart):
     async def _compute(
         self, model: StoredModel, page: QueuePage, fetched: Mapping[bytes, bytes]
     ) -> None:
-        """Compute what a page still lacks, until a write comes or the time is up."""
+        """Compute a page's missing vectors, until a write arrives or time is up."""
         vectors = dict(fetched)
         texts = [*page.to_compute(vectors).items()]
         rest = dict(texts if self._is_quiet else texts[:TEXTS_BESIDE_WRITES])
@@ -340,7 +342,7 @@ class EmbeddingQueue(RunningPart):
         is_static = page.passages and model.kind is VectorKind.STATIC
         batches = self._static if is_static else self._by_transformer
         if page.passages:
-            self._stop_computing()  # other devices get none of them, and need not wait
+            self._stop_computing()  # passages are not shared, so no device need wait
         elif rest:
             self._announce(is_computing=True)
         try:

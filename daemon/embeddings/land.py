@@ -1,10 +1,10 @@
-"""Keeps the land: a place for each thought, equal on all devices of the person.
+"""Maintains the graph view: each note's position, equal on all of a person's devices.
 
 Rules of this file:
-1. The event loop never works out places. One thread answers, and another one lays out a
-   new plan, which takes seconds.
-2. A plan holds until the thoughts have doubled. So places stay.
-3. A plan is made only when somebody asks for the land, its regions or a place.
+1. The event loop never computes positions. One thread answers queries, and another
+   computes a new layout plan, which takes seconds.
+2. A plan is kept until the number of notes has doubled, so positions are stable.
+3. A plan is computed only when a client requests the view, its regions or a position.
 """
 
 import asyncio
@@ -37,17 +37,18 @@ Result = TypeVar("Result")
 
 _NAME_WORDS: Final = 2
 _FITTING_WORDS: Final = 6
-"""A name is made of the first words that tell a region apart. It stays while its words
-are among so many."""
+"""A region is named after its top keywords, and keeps its name while they rank among
+this many.
+"""
 _AND: Final = ", "
 _PAUSE_SECONDS: Final = 1.0
 """Requests within this time cause one check of the plan."""
 _FADES_MS: Final = 600_000
-"""So long a land without changes counts as the same, though its light fades."""
+"""How long an unchanged graph view keeps its tag, although energy decays."""
 
 
 class LandPicture(msgspec.Struct, frozen=True):
-    """The land in one state, as the API sends it."""
+    """A snapshot of the graph view, as the API sends it."""
 
     tag: str
     """Equal tags mean equal pictures."""
@@ -55,7 +56,7 @@ class LandPicture(msgspec.Struct, frozen=True):
 
 
 class Land(RunningPart):
-    """Answers where thoughts stand, and lays them out, while its context is open."""
+    """Computes and serves the graph view's layout, while its context is open."""
 
     def __init__(
         self,
@@ -79,28 +80,28 @@ class Land(RunningPart):
         run_apart(parts, self._keep())
 
     def committed(self, committed: Committed) -> None:
-        """Note that thoughts may have changed, after a commit."""
+        """Record that a commit may have changed notes."""
         if committed.events:
             changed = [e.key for e in committed.events if e.type == "node.changed"]
             self._reader.nodes_changed(changed)
             self._revision += 1
 
     def look(self) -> None:
-        """Start a new layout in the background, if the land has outgrown its plan."""
+        """Start a new layout in the background, if the graph has outgrown its plan."""
         self._was_looked_at = True
         self._was_asked.set()
 
     async def is_outgrown(self) -> bool:
-        """Whether a look leads to a new layout; `land.changed` tells of its end."""
+        """Whether `look` would start a new layout; `land.changed` signals its end."""
         return await self._read(LandReader.is_outgrown)
 
     @property
     def tag(self) -> str:
-        """The tag of the present picture."""
+        """The cache tag of the current `LandPicture`."""
         return f"{self._run_id}-{self._present()}-{self._wall_ms() // _FADES_MS}"
 
     async def picture(self) -> LandPicture:
-        """Return the places and the light of all thoughts."""
+        """Return the position and brightness of every note."""
         tag, revision = self.tag, self._present()
         if self._picture is None or self._picture.tag != tag:
             now_ms = self._wall_ms()
@@ -109,7 +110,7 @@ class Land(RunningPart):
         return self._picture
 
     async def links(self) -> bytes:
-        """Return the links between thoughts, those of the most energetic first."""
+        """Return the encoded links between notes, highest-energy notes first."""
         now_ms = self._wall_ms()
         return await self._read(lambda reader: reader.links(now_ms))
 
@@ -118,20 +119,20 @@ class Land(RunningPart):
         return await self._read(LandReader.count_ways)
 
     async def regions(self) -> list[tuple[LandRegion, int]]:
-        """Return each region of the land, and how many thoughts it has."""
+        """Return each region of the graph view, with its number of notes."""
         return await self._read(LandReader.regions)
 
     async def regions_of(self, numbers: Collection[int]) -> dict[int, int]:
-        """Return the id of the region of each node that has a place, by its number."""
+        """Return the region id of each positioned node, by node number."""
         return await self._read(lambda reader: reader.regions_of([*numbers]))
 
     @property
     def types(self) -> Sequence[str]:
-        """The types of thoughts, by their numbers in the picture."""
+        """The node types, indexed by the type numbers in a `LandPicture`."""
         return self._reader.types
 
     async def places(self, numbers: Sequence[int]) -> list[Spot | None]:
-        """Return where nodes stand, None for those that are nowhere yet."""
+        """Return each node's position, None if it has none yet."""
         return await self._read(lambda reader: reader.places(numbers))
 
     async def rename(self, region: int, name: str | None) -> None:
@@ -150,7 +151,7 @@ class Land(RunningPart):
         )
 
     async def place_of(self, question: EmbeddedQuestion) -> Spot | None:
-        """Return where a thought with this text will stand, None if nobody knows."""
+        """Return the position that a note with this text would get, None if unknown."""
         self.look()
         return await self._read(
             lambda reader: reader.place_of(question.vector, question.model)
@@ -161,7 +162,7 @@ class Land(RunningPart):
         return self._revision + self._reader.changes
 
     async def _keep(self) -> None:
-        """After requests, lay out the land if that is due, and save new places."""
+        """After requests, recompute the layout if due, and save new positions."""
         while True:
             await self._was_asked.wait()
             self._was_asked.clear()
@@ -195,7 +196,7 @@ class Land(RunningPart):
             command = PutUnlisted(key=SHARED_STATE_KEY, metadata=encode_plan(plan))
             await self._owner.write(command)
             return
-        # It may be that nobody who can write ever looks.
+        # Use the plan locally: no member who can write may ever open the view.
         await self._in_thread(lambda reader: reader.use_unshared(plan))
         events = [Event(UNLISTED[SHARED_STATE_KEY], "")]
         await self._owner.run(

@@ -3,10 +3,10 @@
 Rules of this file:
 1. The rest of the daemon works without this. It is off without a model, or by setting.
 2. Vectors are read in a separate thread with its own connection, and written by the
-   owner's thread.
-3. A search text is embedded by the model that made the stored vectors. While another
-   model is replacing it, that is still the former one.
-4. Who waits for a vector gets it, also if the model is changed meanwhile.
+   owner thread.
+3. A query is embedded by the model that made the stored vectors. During a change of
+   model, that is still the previous one.
+4. A pending request for a vector completes even if the model changes meanwhile.
 """
 
 import asyncio
@@ -109,9 +109,9 @@ class EmbeddedQuestion(msgspec.Struct, frozen=True):
     model: int
     """The number of the model in the store."""
     least: float
-    """A text with less resonance has nothing to do with the question."""
+    """The similarity below which a text is unrelated to the query."""
     tag: bytes = b""
-    """That of the model."""
+    """The model's tag."""
 
     def model_in(self, reader: VectorSearch) -> int:
         """Return the number of the model's vectors, which changes in an upgrade."""
@@ -182,7 +182,7 @@ class Meaning(RunningPart):
 
     @property
     def embedder(self) -> Embedder:
-        """The embedder of new texts. Raises `NoModelError` if everything is off."""
+        """The embedder of new texts. Raises `NoModelError` if embeddings are off."""
         if self._queue is None:
             raise NoModelError(self._off_cause)
         return self._queue.embedder
@@ -193,7 +193,7 @@ class Meaning(RunningPart):
         return self._queue is not None
 
     def follow_vectors(self, tell: Callable[[Sequence[int]], None]) -> None:
-        """Tell which nodes get another vector or lose it, in the owner's thread."""
+        """Call `tell`, in the owner thread, with nodes whose vector changes or goes."""
         self._reader.tell = tell
 
     async def present_tag(self) -> bytes | None:
@@ -206,12 +206,11 @@ class Meaning(RunningPart):
             self._queue.committed(committed)
 
     async def read(self, question: Callable[[VectorSearch], Result]) -> Result:
-        """Return what `question` returns, asked in the reader's thread."""
+        """Run `question` in the reader thread, and return its result."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, question, self._reader)
 
     async def status(self) -> MeaningStatus:
-        """Return the state of the embeddings."""
         backlog = await self.read(VectorSearch.backlog)
         queued = backlog.length
         model = await self.read(VectorSearch.answering_model)
@@ -297,7 +296,7 @@ class Meaning(RunningPart):
     async def resonances(
         self, question: EmbeddedQuestion, keys: Sequence[str]
     ) -> dict[str, float]:
-        """Return the resonance of some nodes; those without vectors are absent."""
+        """Return each node's similarity to the query; omit nodes without a vector."""
         return await self.read(lambda r: r.resonances(question.query(r), keys))
 
     async def resonant(
@@ -332,7 +331,7 @@ class Meaning(RunningPart):
             raise NoModelError(NO_EXTENSION)
 
     async def _begin(self, folder: Path | None) -> None:
-        """Embed the texts that wait by the model in a folder; without one stop."""
+        """Start embedding queued texts with the model in `folder`; None stops it."""
         if folder is None:
             self._queue = None
             return
@@ -351,7 +350,7 @@ class Meaning(RunningPart):
         is_begun = model.tag in self._former
         if not is_begun and await asyncio.to_thread(folder_tag, folder) != model.tag:
             raise NoModelError(_FORMER_GONE)
-        # Another question may have begun it meanwhile. Each takes much memory.
+        # A concurrent query may have started it; each embedder uses much memory.
         former = self._former.get(model.tag)
         if former is None:
             former = self._former[model.tag] = self._make_embedder(folder)

@@ -1,4 +1,4 @@
-"""Says which model the settings name; that is the one setting that is read again."""
+"""Reads the configured embedding model: the one setting that is reloaded."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -37,7 +37,7 @@ class ModelChoice(msgspec.Struct, frozen=True):
         return model
 
     def wanted(self) -> str | None:
-        """Return the model that is to be here, None if embeddings are off."""
+        """Return the configured model's name or folder, None if embeddings are off."""
         try:
             model = self.read_config().model
         except ConfigError:

@@ -35,7 +35,7 @@ class ModelState(WithMessages, frozen=True):
 
 
 class ModelDownloads:
-    """Begins downloads, and knows how far they are."""
+    """Starts model downloads, and tracks their progress."""
 
     def __init__(
         self,
@@ -53,7 +53,6 @@ class ModelDownloads:
         self._closed = threading.Event()
 
     def states(self) -> list[ModelState]:
-        """Return the state of each published model."""
         return [self.state(name) for name in PUBLISHED]
 
     def state(self, name: str) -> ModelState:
@@ -87,7 +86,7 @@ class ModelDownloads:
         return self.state(name)
 
     async def close(self) -> None:
-        """Wait for no download any more. A later one goes on with what has come."""
+        """Stop waiting for downloads. A later download resumes the partial files."""
         self._closed.set()
         tasks = list(self._running.values())
         for task in tasks:

@@ -27,7 +27,7 @@ To download it now, type y and Enter. Later: fractality model --download {name}
 
 
 async def offer_model(downloads: ModelDownloads) -> None:
-    """Say if the model is missing, and download it if the person wants that."""
+    """If the embedding model is missing, offer to download it."""
     model = next((each for each in downloads.states() if each.is_wanted), None)
     if model is None or model.state != "absent":
         return

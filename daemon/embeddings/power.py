@@ -10,7 +10,7 @@ CHECK_SECONDS: Final = 30.0
 
 
 class PowerSource:
-    """Caches the system's answer, which may take a process to get."""
+    """Caches whether the machine is on battery, since checking may start a process."""
 
     def __init__(self, is_on_battery: Callable[[], bool]) -> None:
         self._ask = is_on_battery
@@ -18,7 +18,6 @@ class PowerSource:
         self._checked_at: float | None = None
 
     async def is_battery(self) -> bool:
-        """Return whether the machine runs on its battery."""
         now = time.monotonic()
         if self._checked_at is None or now >= self._checked_at + CHECK_SECONDS:
             self._answer, self._checked_at = await asyncio.to_thread(self._ask), now

@@ -6,7 +6,7 @@ from typing import Final
 from crdt.graph.events import LOCAL, Event
 
 MAX_NODES: Final = 16
-"""So many are remembered. A commit that changes more is an import or a bulk edit."""
+"""Maximum nodes remembered. A larger commit is an import or a bulk edit."""
 
 
 class RecentEdits:

@@ -41,7 +41,9 @@ async def _repeat(step: _Step) -> None:
 
 
 def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:
-    """Do a step, and free the pages that it read: no search needs them again."""
+    """Run a loading step, then free the database pages it read: no search
+    needs them.
+    """
     has_more = load(reader)
     reader.drop_cache()
     return has_more

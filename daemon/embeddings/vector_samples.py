@@ -9,12 +9,14 @@ from typing import Final
 from consensus.embedding.vector_check import similarity
 
 FIRST_SAMPLES: Final = 8
-"""So many vectors of a device are checked before any other is accepted."""
+"""Vectors of a device that are verified before any others are accepted."""
 SAMPLE_ONE_IN: Final = 64
 MIN_MEAN_SIMILARITY: Final = 9_800
-"""Basis points. The float and the int8 encoder of one model agree better."""
+"""Minimum mean similarity to recomputed vectors, in basis points. The float and int8
+encoders of one model exceed it.
+"""
 MIN_SIMILARITY: Final = 9_300
-"""The same for a single vector."""
+"""Minimum similarity of a single vector to its recomputed one, in basis points."""
 
 
 class VectorSamples:

@@ -33,9 +33,9 @@ logger = logging.getLogger(__name__)
 PATIENCE_MS: Final = 120_000
 """The longest wait for a response, or for any vector from a device that computes."""
 SILENT_MS: Final = 600_000
-"""A device that did not respond in time is not asked for so long."""
+"""How long a device is skipped after it failed to respond in time."""
 CONNECT_MS: Final = 10_000
-"""After its start, a device leaves its connections so much time to come up."""
+"""How long a device waits for its connections after starting."""
 _OFF: Final = EmbeddingState(None, is_computing=False, computed=0)
 
 Embed: TypeAlias = Callable[[Mapping[bytes, str]], Awaitable[Mapping[bytes, bytes]]]
@@ -51,7 +51,7 @@ class VectorLinks(Protocol):
         """Send a small frame."""
 
     async def give_piece(self, peer: DeviceId, piece: VectorsGiven, /) -> None:
-        """Send a frame after all texts. Raises `LinkClosedError`."""
+        """Send vectors at a lower priority than texts. Raises `LinkClosedError`."""
 
 
 class _Peer(msgspec.Struct):
