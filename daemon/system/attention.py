@@ -1,4 +1,4 @@
-"""An entry in the one list of what needs the person's attention."""
+"""An entry in the list of items that need the person's attention."""
 
 from typing import Literal, TypeAlias
 
@@ -25,7 +25,7 @@ AttentionKind: TypeAlias = Literal[
 
 
 class Attention(msgspec.Struct, frozen=True):
-    """One thing in one space."""
+    """One item in one space that needs the person's attention."""
 
     level: AttentionLevel
     kind: AttentionKind

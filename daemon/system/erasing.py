@@ -26,15 +26,15 @@ logger = logging.getLogger(__name__)
 
 _FIRST_SECONDS: Final = 2.0
 _LONGEST_SECONDS: Final = 3600.0
-"""The time between two looks doubles from the first to the longest."""
+"""The longest interval between checks; the interval doubles up to this."""
 _RETRY_SECONDS: Final = 0.5
 _ANSWER_SECONDS: Final = 15.0
-"""So long a request waits for the end of its scrub."""
+"""How long a request waits for its scrub to finish."""
 _EVENTS: Final = frozenset({"node.erased", "history.erased"})
 
 
 class Erasing(RunningPart):
-    """Does all that in short steps between other writes, while its context is open."""
+    """Erases, scrubs and empties the trash, in short steps between other writes."""
 
     def __init__(
         self,
@@ -64,17 +64,19 @@ class Erasing(RunningPart):
 
     @property
     def is_scrubbed(self) -> bool:
-        """Whether all that is due is scrubbed."""
+        """Whether no scrub is due."""
         return self._is_scrubbed.is_set()
 
     async def erase(self, keys: Sequence[str], kind: ErasureKind) -> None:
-        """Erase nodes or their versions; call `scrub` then. Raises the refusal."""
+        """Erase nodes or their versions, or raise the refusal. Call
+        `scrub` afterwards.
+        """
         for first in range(0, len(keys), AT_ONCE):
             some = keys[first : first + AT_ONCE]
             await self._owner.run(partial(self._erase, some, kind))
 
     async def answer(self, keys: Collection[str], *, is_kept: bool) -> None:
-        """Bring back what other devices erased, or end its grace period."""
+        """Restore nodes erased elsewhere if `is_kept`; else end their grace period."""
         await self._owner.run(
             lambda replica: replica.erasures.answer(
                 keys, self._wall_ms(), is_kept=is_kept
@@ -82,7 +84,7 @@ class Erasing(RunningPart):
         )
 
     async def scrub(self) -> None:
-        """Scrub what is due; return when that is done, or goes on for long."""
+        """Start any due scrub, and wait a limited time for it to finish."""
         await self._owner.run(lambda r: r.erasures.erase_region_words(self._wall_ms()))
         self._is_asked = True
         self._is_scrubbed.clear()

@@ -1,4 +1,4 @@
-"""Keeps the backups by schedule going, in the folder that the person names."""
+"""Runs scheduled backups into the folder that the person configures."""
 
 import asyncio
 import os
@@ -29,7 +29,7 @@ class BackupSchedule:
         """`store` writes the setting, or raises why it cannot."""
         self.folder = folder
         self.paused_folder: str | None = None
-        """That of the device from whose backup this one was restored."""
+        """The backup folder of the device from which this one was restored."""
         self._owner = owner
         self.lock = asyncio.Lock()
         """Held while a backup is made, by schedule or not."""
@@ -41,7 +41,7 @@ class BackupSchedule:
 
     @property
     def cause(self) -> str | None:
-        """Why the last try has failed, in the words of the system."""
+        """The system's error message if the last backup failed."""
         return None if self._backups is None else self._backups.cause
 
     async def keep(self) -> None:

@@ -37,11 +37,11 @@ _CHUNK_BYTES: Final = 256 * 1024
 
 
 class BackupSource(msgspec.Struct, frozen=True):
-    """The personal space, or a shared one."""
+    """A space to back up: the personal one or a shared one."""
 
     home: Path
     owner: "Owner | None"
-    """None if it is closed."""
+    """The space's writer thread; None if the space is closed."""
 
     @property
     def space(self) -> str | None:
@@ -50,14 +50,14 @@ class BackupSource(msgspec.Struct, frozen=True):
 
 
 class MadeBackup(msgspec.Struct, frozen=True):
-    """Open files, and what is needed to put them into one."""
+    """The open backup file of each store, and the sealed keys of the shared spaces."""
 
     stores: dict[BackupSource, IO[bytes]] = {}
     keys: dict[str, list[bytes]] = {}
 
     @property
     def omitted(self) -> list[str]:
-        """The shared spaces that have failed."""
+        """The shared spaces that could not be backed up."""
         return [space for space, sealed in self.keys.items() if not sealed]
 
     def plain(self, *, has_attachments: bool) -> IO[bytes] | None:
@@ -67,7 +67,7 @@ class MadeBackup(msgspec.Struct, frozen=True):
         )
 
     def store_chunks(self, *, has_attachments: bool) -> Iterator[bytes]:
-        """Yield the first part, for which the files must be open."""
+        """Yield the backup's manifest and stores; their files must still be open."""
         if (file := self.plain(has_attachments=has_attachments)) is not None:
             yield from iter(partial(file.read, _CHUNK_BYTES), b"")
             return
@@ -80,7 +80,7 @@ class MadeBackup(msgspec.Struct, frozen=True):
             yield from member_chunks(store_member(source.space), store)
 
     def last_chunks(self, *, has_attachments: bool) -> Iterator[bytes]:
-        """Yield the rest."""
+        """Yield the end of the backup: any attachments, and the tar trailer."""
         for source in self.stores if has_attachments else ():
             yield from attachment_chunks(source.home)
         if self.keys or has_attachments:
@@ -123,7 +123,9 @@ class BackupWriter(msgspec.Struct, frozen=True):
     def _sealed(
         self, key: bytes, space: "Replica", *, is_alone: bool
     ) -> Iterator[bytes]:
-        """Yield the key for the person's phrase, and if `is_alone` for the space's."""
+        """Yield a backup key sealed to the person's recovery phrase, and if `is_alone`
+        also to the space's.
+        """
         readers = [(self.personal.replica, SpaceBackupKey(key, space.identity))]
         if is_alone:
             readers.append((space, SpaceBackupKey(key, None)))

@@ -43,7 +43,7 @@ _KEPT: Final[tuple[tuple[int, Callable[[date], object]], ...]] = (
     (4, lambda day: day.isocalendar()[:2]),
     (12, lambda day: (day.year, day.month)),
 )
-"""Of how many of the latest days, weeks and months the last backup is kept."""
+"""Retention: the number of recent days, weeks and months whose last backup is kept."""
 _MOST_KEPT: Final = sum(count for count, _ in _KEPT)
 
 logger = logging.getLogger(__name__)
@@ -62,7 +62,7 @@ def superfluous(days: Iterable[date]) -> set[date]:
 
 
 def copy_whole(chunks: Iterable[bytes], path: Path, is_over: threading.Event) -> None:
-    """Write a file durably; it appears when it is complete, and nothing else stays.
+    """Write a file atomically and durably, leaving no partial file.
 
     Raises `OSError`, also if `is_over` is set meanwhile.
     """
@@ -88,10 +88,10 @@ def _until(chunks: Iterable[bytes], is_over: threading.Event) -> Iterator[bytes]
 def copy_attachments(
     home: Path, folder: Path, reserved: int, is_over: threading.Event
 ) -> None:
-    """Copy whole attachments that `folder` lacks. They are sealed, and never change.
+    """Copy complete attachments that `folder` lacks. They are sealed, and never change.
 
-    What was deleted in the home is deleted there a year later at least. Raises
-    `OSError` before less than `reserved` bytes are free there, or if `is_over` is set.
+    The copy of a deleted attachment stays for at least a year. Raises `OSError` before
+    less than `reserved` bytes are free there, or if `is_over` is set.
     """
     source = home / FILES_NAME
     if not source.is_dir():
@@ -112,7 +112,7 @@ def copy_attachments(
 
 
 def _forget_deleted(folder: Path, whole: Collection[str]) -> None:
-    """Delete copies that no kept backup needs; a mark says since when one is gone."""
+    """Delete copies that no retained backup needs; a marker dates each deletion."""
     oldest_ms = min((e.time_ms for e in scheduled_backups(folder.parent)), default=0)
     before = min(time.time() - _FORGOTTEN_SECONDS, oldest_ms / 1000)
     for path in [each for each in folder.iterdir() if not each.suffix]:
@@ -176,9 +176,9 @@ class ScheduledBackups:
     def __init__(
         self, folder: Path, device: str, writer: BackupWriter, lock: asyncio.Lock
     ) -> None:
-        """`device` is the id of this one; others may use the same folder.
+        """`device` is this device's id; others may use the same folder.
 
-        `lock` is held while there is a backup in the home: one at a time has room.
+        `lock` is held while a backup is in the home, which has space for only one.
         """
         self._folder = folder.expanduser()
         self._stem = f"fractality-{device[:8]}-"
@@ -217,7 +217,7 @@ class ScheduledBackups:
         if now.date() not in held:
             await self._back_up(now, held)
         if self._complete_day != now.date():
-            # Films may take hours. Whoever asks for a backup meanwhile gets it.
+            # Videos may take hours to copy; a manual backup can run meanwhile.
             sources = await self._writer.sources()
             for each in sources:
                 name = "" if each is sources[0] else f"{each.home.name[:8]}-"
@@ -250,7 +250,7 @@ class ScheduledBackups:
         return held
 
     def _write(self, made: MadeBackup, day: date, held: Iterable[date]) -> None:
-        """Copy a backup into the folder, and delete what is not needed any more."""
+        """Copy a backup into the folder, and delete expired backups."""
         chunks = chain(
             made.store_chunks(has_attachments=False),
             made.last_chunks(has_attachments=False),

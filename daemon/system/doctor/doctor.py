@@ -227,7 +227,7 @@ def _meaning(config: Config) -> str:
 
 
 def _loads_onnxruntime() -> bool:
-    """Try it in another process: a library that does not fit the machine may crash."""
+    """Whether onnxruntime loads, tried in a subprocess since it may crash."""
     command = sys.executable, "-P", "-c", "import onnxruntime"
     environment = {**os.environ, "ORT_DISABLE_TELEMETRY": "1"}
     ran = subprocess.run(command, env=environment, capture_output=True, check=False)  # noqa: S603  # ours
@@ -257,7 +257,7 @@ def free_space(free_bytes: int, store_bytes: int) -> str:
 
 
 def _unknown(folder: Path) -> str:
-    """Tell of attachments that were set aside, as no key of the home opens them."""
+    """Report the attachments that were set aside because no key here opens them."""
     sizes = [path.stat().st_size for path in folder.iterdir()]
     if not sizes:
         return "none"
@@ -299,7 +299,7 @@ def _service(manager: ServiceManager) -> str:
 
 
 def _passphrase_prompt() -> AskPassphrase | None:
-    """Return how to ask for a passphrase, None without a terminal."""
+    """Return a function that asks for the passphrase, None without a terminal."""
     if not sys.stdin.isatty():
         return None
     return lambda: getpass("Passphrase of the store: ")

@@ -97,7 +97,7 @@ def _examine(folder: Path, key: bytes) -> Iterator[Finding]:
 
 
 def _fault(detail: str) -> str:
-    """Return what is damaged, without the advice for a personal store."""
+    """Return an error's text without the advice that is meant for a personal store."""
     return detail.replace(DAMAGE_ADVICE, "").rstrip()
 
 
@@ -107,7 +107,9 @@ def _in_space(finding: Finding, space: str) -> Finding:
 
 
 def _backup(folder: Path) -> str:
-    """Return its age. An old one is the fault of the personal backup, which has it."""
+    """Describe a shared space's backup age. An old backup is no failure here, since it
+    is part of the personal backup.
+    """
     try:
         return backup_age(folder)
     except CheckFailedError as error:

@@ -114,7 +114,7 @@ def examine_file(home: Path, key: bytes) -> Iterator[Finding]:
 
 
 def _unsearched_files(connection: Connection) -> Iterator[Finding]:
-    """Name the attachments whose text is not searched. That is no fault of the home."""
+    """Report the attachments whose text is not indexed; this is not a failure."""
     try:
         with store_errors():
             has_table = connection.table_exists(None, "file_text")
@@ -189,7 +189,7 @@ def _archive(connection: Connection, home: Path) -> str:
 
 
 def _former(connection: Connection, home: Path, key: bytes) -> str:
-    """Say what becomes of the stores that this device left when it joined anew."""
+    """Describe the status of the stores left over from a rejoin."""
     with store_errors():
         waiting = waiting_stores(home, read_carried(connection))
     for folder in waiting:

@@ -1,10 +1,9 @@
-"""Makes the first device of a home in the way that a person chooses in the browser.
+"""Creates the first device of a home in the way that a person chooses in the browser.
 
 Rules of this file:
 
-1. No home has a recovery phrase that nobody can know: the person has confirmed it, or
-   the store keeps it until then.
-2. One way is taken at a time. After a failure the home is as empty as before.
+1. A recovery phrase is never lost: the store keeps it until the person confirms it.
+2. One setup method runs at a time. After a failure the home is as empty as before.
 3. A passphrase is in memory only until the store is open.
 """
 
@@ -104,7 +103,7 @@ class DeviceWishes(Confidential, frozen=True):
 
     @property
     def ask_passphrase(self) -> AskPassphrase | None:
-        """Return the passphrase as somebody who is asked for it would."""
+        """Return a prompt callback that supplies the given passphrase, if any."""
         given = self.passphrase
         return None if given is None else lambda: given
 
@@ -123,7 +122,7 @@ class FirstRun:
         self.on_made: Callable[[], None] = lambda: None
         """Called once the home has its device."""
         self.wishes = DeviceWishes()
-        """What the person wanted for the device that was made."""
+        """The options with which the device was created."""
         self._deps = deps
         self._environment = environment
         self._words: ShownWords | None = None
@@ -144,7 +143,6 @@ class FirstRun:
         self._locked.close()
 
     def status(self) -> SetupStatus:
-        """Return the present state."""
         return self._status
 
     async def wait_changed(self, revision: int, seconds: float) -> SetupStatus:
@@ -158,11 +156,11 @@ class FirstRun:
         return self._status
 
     async def key_sources(self) -> Sequence[KeySource]:
-        """Return where the key can be kept; first, what is taken unasked."""
+        """Return the available places for the store key, the default first."""
         return await asyncio.to_thread(key_source_choices, self.home, self._environment)
 
     def show_words(self) -> ShownWords:
-        """Return the words of a new person; earlier ones are void from now on.
+        """Generate a recovery phrase to show, invalidating any earlier one.
 
         Raises `ConflictError` if a device is there or being made.
         """
@@ -173,10 +171,10 @@ class FirstRun:
     async def found(
         self, shown: str, answers: Sequence[str], wishes: DeviceWishes
     ) -> InitResult:
-        """Make a new person whose words were shown under the id `shown`.
+        """Create a person from the recovery phrase that was shown under the id `shown`.
 
-        `answers` are those that were asked for. Raises `InvalidError` if one is wrong,
-        and `ConflictError` if newer words were shown; then nothing was made.
+        `answers` are the words that were asked for. Raises `InvalidError` if one is
+        wrong, and `ConflictError` if a newer phrase was shown; then nothing is created.
         """
         self._check_empty()
         words = self._words
@@ -186,7 +184,7 @@ class FirstRun:
         return await self.start(wishes, words.words)
 
     async def start(self, wishes: DeviceWishes, words: str | None = None) -> InitResult:
-        """Make a new person. Without confirmed `words`, the store keeps new ones."""
+        """Create a person. Without a confirmed phrase, the store keeps a new one."""
         return await self._make(
             wishes,
             partial(
@@ -226,9 +224,9 @@ class FirstRun:
         )
 
     async def keep_backup(self, chunks: AsyncIterator[bytes]) -> None:
-        """Keep a backup that the browser sends, until a device is made.
+        """Store a backup that the browser uploads, until a device is created.
 
-        Raises `ConflictError` if there is one, and `DiskFullError`.
+        Raises `ConflictError` if there is a device already, and `DiskFullError`.
         """
         self._check_empty()
         await self._backup.receive(chunks)
@@ -260,7 +258,7 @@ class FirstRun:
     async def recover(
         self, place: str, words: str, space: SpaceId | None, wishes: DeviceWishes
     ) -> InitResult:
-        """Make a new device with the words and what is at an address or in a folder.
+        """Create a device from the recovery phrase and a device, relay or folder.
 
         Raises what `daemon.sync.recovery.recovering_home.recover_home` raises.
         """
@@ -317,7 +315,7 @@ class FirstRun:
             raise ConflictError(HAS_DEVICE)
 
     def _telling(self, post: PostToInviter) -> PostToInviter:
-        """Return `post`, which from now on says when somebody has answered."""
+        """Wrap `post` so that the setup status is updated when the inviter answers."""
 
         async def telling(address: InviterPlace, name: str, body: bytes) -> bytes:
             answer = await post(address, name, body)

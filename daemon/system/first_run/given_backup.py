@@ -38,7 +38,7 @@ class GivenBackup:
                 await asyncio.to_thread(file.write, chunk)
 
     def find(self, named: str | None) -> Path:
-        """Return the file at a path, or the one that was sent.
+        """Return the backup at the path `named`, or else the uploaded one.
 
         Raises `InvalidError` if there is none.
         """
@@ -54,13 +54,13 @@ class GivenBackup:
         raise InvalidError("file", detail)
 
     def drop(self) -> None:
-        """Delete what was sent, also what an earlier process has left."""
+        """Delete the uploaded backup, including one left by an earlier process."""
         for path in self._home.glob(f"{GIVEN_BACKUP_NAME}*"):
             path.unlink()
 
     @contextmanager
     def _new_file(self) -> Iterator[IO[bytes]]:
-        """Yield a file that takes the place of the last one if the block succeeds."""
+        """Yield a file that replaces the uploaded backup if the block succeeds."""
         unfinished = self._home / f"{GIVEN_BACKUP_NAME}-{token_hex(8)}"
         try:
             with os.fdopen(platform.open_file(unfinished, _NEW_FILE), "wb") as file:

@@ -41,17 +41,17 @@ class FoundAttachments(msgspec.Struct):
     """Whether it was made with attachments."""
     whole: int = 0
     missing: list[str] = []
-    """The names of those that it lacks."""
+    """The names of the missing attachments."""
     damaged: list[str] = []
 
     @property
     def is_faulty(self) -> bool:
-        """Whether it lacks something that it should have."""
+        """Whether an attachment that the backup should have is missing or damaged."""
         return bool(self.damaged or (self.included and self.missing))
 
 
 def folders_beside(file: Path) -> list[Path]:
-    """Return the folders that a schedule, or a person, may have copied files to."""
+    """Return the folders near a backup file that may have copies of its attachments."""
     return [*file.parent.glob(f"fractality-*-{FILES_NAME}"), file.parent / FILES_NAME]
 
 
@@ -64,7 +64,9 @@ def take_attachments(
     *,
     is_copied: bool,
 ) -> None:
-    """Verify the attachments of a store, note how they are, and perhaps copy them."""
+    """Verify a backup's attachments, and record the results in `found`. With
+    `is_copied`, also copy them into the store's home.
+    """
     key = read_files_key(database.writer) or secrets.token_bytes(KEY_BYTES)
     store = FileStore(database.home, key, secrets.token_bytes)
     is_packed = archive is not None and archive.contents().attachments
@@ -115,7 +117,7 @@ def _copies(
 
 
 def _take(source: IO[bytes], key: bytes, file: FileHash, target: Path | None) -> bool:
-    """Return whether a sealed file is whole; if so, it is at `target`, too."""
+    """Return whether a sealed file is intact; if so, copy it to `target`, if given."""
     chunks = verified_chunks(source, key, file)
     try:
         if target is None:

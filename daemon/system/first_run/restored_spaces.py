@@ -54,15 +54,15 @@ class RestoredSpace(msgspec.Struct, frozen=True):
 
 
 class SpaceRestorer(msgspec.Struct, frozen=True):
-    """Restores from one backup."""
+    """Restores or verifies the shared spaces of one backup."""
 
     file: Path
     archive: BackupArchive | None
     scratch: Path
     key: bytes
-    """That of the new stores."""
+    """The key of the new stores."""
     home: Path | None
-    """None only verifies."""
+    """The home to restore into; None only verifies."""
 
     def restore_all(self, entropy: bytes) -> list[RestoredSpace]:
         """Restore each space; one that fails is named, and does not stop the others."""

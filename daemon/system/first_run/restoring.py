@@ -152,7 +152,7 @@ def restore_space(
 
 
 def check_backup(file: Path, words: str) -> list[RestoredSpace]:
-    """Return how the main store of a backup is, and then each further space.
+    """Verify a backup; return the result for its main store, then for each space.
 
     They are restored into a temporary folder, under a key that is never written.
     Raises what `setup.restore` raises, but a damaged main store only gets a `fault` if

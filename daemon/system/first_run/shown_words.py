@@ -1,4 +1,4 @@
-"""The 24 words of a new person, from when they are shown until three are given back."""
+"""Holds a new recovery phrase until the person confirms three of its words."""
 
 from collections.abc import Sequence
 from random import Random
@@ -14,13 +14,13 @@ _ID_BITS: Final = 64
 
 
 class ShownWords(Confidential, frozen=True):
-    """Words that nobody uses yet; they are in memory only."""
+    """A new recovery phrase that awaits confirmation; it is in memory only."""
 
     id: str
-    """Tells these words from those that another window was shown."""
+    """Distinguishes this phrase from one shown in another window."""
     words: str
     asked: Sequence[int]
-    """The numbers of the words to give back, counted from 1, in order."""
+    """The positions of the words to confirm, counted from 1, in order."""
 
     @classmethod
     def of(cls, words: str, dice: Random) -> Self:

@@ -52,7 +52,7 @@ class _Rendered(msgspec.Struct, frozen=True):
     title: str
     content: str
     sections: list[tuple[str, str, str]]
-    """The anchor, the heading and the plain text of each."""
+    """The anchor, the heading and the plain text of each section."""
     links: list[str]
     """The pages and pictures that it refers to, in order."""
 

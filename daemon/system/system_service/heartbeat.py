@@ -12,7 +12,7 @@ from daemon.system.system_service.notify import (
 
 
 async def keep_watchdog(stop: asyncio.Event) -> None:
-    """Say regularly that the event loop works; stop if the supervisor was killed."""
+    """Send heartbeats from the event loop; stop if the supervisor was killed."""
     interval = watchdog_interval(os.environ, os.getpid())
     while interval is not None:
         if not notify(os.environ, ALIVE) and has_supervisor(os.environ):

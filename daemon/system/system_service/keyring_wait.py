@@ -33,7 +33,7 @@ def wait_for_key(open_key: Callable[[], StoreKey]) -> StoreKey:
     Thread(target=_ask, args=(open_key, key), daemon=True).start()
     if wait([key], _LOOK_SECONDS).not_done:
         logger.warning(WAITING)
-        # Who starts the service must not wait, too: that could be the login itself.
+        # The service's starter must not wait as well: it could be the login itself.
         notify(os.environ, status(WAITING), *ready())
         while wait([key], _LOOK_SECONDS).not_done:
             notify(os.environ, patience(120))

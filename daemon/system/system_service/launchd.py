@@ -60,18 +60,18 @@ _APPLICATION: Final = {
 
 
 class Launchd(msgspec.Struct, frozen=True):
-    """A `ServiceManager`: the paths that an agent depends on."""
+    """The `ServiceManager` for macOS, which uses a launchd agent."""
 
     home: Path
     own_folder: Path
-    """The person's, which has Library and Applications."""
+    """The user's home directory, which has Library and Applications."""
     program: Path
     launchctl: Path = Path("/bin/launchctl")
     advice: str = _ADVICE
 
     @classmethod
     def of(cls, home: Path, environment: Mapping[str, str]) -> Self:
-        """Return those of this machine."""
+        """Return the manager for `home`, with this machine's paths."""
         own_folder = Path(environment.get("HOME") or Path.home())
         return cls(home, own_folder, Path(sys.prefix, "bin", "fractality"))
 

@@ -128,7 +128,7 @@ def _is_busy(home: Path) -> bool:
 
 
 def _daemon_pid(home: Path) -> int:
-    """Return 0 unless the daemon answers: after a crash, its id may be another's."""
+    """Return the daemon's pid, or 0 unless it answers: a stale pid may be reused."""
     with suppress(FileNotFoundError):
         if is_serving(home):
             return int(json.loads((home / RUN_NAME).read_bytes())["pid"])

@@ -34,7 +34,7 @@ _RUN: Final = r"Software\Microsoft\Windows\CurrentVersion\Run"
 _APPROVED: Final = (
     r"Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run"
 )
-"""Here Windows' settings turn an entry off, by an odd first byte."""
+"""The registry key in which Windows disables a login entry, by an odd first byte."""
 _MAX_CHARACTERS: Final = 260
 _CONSOLE: Final = (
     "This pythonw.exe opens a console window at each login, and closing it ends the"
@@ -48,7 +48,7 @@ _CONSOLE_SUBSYSTEM: Final = 3
 
 
 class WindowsShell(Protocol):
-    """What `platform.windows_shell` offers."""
+    """The interface of `platform.windows_shell`."""
 
     def read_value(self, key: str, name: str) -> object: ...
     def write_value(self, key: str, name: str, text: str | None) -> None: ...
@@ -59,18 +59,18 @@ class WindowsShell(Protocol):
 
 
 class LoginStart(msgspec.Struct, frozen=True):
-    """A `ServiceManager`: the paths that a start at login depends on."""
+    """The `ServiceManager` for Windows, which uses a registry entry for the login."""
 
     home: Path
     python: Path
-    """The one that opens no console."""
+    """The Python executable that opens no console."""
     menu_folder: Path
     shell: WindowsShell
     place: str = rf"HKEY_CURRENT_USER\{_RUN}\{_NAME}"
 
     @classmethod
     def of(cls, home: Path, environment: Mapping[str, str]) -> Self:
-        """Return those of this machine."""
+        """Return the manager for `home`, with this machine's paths."""
         from fractality_client.platform import windows_shell
 
         roaming = environment.get("APPDATA") or Path.home() / "AppData" / "Roaming"

@@ -1,4 +1,4 @@
-"""Defines what the service manager of each system offers, and calls its tools."""
+"""Defines the interface of the systems' service managers, and runs their tools."""
 
 import subprocess
 import sys
@@ -22,11 +22,11 @@ class ServiceError(FractalityError):
 
 
 class ServiceState(msgspec.Struct, frozen=True):
-    """How a service is, in the words of systemd."""
+    """The state of a service, in systemd's terms."""
 
     state: str = "inactive (dead)"
     text: str = ""
-    """What the daemon said last: why it waits, or why it ended."""
+    """The daemon's last status message: why it waits, or why it ended."""
     restarts: int = 0
     starts_itself: bool = True
 
@@ -44,14 +44,16 @@ class ServiceManager(Protocol):
 
     @property
     def advice(self) -> str:
-        """What to tell who has installed the service."""
+        """The advice to show after the service is installed."""
 
     @property
     def home(self) -> Path:
         """The home that the service runs."""
 
     def check(self, *, is_change: bool) -> None:
-        """Say what to do if the manager cannot be asked, or may not be changed."""
+        """Raise `ServiceError` with a fix if the manager cannot be queried
+        or changed.
+        """
 
     def define(self, folders: Iterable[Path]) -> str:
         """Return the definition of a service that may also write into `folders`."""
@@ -75,10 +77,10 @@ class ServiceManager(Protocol):
         """Choose whether the installed service starts at login; a daemon runs on."""
 
     def stop(self) -> None:
-        """Let the daemon stop in order, and wait for that."""
+        """Stop the daemon gracefully, and wait for it."""
 
     def state(self) -> ServiceState:
-        """Return how the service is."""
+        """Return the service's current state."""
 
     def set_menu_entry(self, *, is_there: bool) -> None:
         """Add or remove the entry of the system's menu that opens the page."""

@@ -39,7 +39,7 @@ def desktop_entry(program: Path, home: Path, *words: str) -> str:
 
 
 def exec_line(*arguments: str) -> str:
-    """Return arguments as the key `Exec` has them."""
+    """Quote arguments for the `Exec` key of a desktop entry."""
     return " ".join(map(_quoted, arguments))
 
 

@@ -16,12 +16,12 @@ ALIVE: Final = "WATCHDOG=1"
 SUPERVISOR_VARIABLE: Final = "FRACTALITY_NOTIFY_KEEPER"
 """Keeps its released name: a running supervisor starts the upgraded daemon."""
 SUPERVISOR_MARK: Final = "\x1e"
-"""Stands before a state in the output, which the supervisor reads."""
+"""The prefix of a state line in the daemon's output, which the supervisor reads."""
 _SUPERVISOR_SECONDS: Final = 5.0
 
 
 def ready() -> tuple[str, str]:
-    """Return the states of a process that has started, and can be asked to stop."""
+    """Return the sd_notify states of a process that has started and can be stopped."""
     return f"MAINPID={os.getpid()}", READY
 
 
@@ -31,17 +31,17 @@ def has_supervisor(environment: Mapping[str, str]) -> bool:
 
 
 def status(text: str) -> str:
-    """Return the state that shows one line to the person in `systemctl status`."""
+    """Return the sd_notify state that shows a line in `systemctl status`."""
     return "STATUS=" + " ".join(text.split())
 
 
 def patience(seconds: int) -> str:
-    """Return the state that asks systemd to wait so long for the next sign of life."""
+    """Return the sd_notify state that extends systemd's timeout to `seconds`."""
     return f"EXTEND_TIMEOUT_USEC={seconds * 1_000_000}"
 
 
 def notify(environment: Mapping[str, str], *states: str) -> bool:
-    """Tell systemd of `states`; return whether it was told."""
+    """Send `states` to the service manager; return whether they were sent."""
     if has_supervisor(environment):
         lines = "".join(f"{SUPERVISOR_MARK}{each}\n" for each in states)
         try:

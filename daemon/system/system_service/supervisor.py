@@ -45,7 +45,7 @@ _STOP_SECONDS: Final = 15
 _PAUSE_SECONDS: Final = 2
 _STARTS, _WITHIN_SECONDS = 5, 300
 _LASTING: Final = (2, 4)
-"""Wrong usage and a home that is refused stay so, however often it starts."""
+"""Exit statuses that no restart fixes: wrong usage, and a refused home."""
 _STARTING: Final = "activating (start)"
 _RUNNING: Final = "active (running)"
 _PAUSING: Final = "activating (auto-restart)"
@@ -56,7 +56,7 @@ class _StateFile(msgspec.Struct):
     """The content of the state file."""
 
     pid: int = 0
-    """Of the supervisor; 0 if none lives."""
+    """The supervisor's process id; 0 if none is running."""
     state: str = ServiceState().state
     text: str = ""
     restarts: int = 0
@@ -73,7 +73,7 @@ def _supervise(home: Path) -> None:
     os.umask(0o077)
     file = platform.open_file(home / STATE_NAME, os.O_RDWR | os.O_CREAT)
     try:
-        # Who asks for the state takes the lock, too, for a moment.
+        # A reader of the state also takes the lock briefly.
         if not wait_until(lambda: _has_locked(file), 1):
             raise ConflictError(f"The service of {home} is already running.")
         log = RotatingFileHandler(home / LOG_NAME, "a", _LOG_BYTES, 1, "utf-8")
@@ -86,7 +86,7 @@ def _supervise(home: Path) -> None:
 
 
 def supervisor_state(home: Path, *, starts_itself: bool) -> ServiceState:
-    """Return how the supervisor of a home is."""
+    """Return the state of a home's supervisor."""
     found = _read(home)
     return ServiceState(found.state, found.text, found.restarts, starts_itself)
 
@@ -126,7 +126,7 @@ def supervisor_pid(home: Path) -> int:
 
 
 def stop_supervisor(home: Path) -> None:
-    """End the supervisor and its daemon in order, or raise `ServiceError`."""
+    """Stop the supervisor and its daemon gracefully, or raise `ServiceError`."""
     if pid := _read(home).pid:
         with suppress(OSError):  # it has just ended
             platform.ask_to_stop(pid)
@@ -139,7 +139,7 @@ class _Supervisor:
         self._home, self._file, self._log = home, file, log
         self._kept = _StateFile(os.getpid())
         self._daemon = 0
-        """Its process, once it is ready; on Windows that is not the one we started."""
+        """The ready daemon's pid; on Windows it is not the process that we started."""
 
     async def run(self) -> None:
         stop, starts = asyncio.Event(), []

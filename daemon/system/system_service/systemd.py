@@ -40,7 +40,7 @@ _WRITABLE: Final = 'ReadWritePaths="-@FOLDER@"\n'
 
 
 class Systemd(msgspec.Struct, frozen=True):
-    """A `ServiceManager`: the paths and rights that a unit depends on."""
+    """The `ServiceManager` for Linux, which uses a systemd unit."""
 
     scope: Scope
     home: Path
@@ -53,7 +53,7 @@ class Systemd(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, scope: Scope, home: Path, environment: Mapping[str, str]) -> Self:
-        """Return those of this machine; raise `InvalidError` for a wrong home."""
+        """Return the manager for `home`; raise `InvalidError` if it cannot run it."""
         if scope == "system" and home != SYSTEM_HOME:
             detail = f"the system service keeps it in {SYSTEM_HOME}"
             raise InvalidError("home", detail)
@@ -195,10 +195,11 @@ def _is_seen_by_all(path: Path) -> bool:
 
 
 def _writable_place(folder: Path) -> Path:
-    """Return what the sandbox opens for a folder: on another disk, its mount point.
+    """Return the sandbox's writable path for a folder: on another disk, its mount
+    point.
 
-    systemd mounts what it opens once more. Below a mount point, that would keep a stick
-    in use after it was unmounted, and hide the next one.
+    systemd bind-mounts each such path. Below a mount point, that would keep a stick in
+    use after it was unmounted, and hide the next one.
     """
     above = (folder, *folder.parents[:-1])
     mounted = next((each for each in above if os.path.ismount(each)), None)

@@ -21,13 +21,15 @@ from daemon.system.system_service.login_start import LoginStart
 from daemon.system.system_service.service import usable_service
 
 _PROGRAM: Final = re.compile(r'^(?:ExecStart=:?|Exec=)?"(.+?)" ', re.MULTILINE)
-"""In a unit, an autostart entry or a value of the registry. macOS has no package."""
+"""Finds the program in a unit, autostart entry or registry value. macOS has
+no package.
+"""
 _METADATA: Final = (
     "../lib/python*/site-packages/fractality-*.dist-info",
     "../Lib/site-packages/fractality-*.dist-info",
     "Lib/site-packages/fractality-*.dist-info",
 )
-"""Relative to the folder of an installation's program."""
+"""Paths of package metadata, relative to the folder of an installation's program."""
 _PACKAGE_ENTRY: Final = Path("/usr/share/applications/fractality-app.desktop")
 
 

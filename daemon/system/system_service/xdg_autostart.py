@@ -30,11 +30,11 @@ from daemon.system.system_service.supervisor import (
 from daemon.system.system_service.systemd import Systemd
 
 _TURNED_OFF: Final = frozenset({"Hidden=true", "X-GNOME-Autostart-enabled=false"})
-"""The settings of a desktop add one of these lines."""
+"""The lines by which a desktop's settings disable an autostart entry."""
 
 
 class XdgAutostart(msgspec.Struct, frozen=True):
-    """A `ServiceManager`: the paths that an autostart entry depends on."""
+    """The `ServiceManager` for Linux without systemd, which uses an autostart entry."""
 
     home: Path
     program: Path
