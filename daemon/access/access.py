@@ -1,7 +1,6 @@
-"""Everybody who may use the API beside the holder of the home's token.
+"""Manages the API clients that have their own token: browsers, phones and programs.
 
-These are browsers, phones and programs. Here is also what belongs to them and ends with
-them: their tickets and open connections.
+It also tracks their tickets and open connections, which end when a token is revoked.
 """
 
 import asyncio
@@ -35,15 +34,15 @@ from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
 Holder: TypeAlias = BrowserSession | Phone | Program
-"""Who has a token of its own."""
+"""An API client with its own token."""
 _KEEP_SECONDS: Final = 2.0
-"""What programs did is stored so long after it, many requests in one write."""
+"""Delay before programs' requests are stored, so that many share one write."""
 MAX_CONNECTIONS: Final = 32
-"""A program can have so many connections open. With more it could keep others out."""
+"""Open connections per program. With more, it could lock other clients out."""
 
 
 class Access(msgspec.Struct):
-    """Browsers, phones and programs, with what they hold open."""
+    """Browsers, phones and programs, with their tickets and open connections."""
 
     owner: Owner | None
     """None as long as there is no store."""
@@ -56,7 +55,7 @@ class Access(msgspec.Struct):
     threads: ThreadPoolExecutor = msgspec.field(
         default_factory=lambda: ThreadPoolExecutor(1, "programs")
     )
-    """Reads for programs, so that a slow read of theirs does not hold the person up."""
+    """Runs the reads of programs, so that a slow one does not delay the person's."""
     sent_files: defaultdict[str, set[bytes]] = msgspec.field(
         default_factory=lambda: defaultdict(set)
     )
@@ -69,7 +68,7 @@ class Access(msgspec.Struct):
 
     @asynccontextmanager
     async def keeping(self) -> AsyncIterator[Self]:
-        """Store in the background what holders do, until the block ends."""
+        """Store changed clients and request logs in the background during the block."""
         async with asyncio.TaskGroup() as tasks:
             keeping = tasks.create_task(self._keep())
             yield self
@@ -77,14 +76,14 @@ class Access(msgspec.Struct):
         await self.store_if_possible()
 
     def take_over(self, browsers: Browsers) -> None:
-        """Go on with browsers that signed in before this store was open, too."""
+        """Add the browser sessions that began before this store was open."""
         browsers.adopt_sessions(self.browsers)
         self.browsers = browsers
         browsers.store_anew()
         self._has_changed.set()
 
     def holder(self, token: str, now_ms: int) -> Holder | None:
-        """Return who has this token, None if nobody has it."""
+        """Return the client that has this token, if any."""
         browser = self.browsers.admitted(token, now_ms)
         session = browser or self.phones.admitted(token, now_ms)
         if session is not None:
@@ -99,9 +98,9 @@ class Access(msgspec.Struct):
         now_ms: int,
         connection: asyncio.Transport | None,
     ) -> SignedIn | None:
-        """Return a new session for a code that came on a connection, else None.
+        """Redeem a sign-in code for a new session; return None if it is invalid.
 
-        It can end other sessions, see `Browsers`.
+        This can end other sessions, see `Browsers`.
         """
         before = self.browsers.sessions(now_ms)
         signed_in = self.browsers.redeem(code, user_agent, now_ms)
@@ -136,14 +135,14 @@ class Access(msgspec.Struct):
         *,
         is_refused: bool,
     ) -> None:
-        """Note a request of a program, with the nodes that it was about."""
+        """Log a program's request, with the keys of the nodes that it concerned."""
         self.programs.note(program, request, keys, now_ms, is_refused=is_refused)
         self._has_changed.set()
 
     def cut_off(self, holder: str, present: asyncio.Transport | None) -> None:
-        """End what a holder has open whose token was just ended, by its id.
+        """End the tickets and connections of the revoked client with the id `holder`.
 
-        The connection `present` stays open for the answer to the request for this.
+        The connection `present` stays open, for the response to the revocation.
         """
         self.tickets.end(holder)
         for connection in self._open.pop(holder, ()):
@@ -151,10 +150,10 @@ class Access(msgspec.Struct):
                 connection.abort()
 
     async def store(self) -> None:
-        """Store sessions, phones, programs and their uses, as far as they changed.
+        """Store the changed sessions, phones, programs and request logs.
 
-        After a `StoreError` the next call tries it again. Otherwise a token that was
-        taken away on a full disk would be good again after a restart.
+        After a `StoreError` the next call retries. Otherwise a token that was revoked
+        on a full disk would be valid again after a restart.
         """
         owner = self.owner
         if owner is None:
@@ -190,7 +189,7 @@ class Access(msgspec.Struct):
             await self.store_if_possible()
 
     async def store_if_possible(self) -> None:
-        """Store what has changed; a full disk or a retired store ends nothing else."""
+        """Call `store`, but only log a `StoreError`, as from a full disk."""
         try:
             await self.store()
         except StoreError:
@@ -198,7 +197,7 @@ class Access(msgspec.Struct):
 
 
 def access_without_store(randomness: Callable[[int], bytes]) -> Access:
-    """Return what lets browsers in while the home has no device."""
+    """Return an `Access` that signs browsers in while the home has no device."""
 
     def open_reader(_: NodeScope) -> NoReturn:
         message = "there is no graph"

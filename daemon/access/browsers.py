@@ -1,11 +1,11 @@
-"""Signs browsers in by codes that work once, and knows the sessions that they make.
+"""Signs browsers in with one-time codes, and tracks their sessions.
 
 Specification: docs/reference/security.md, "The web app". Rules of this file:
 
-1. Times and randomness come from outside.
-2. Only hashes of codes and tokens are kept.
-3. A code that comes a second time ends the session that it made: two had the code, and
-   nobody can tell whether the first of them was the person.
+1. The caller supplies time and randomness.
+2. Only hashes of codes and tokens are stored.
+3. Reusing a code ends the session that it created: two parties had the code, and the
+   first may not have been the person.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -18,14 +18,14 @@ from crdt.store.browsers import BrowserSession
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
 
 CODE_MS: Final = 60 * 1000
-"""How long a code is good that a browser gets at once."""
+"""Lifetime of a sign-in code that is passed directly to a browser."""
 FIRST_CODE_MS: Final = 10 * 60 * 1000
-"""How long the code is good that the daemon prints when it starts in a terminal."""
+"""Lifetime of the sign-in code that the daemon prints when started in a terminal."""
 UNUSED_MS: Final = 30 * 24 * 3600 * 1000
-"""A session that was not used for so long has ended."""
+"""A session expires after this time without use."""
 MAX_CODES: Final = 16
 MAX_SESSIONS: Final = 64
-"""Beyond these numbers the code that is oldest ends, or the session unused longest."""
+"""Beyond these limits, the oldest code or the least recently used session ends."""
 _USE_STEP_MS: Final = 3600 * 1000
 _CODE_BYTES: Final = 16
 _BROWSERS: Final = (
@@ -35,7 +35,7 @@ _BROWSERS: Final = (
     ("Chrom", "Chrome"),
     ("Safari/", "Safari"),
 )
-"""What `User-Agent` contains, by browser. Many also name those further down."""
+"""`User-Agent` substrings by browser. Order matters: many also contain later ones."""
 _SYSTEMS: Final = (
     ("Android", "Android"),
     ("iPhone", "iPhone"),
@@ -48,7 +48,7 @@ _SYSTEMS: Final = (
 
 
 class SignInCode(Confidential, frozen=True):
-    """A new code, as the page gets it in its address."""
+    """A new one-time sign-in code, which the web app receives in its URL."""
 
     code: str
     expires_ms: int
@@ -82,7 +82,7 @@ class Browsers:
         return SignInCode(code, now_ms + life_ms)
 
     def redeem(self, code: str, user_agent: str, now_ms: int) -> SignedIn | None:
-        """Return a new session for a code; None if the code is not good (any more)."""
+        """Return a new session for a sign-in code; None if the code is not valid."""
         given = secret_hash(code)
         expires_ms = self._codes.pop(given, None)
         if expires_ms is None:
@@ -99,7 +99,7 @@ class Browsers:
         return SignedIn(token, session)
 
     def admitted(self, token: str, now_ms: int) -> BrowserSession | None:
-        """Return the session of a token, and note that it is used; None if none is."""
+        """Return the session of a token, if any, and record its use."""
         found = self._sessions.get(secret_hash(token))
         if found is None or _is_over(found, now_ms):
             return None
@@ -110,12 +110,12 @@ class Browsers:
         return found
 
     def sessions(self, now_ms: int) -> list[BrowserSession]:
-        """Return the sessions that go on, the one used last first."""
+        """Return the active sessions, most recently used first."""
         going = (s for s in self._sessions.values() if not _is_over(s, now_ms))
         return sorted(going, key=lambda each: each.used_ms, reverse=True)
 
     def find(self, session_id: str, now_ms: int) -> BrowserSession | None:
-        """Return a session that goes on, by its id."""
+        """Return the active session with this id, if any."""
         return next((s for s in self.sessions(now_ms) if s.id == session_id), None)
 
     def end(self, session_id: str) -> bool:
@@ -138,7 +138,7 @@ class Browsers:
         self._sessions = other._sessions | self._sessions  # noqa: SLF001  # the same class
 
     def store_anew(self) -> None:
-        """Let all sessions be stored, because the store is another one now."""
+        """Mark all sessions as not yet stored."""
         self._is_stored = False
 
     def _keep(self, sessions: Iterable[BrowserSession]) -> None:
@@ -147,7 +147,7 @@ class Browsers:
 
 
 def browser_name(user_agent: str) -> str:
-    """Return a name such as `Firefox on Linux`, made of nothing but our own words."""
+    """Return a name such as `Firefox on Linux`; it never quotes `user_agent`."""
     browser = next((name for mark, name in _BROWSERS if mark in user_agent), None)
     system = next((name for mark, name in _SYSTEMS if mark in user_agent), None)
     return (browser or "A browser") + (f" on {system}" if system else "")

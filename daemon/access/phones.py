@@ -1,7 +1,7 @@
-"""Knows the phones of this device, and the tokens with which it asks for them.
+"""Tracks this device's phones, and the API tokens used on their behalf.
 
 Rule: a token never leaves the daemon. It is added to the requests of a phone that has
-proved its key, and is another one at each start.
+proved its key, and changes at each start.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -16,39 +16,37 @@ from fractality_client.messages import Message
 
 MAX_PHONES: Final = 8
 ENDED_MS: Final = 30 * 24 * 3600 * 1000
-"""For so long an ended phone is told so if it comes."""
+"""How long an unpaired phone is remembered, to notify it when it connects."""
 _USE_STEP_MS: Final = 3600 * 1000
 
 
 class Phones:
-    """Adds and ends phones, and finds that of a token."""
+    """Adds and unpairs phones, and looks them up by token."""
 
     def __init__(
         self, stored: Iterable[Phone], randomness: Callable[[int], bytes]
     ) -> None:
         self.known = {each.id: each for each in stored}
-        """Also those that were ended, by id."""
+        """All phones by id, including unpaired ones."""
         self.on_change: Callable[[], None] = lambda: None
         self._randomness = randomness
         self._ids: dict[bytes, str] = {}
-        """By the hash of a token."""
+        """Phone ids by token hash."""
         self._tokens: dict[str, str] = {}
         self._is_stored = True
 
     @property
     def paired(self) -> list[Phone]:
-        """Those that were not ended."""
         return [each for each in self.known.values() if not each.is_ended]
 
     def token(self, phone: Phone) -> str:
-        """Return the token for the requests of a phone."""
         if phone.id not in self._tokens:
             self._tokens[phone.id] = secret_text(self._randomness(TOKEN_BYTES))
             self._ids[secret_hash(self._tokens[phone.id])] = phone.id
         return self._tokens[phone.id]
 
     def admitted(self, token: str, now_ms: int) -> Phone | None:
-        """Return the phone of a token, and note that it is used; None if none is."""
+        """Return the phone of a token, if any, and record its use."""
         found = self.known.get(self._ids.get(secret_hash(token), ""))
         if found is None or found.is_ended:
             return None
@@ -75,7 +73,9 @@ class Phones:
         self.on_change()
 
     def allow(self, phone_id: str, space: str, *, is_allowed: bool) -> None:
-        """Give a phone a shared space, or take it away. Raises `NotFoundError`."""
+        """Grant or revoke a phone's access to a shared space.
+        Raises `NotFoundError`.
+        """
         found = self.known.get(phone_id)
         if found is None or found.is_ended:
             message = Message(
@@ -87,13 +87,15 @@ class Phones:
         self.put(replace(found, spaces=(*others, space) if is_allowed else others))
 
     def forget_space(self, space: str) -> None:
-        """Take a space from all phones; who joins it again has to give it again."""
+        """Revoke all phones' access to a space; rejoining it does not
+        restore access.
+        """
         for each in self.paired:
             if space in each.spaces:
                 self.allow(each.id, space, is_allowed=False)
 
     def end(self, phone_id: str, now_ms: int) -> bool:
-        """End a phone; return whether one with this id was paired."""
+        """Unpair a phone; return whether it was paired."""
         found = self.known.get(phone_id)
         if found is None or found.is_ended:
             return False
@@ -101,7 +103,7 @@ class Phones:
         return True
 
     def forget_ended(self, now_ms: int) -> None:
-        """Forget the phones that were ended long ago."""
+        """Forget the phones that were unpaired more than `ENDED_MS` ago."""
         for each in list(self.known.values()):
             if each.is_ended and now_ms - each.used_ms >= ENDED_MS:
                 del self.known[each.id]
@@ -113,5 +115,5 @@ class Phones:
         return None if was_stored else tuple(self.known.values())
 
     def store_anew(self) -> None:
-        """Let all phones be stored."""
+        """Mark all phones as not yet stored."""
         self._is_stored = False

@@ -45,7 +45,7 @@ _OF_EDGES: Final = frozenset({"edge.changed", "edge.deleted"})
 
 
 class ProgramWriter:
-    """Carries out the commands of a program that concern nodes of its scope only."""
+    """Executes a program's commands if they concern only nodes in its scope."""
 
     def __init__(
         self,
@@ -80,7 +80,9 @@ class ProgramWriter:
         self._owner.check_writable()
 
     def _scoped(self, command: Executable) -> Executable:
-        """Return edits of a tree with the scope: only the writer knows their reach."""
+        """Add the scope to an `EditTree`: only the writer knows the nodes
+        it affects.
+        """
         match command:
             case EditTree():
                 return msgspec.structs.replace(command, scope=self._reader.scope)
@@ -90,7 +92,7 @@ class ProgramWriter:
                 return command
 
     def _check(self, command: Executable) -> None:
-        """Raise a `RefusedError` unless a program may do this."""
+        """Raise a `RefusedError` unless the program may run this command."""
         reader = self._reader
         match command:
             case Once():
@@ -102,7 +104,7 @@ class ProgramWriter:
                         "This key is used already. Choose another one.",
                     )
                     raise ConflictError(message)
-                former = reader.metadata(command.key)  # it keeps its file
+                former = reader.metadata(command.key)  # the node keeps its file
                 reader.scope.check(command.type, command.network, former)
             case PatchNode():
                 node = reader.node(command.key)
@@ -138,7 +140,7 @@ class ProgramWriter:
                 raise NotGrantedError(message)
 
     async def index_queued(self) -> None:
-        """Index all edited bodies; that shows and changes no node."""
+        """Index all edited bodies; this reveals and changes no node."""
         await self._owner.index_queued()
 
 
@@ -153,7 +155,7 @@ class ProgramEvents:
 
     @property
     def last(self) -> int:
-        """Number of the newest event, be it shown or not."""
+        """Number of the newest event, even if the program may not see it."""
         return self._events.last
 
     async def follow(self, after: int) -> AsyncIterator[Numbered]:
@@ -212,7 +214,7 @@ class ProgramMeaning:
     async def resonances(
         self, question: EmbeddedQuestion, keys: Sequence[str]
     ) -> dict[str, float]:
-        """Return the resonance of some nodes; those without vectors are absent."""
+        """Return each node's similarity to the query; omit nodes without a vector."""
         granted = [key for key in keys if self._reader.has(key)]
         return await self._meaning.resonances(question, granted)
 

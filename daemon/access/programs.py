@@ -1,9 +1,9 @@
-"""Knows which programs may use the API, what each may do, and what it did.
+"""Tracks the programs that may use the API, their rights and their requests.
 
 Specification: docs/reference/programs.md. Rules of this file:
 
-1. Times and randomness come from outside.
-2. Only hashes of tokens are kept.
+1. The caller supplies time and randomness.
+2. Only hashes of tokens are stored.
 """
 
 from collections import defaultdict, deque
@@ -20,14 +20,14 @@ from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
 from fractality_client.messages import Message
 
 ProgramRight: TypeAlias = Literal["read", "write", "replace", "matches"]
-"""What a program must be allowed to do."""
+"""A permission that a request can require of a program."""
 MAX_PROGRAMS: Final = 64
 MAX_KEYS: Final = 20
-"""So many nodes are named in the record of one request."""
+"""Maximum number of node keys in the log entry of one request."""
 
 
 class NotGrantedError(RefusedError):
-    """A program asks for more than the person lets it do."""
+    """A program's request exceeds its permissions."""
 
 
 class AddedProgram(Confidential, frozen=True):
@@ -38,7 +38,7 @@ class AddedProgram(Confidential, frozen=True):
 
 
 class Programs:
-    """Finds the program of a token, and notes what programs do."""
+    """Looks programs up by token, and logs their requests."""
 
     def __init__(
         self, stored: Iterable[Program], randomness: Callable[[int], bytes]
@@ -47,7 +47,7 @@ class Programs:
         self._by_token = {each.token_hash: each for each in stored}
         self._is_stored = True
         self._uses: defaultdict[str, deque[ProgramUse]] = _no_uses()
-        """Not stored yet, by program: so none pushes out those of others."""
+        """Unstored log entries, per program so that none evicts another's."""
 
     def add(
         self,
@@ -111,7 +111,7 @@ class Programs:
         raise NotFoundError(message)
 
     def remove(self, program_id: str) -> None:
-        """End the rights of a program, or raise `NotFoundError`."""
+        """Revoke a program's token, or raise `NotFoundError`."""
         del self._by_token[self.find(program_id).token_hash]
         self._is_stored = False
 
@@ -124,7 +124,7 @@ class Programs:
         *,
         is_refused: bool,
     ) -> None:
-        """Note a request of a program, with the nodes that it was about."""
+        """Log a program's request, with the keys of the nodes that it concerned."""
         # No node has a longer key, but a program can ask for one that does not exist.
         named = [key[:MAX_KEY_BYTES] for key in sorted(keys)[:MAX_KEYS]]
         more = len(keys) - len(named)
@@ -133,14 +133,14 @@ class Programs:
         )
 
     def take_unstored(self) -> tuple[Sequence[Program] | None, Sequence[ProgramUse]]:
-        """Return all programs if they have changed, else None; and the new uses."""
+        """Return all programs (None if unchanged), and the new request log entries."""
         programs = None if self._is_stored else self.all()
         uses, self._uses, self._is_stored = self._uses, _no_uses(), True
         held = [each.id for each in self._by_token.values()]
         return programs, [use for program in held for use in uses[program]]
 
     def store_anew(self, uses: Sequence[ProgramUse]) -> None:
-        """Let all programs be stored again, and these uses: they could not be."""
+        """Mark all programs and `uses` as not yet stored, after a failed write."""
         later, self._uses, self._is_stored = self._uses, _no_uses(), False
         for use in chain(uses, *later.values()):
             self._uses[use.program].append(use)

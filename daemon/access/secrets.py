@@ -14,5 +14,5 @@ def secret_text(randomness: bytes) -> str:
 
 
 def secret_hash(secret: str) -> bytes:
-    """Return the SHA-256 of a secret, or of whatever somebody sent as one."""
+    """Return the SHA-256 of a secret; any untrusted string is accepted."""
     return hashlib.sha256(secret.encode(errors="replace")).digest()

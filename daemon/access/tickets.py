@@ -24,7 +24,7 @@ MAX_TICKETS: Final = 1024
 
 
 class AccessTicket(Confidential, frozen=True):
-    """A new ticket, as its holder gets it."""
+    """A newly issued URL token, as returned to the client."""
 
     secret: str
     expires_ms: int

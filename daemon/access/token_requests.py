@@ -36,7 +36,7 @@ class TooManyRequestsError(RefusedError):
 
 
 class WantedAccess(msgspec.Struct, frozen=True):
-    """What an app asks for."""
+    """The access that an app requests."""
 
     name: str
     scope: NodeScope
@@ -46,7 +46,7 @@ class WantedAccess(msgspec.Struct, frozen=True):
 
 
 class GrantedToken(Confidential, frozen=True):
-    """What an app gets when its request is approved."""
+    """The token that an app receives when its request is approved."""
 
     token: str
     name: str
@@ -109,7 +109,7 @@ class TokenRequests:
         raise _not_found()
 
     def redeem(self, secret: str, origin: str | None, now_ms: int) -> TokenRequest:
-        """Return the request of a secret; once it has its token, for the last time.
+        """Return the request with this secret, and forget it if it has its token.
 
         Raises `NotFoundError`, also for another origin than the one that asked.
         """
@@ -136,7 +136,7 @@ class TokenRequests:
 
 
 def _domain(origin: str | None) -> str:
-    """Return what one owner's origins share: it can have any subdomain and port."""
+    """Return the host's last two labels: one owner can use any subdomain and port."""
     return ".".join(host_name(origin or "").rstrip(".").split(".")[-2:])
 
 

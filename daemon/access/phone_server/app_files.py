@@ -1,4 +1,4 @@
-"""Gives out the files of the app for phones, and checks the host that has them."""
+"""Exports the phone app's files, and checks the web host that serves them."""
 
 import shutil
 from pathlib import Path
@@ -17,7 +17,9 @@ _MANIFEST_BYTES: Final = 4096
 
 
 def app_files() -> dict[str, Path]:
-    """Return the files by their names on a host, or raise `ConflictError`."""
+    """Return the phone app's files by their paths on a host, or
+    raise `ConflictError`.
+    """
     if not (_APP / _MANIFEST).is_file():
         message = Message(
             "phone.app_not_built",
@@ -29,7 +31,7 @@ def app_files() -> dict[str, Path]:
 
 
 def write_app(folder: Path) -> None:
-    """Write the files into a folder that is new, empty, or has a former app."""
+    """Copy the phone app into a folder that is new, empty, or has an earlier copy."""
     files, manifest = app_files(), folder / _MANIFEST
     is_ours = manifest.is_file() and _is_ours(manifest.read_bytes())
     if not is_ours and any(not each.name.startswith(".") for each in folder.glob("*")):
@@ -67,7 +69,7 @@ def app_address(text: str, field: str = "app") -> str:
 
 
 def check_host(address: str) -> None:
-    """Raise `ConflictError` unless the app is at an address. This waits for it."""
+    """Raise `ConflictError` unless `address` serves the phone app. This blocks."""
     from http.client import HTTPException
     from urllib.request import urlopen
 

@@ -28,25 +28,27 @@ from transport.waiting import wait_at_most
 PROVE_SECONDS: Final = 10.0
 PING_SECONDS: Final = 2.0
 SILENT_SECONDS: Final = 20.0
-"""A phone says something every five seconds, as long as its app is seen."""
+"""Timeout of a silent connection. A phone sends every 5 s while its app is visible."""
 
 
 class PhoneConnection:
-    """A link on which somebody has the secret, and the key of `proof`."""
+    """An encrypted connection whose peer knows the secret and has
+    proved `proof.key`.
+    """
 
     proof: PhoneProof
 
     def __init__(self, socket: MessageSocket, cipher: LinkCipher) -> None:
         self.check: Final = cipher.check
         self.changed: Final = asyncio.Event()
-        """Set it when the standing of the phone may be another one."""
+        """Set this when the phone's `PhoneStanding` may have changed."""
         self._socket = socket
         self._cipher = cipher
         self._leaving: asyncio.Queue[bytes] = asyncio.Queue(1)
 
     @classmethod
     async def accept(cls, socket: MessageSocket, secret: bytes, fresh: bytes) -> Self:
-        """Return a link, or raise `OSError` or a `PeerError`."""
+        """Perform the handshake with a phone. Raises `OSError` or a `PeerError`."""
         async with asyncio.timeout(PROVE_SECONDS):
             cipher = LinkCipher(secret, await socket.receive(), fresh)
             await socket.send(cipher.welcome)
@@ -58,11 +60,13 @@ class PhoneConnection:
     async def serve(
         self, standing: Callable[[], PhoneStanding], api: ClientSession | None
     ) -> None:
-        """Pass requests on to the API, if it is given, until the link or phone ends."""
+        """Send the phone its standing and forward its requests to `api`, if given,
+        until the connection closes or the phone is unpaired.
+        """
         try:
             async with asyncio.TaskGroup() as tasks:
                 tasks.create_task(self._send_all())
-                tasks.create_task(self._keep_telling(standing))
+                tasks.create_task(self._send_standing(standing))
                 tunnel = api and Tunnel(api, self._leaving.put, tasks)
                 while True:
                     async with asyncio.timeout(SILENT_SECONDS):
@@ -72,7 +76,7 @@ class PhoneConnection:
         except* (OSError, PeerError):
             pass
 
-    async def _keep_telling(self, standing: Callable[[], PhoneStanding]) -> None:
+    async def _send_standing(self, standing: Callable[[], PhoneStanding]) -> None:
         told = None
         while told is None or told.state != "ended":
             self.changed.clear()
@@ -82,7 +86,7 @@ class PhoneConnection:
                 said, told = msgspec.json.encode(now), now
                 await self._leaving.put(phone_frame(FrameKind.STANDING, 0, said))
             await wait_at_most(self.changed, PING_SECONDS)
-        raise ConnectionError  # it has had the time to read that
+        raise ConnectionError  # the phone has had time to read "ended"
 
     async def _send_all(self) -> None:
         while True:

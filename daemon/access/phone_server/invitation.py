@@ -1,4 +1,4 @@
-"""The code by which one phone asks to be paired, and what has come of it."""
+"""The pairing code for one phone, and the state of its pairing."""
 
 from typing import Final, Literal, TypeAlias
 
@@ -12,24 +12,25 @@ PhoneInvitationState: TypeAlias = Literal["open", "asking", "paired", "over"]
 
 
 class PhoneInvitation:
-    """It is open, then a phone asks, and then the person confirms it or not."""
+    """A pairing code: first open, then used by a phone, then confirmed or declined."""
 
     def __init__(self, secret: bytes, expires_ms: int) -> None:
         self.secret = secret
         self.expires_ms = expires_ms
         self.phone: Phone | None = None
-        """The one that asks; nobody else can, after it."""
+        """The phone that used the code; no other can use it afterwards."""
         self.check = ""
         self.ending: Literal["paired", "over"] | None = None
 
     def state(self, now_ms: int) -> PhoneInvitationState:
-        """Return how far it is."""
         if self.ending is not None or now_ms >= self.expires_ms:
             return self.ending or "over"
         return "open" if self.phone is None else "asking"
 
     def asking(self, check: str, now_ms: int) -> Phone:
-        """Return the phone that asks with these digits, or raise `ConflictError`."""
+        """Return the waiting phone if `check` is its digits, or
+        raise `ConflictError`.
+        """
         if self.phone is None or (self.state(now_ms), self.check) != ("asking", check):
             message = Message(
                 "phone.digits_unknown",
@@ -39,7 +40,7 @@ class PhoneInvitation:
         return self.phone
 
     def standing(self, now_ms: int) -> PhoneStanding:
-        """Return what to tell the phone; its lasting secret only once it is paired."""
+        """Return the pairing state to send; it has the permanent secret once paired."""
         state = self.state(now_ms)
         if state == "paired" and self.phone is not None:
             return PhoneStanding("paired", secret=self.phone.secret)

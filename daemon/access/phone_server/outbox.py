@@ -1,11 +1,11 @@
-"""Writes what a phone has caught or edited into the graph: each entry exactly once.
+"""Applies the notes and edits in a phone's outbox to the graph, each exactly once.
 
 Specification: docs/protocol/phone.md. Rules of this file:
 
-1. Only the next entry for a space is taken. Its number is stored in its own
-   transaction. So whoever repeats or withholds an entry changes nothing.
-2. No text is refused. What its thought cannot take becomes a thought of its own.
-3. The signature covers the space, so no other space takes the entry.
+1. Only the next entry for a space is accepted. Its number is stored in the entry's
+   transaction, so replaying or withholding an entry changes nothing.
+2. No text is refused. Text that its note cannot accept becomes a separate note.
+3. The signature covers the space, so no other space accepts the entry.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -36,13 +36,13 @@ from fractality_client.new_keys import END_BYTES, new_key
 from transport.phones.frames import read_content
 
 MAX_ENTRY_BYTES: Final = 33 * 1024 * 1024
-"""A file of 32 MiB, and what is said about it."""
+"""A file of 32 MiB, plus the entry's header."""
 _HEAD: Final = SIGNATURE_BYTES + 4
 _SHORT_LABEL: Final = 120
 
 
 class OutboxEntry(msgspec.Struct, frozen=True):
-    """A new thought, or a change of one: its text, its label, or a file for it."""
+    """A new note, or a change to a note's text, label or attachments."""
 
     kind: Literal["thought", "text", "label", "file"]
     number: Annotated[int, msgspec.Meta(ge=1)]
@@ -51,14 +51,16 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     key: str
     label: str
     is_first: Literal[0, 1] = 0
-    """Whether no earlier one for its space waits: another daemon may have those."""
+    """Whether it is the oldest pending entry for its space. Earlier entries may have
+    gone to another daemon.
+    """
     read: str = ""
     """The text that the phone had before."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
-    """Of the attached file. With `label`: the new name of the node's own file."""
+    """The attached file's name. With `label`: the new name of the node's own file."""
     type: str = ""
-    """The media type of the file."""
+    """The media type of the attached file."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
     """The id of its shared space; empty for the personal one."""
     after: Annotated[int, msgspec.Meta(ge=1)] | None = None
@@ -66,11 +68,11 @@ class OutboxEntry(msgspec.Struct, frozen=True):
 
 
 class TakenEntry(msgspec.Struct, frozen=True):
-    """What an entry has changed."""
+    """The node that an outbox entry changed, and the id of its undo step."""
 
     key: NodeKey
     request: bytes
-    """Names the changes that are undone together."""
+    """The id of the changes that are undone together."""
 
 
 def read_entry(
@@ -94,23 +96,23 @@ def claimed_space(signed: bytes) -> str:
 
 
 def _head(signed: bytes) -> tuple[OutboxEntry, int]:
-    """Return the head of an entry, and where its file begins."""
+    """Return an entry's header, and the offset of its file."""
     end = _HEAD + int.from_bytes(signed[SIGNATURE_BYTES:_HEAD])
     return read_content(signed[_HEAD:end], OutboxEntry), end
 
 
-def _thought(
+def _target_note(
     replica: Replica, entry: OutboxEntry, now_ms: int
 ) -> tuple[str, list[Executable]]:
-    """Return the key of an entry's thought, and the commands that make it visible.
+    """Return the key of an entry's note, and commands that create or restore it.
 
     As between devices, an edit outlives a deletion that it did not know of.
     """
     node, passed = _node(replica, entry.key), {entry.key}
     if entry.kind == "thought" and node is not None:
-        # Another daemon of the person has taken it, or its key is in use.
+        # Another daemon of the person has applied the entry, or its key is in use.
         is_same = entry.time == node.created_ms or entry.label == node.label
-        return (node.key, []) if is_same else _apart(replica, entry, now_ms)
+        return (node.key, []) if is_same else _fallback_note(replica, entry, now_ms)
     while node and node.deleted_ms and (heir := became(node)) and heir not in passed:
         passed.add(heir)
         node = _node(replica, heir)
@@ -126,16 +128,16 @@ def take_entry(
     further: Callable[[str], Iterable[Executable]],
     now_ms: int,
 ) -> TakenEntry | None:
-    """Carry out an entry if it is the next one.
+    """Apply an outbox entry if it is next in sequence; otherwise return None.
 
-    `further` gives the commands for its file, by the key of its thought.
+    `further` maps the note's key to the commands that attach the entry's file.
     """
     taken = replica.read_store(partial(read_taken, phone=phone))
     is_next = entry.is_first or taken == (entry.after or entry.number - 1)
     if entry.number <= taken or not is_next:
         return None
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
-    key, commands = _thought(replica, entry, now_ms)
+    key, commands = _target_note(replica, entry, now_ms)
     commands += _change(key, entry, commands)
 
     def is_refused(outcomes: Sequence[object]) -> bool:
@@ -146,17 +148,17 @@ def take_entry(
             write_taken(connection, phone, entry.number)
 
     if is_refused(replica.apply([*commands, *further(key)], now_ms, request, note)):
-        key, commands = _apart(replica, entry, now_ms)
+        key, commands = _fallback_note(replica, entry, now_ms)
         commands += _change(key, entry, commands)
         done = replica.apply([*commands, *further(key)], now_ms, request, note)
-        if is_refused(done):  # that one is full, too
+        if is_refused(done):  # the fallback note is full, too
             last = [PutBody(key, entry.text)] if entry.kind == "text" else []
             replica.apply(last, now_ms, request, lambda store, _: note(store))
     return TakenEntry(NodeKey(key), request)
 
 
 def _change(key: str, entry: OutboxEntry, before: list[Executable]) -> list[Executable]:
-    """Return what an entry changes in its thought, after the commands `before`."""
+    """Return the commands for an entry's text or label edit, to run after `before`."""
     if entry.kind == "text":
         is_new = any(isinstance(each, ImportNode) for each in before)
         return [MergeBody(key=key, read="" if is_new else entry.read, text=entry.text)]
@@ -169,10 +171,12 @@ def _node(replica: Replica, key: str) -> Node | None:
     return replica.read_store(partial(read_node, number=number))
 
 
-def _apart(
+def _fallback_note(
     replica: Replica, entry: OutboxEntry, now_ms: int
 ) -> tuple[str, list[Executable]]:
-    """Return a thought beside that of an entry; the same one for its next entries."""
+    """Return the key of an entry's fallback note, and any commands to create it. Later
+    entries for the same note get the same fallback.
+    """
     key = new_key(entry.key, sha256(entry.key.encode()).digest()[:END_BYTES])
     node = _node(replica, key)
     return key, [] if node and node.deleted_ms is None else _new(key, entry, now_ms)
@@ -186,7 +190,7 @@ def _new(key: str, entry: OutboxEntry, now_ms: int) -> list[Executable]:
 
 
 def _label(entry: OutboxEntry) -> str:
-    """Return the label, or its beginning if it is too long for one."""
+    """Return the entry's label, truncated to the maximum length."""
     if 0 < len(entry.label.encode()) <= MAX_LABEL_BYTES:
         return entry.label
     return entry.label.strip().partition("\n")[0][:_SHORT_LABEL] + "…"

@@ -1,7 +1,7 @@
 """Reads one phone's outbox at a relay, and accepts its relayed connections.
 
-Specification: docs/protocol/phone.md. Rule: the relay is not trusted. What the relay
-changes or loses, the phone brings again on its next connection.
+Specification: docs/protocol/phone.md. Rule: the relay is not trusted. On its next
+connection, the phone resends any entry that the relay altered or lost.
 """
 
 import asyncio
@@ -33,11 +33,11 @@ from transport.streams.connection import MessageSocket
 
 logger = logging.getLogger(__name__)
 MAX_CALLS: Final = 8
-"""Links through one relay at the same time; one more may begin each second."""
+"""Concurrent connections through one relay; one more may begin each second."""
 
 
 class PhoneRelayBox(msgspec.Struct, frozen=True):
-    """The box of a phone at a relay."""
+    """A phone's mailbox at a relay."""
 
     phone: Phone
     address: RelayAddress
@@ -51,7 +51,9 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
         api: AbstractAsyncContextManager[ClientSession],
         serve: Callable[[MessageSocket], Awaitable[None]],
     ) -> None:
-        """Stay at the box until that fails by a `FractalityError`."""
+        """Submit the mailbox's entries to `api` and pass relayed connections to
+        `serve`, until a `FractalityError` occurs.
+        """
         changed, view, calls = asyncio.Event(), BoxView(), set[asyncio.Task[None]]()
 
         bucket = TokenBucket(MAX_CALLS, 1, self.steady_ms())
@@ -71,7 +73,7 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
                 while True:
                     changed.clear()
                     await box.list(view)
-                    await self._take(box, view, session)
+                    await self._submit_entries(box, view, session)
                     await changed.wait()
         finally:
             for task in calls:
@@ -79,7 +81,9 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
             await asyncio.gather(*calls, return_exceptions=True)
 
     async def close(self, beside: BoxKeys) -> None:
-        """Let the relay empty the box, and refuse its phone. That takes another box."""
+        """Have the relay empty the mailbox and refuse its phone. The request must come
+        from another mailbox, `beside`.
+        """
         async with entered(
             self.reach, self, beside, asyncio.Event(), is_own=True
         ) as box:
@@ -95,13 +99,15 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
                 await socket.send(number)
                 await serve(socket)
 
-    async def _take(self, box: BoxClient, view: BoxView, api: ClientSession) -> None:
-        """Hand in the entries that are next and whole; remove those that are done.
+    async def _submit_entries(
+        self, box: BoxClient, view: BoxView, api: ClientSession
+    ) -> None:
+        """Submit complete outbox entries in order, and remove them from the mailbox.
 
-        One for a shared space is offered once, so that it never holds up the others.
+        An entry for a shared space is tried only once, so it never blocks the others.
         """
         entries: dict[int, list[bytes]] = {}
-        for name in sorted(view.names):  # the entry, the part, and how many it has
+        for name in sorted(view.names):  # entry number, part index, part count
             entries.setdefault(int.from_bytes(name[:8]), []).append(name)
         taken = await hand_in(api, None) if entries else 0
         for number, names in entries.items():

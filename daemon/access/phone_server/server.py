@@ -3,8 +3,8 @@
 Rules of this file:
 
 1. The ICE-lite listener is open only while a phone is known or invited. Until then,
-   nothing of this package is loaded that speaks WebRTC or asks by HTTP.
-2. A connection that a phone opens can fail in any way; the daemon goes on.
+   this package's WebRTC and HTTP client modules are not imported.
+2. No failure of a phone's connection stops the daemon.
 """
 
 import asyncio
@@ -51,14 +51,14 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 KNOCKS: Final = 200
-"""Packets of one unknown address at once; afterwards `KNOCKS_PER_SECOND`."""
+"""Burst limit for packets from one unknown address; the rate is `KNOCKS_PER_SECOND`."""
 KNOCKS_PER_SECOND: Final = 50
 _LOOK_SECONDS: Final = 60.0
 _PAUSES: Final = (1.0, 60.0)
 
 
 class AppSetting(msgspec.Struct):
-    """Where the person has put the app."""
+    """The setting with the address at which the phone app is hosted."""
 
     address: str | None
     keep: Callable[[str], None]
@@ -78,14 +78,14 @@ class PhoneServer(MeshListener):
         port: int,
         app: AppSetting,
     ) -> None:
-        """`port` has the number of the ICE-lite listener."""
+        """`port` is the port of the ICE-lite listener."""
         self.app: Final = app
         self.invitation = PhoneInvitation(b"", 0)
         self._access, self._phones = access, access.phones
         self._mesh, self._own, self._clocks = mesh, own, clocks
         self._port, self._api_port = port, 0
         self._opened: asyncio.Future[bool] | None = None
-        """Somebody waits to learn whether the ICE-lite listener could be opened."""
+        """Resolves to whether the ICE-lite listener opened, if a caller waits."""
         self._is_due = asyncio.Event()
         self._connections: set[PhoneConnection] = set()
         self._boxes: dict[tuple[str, bool, RelayAddress], asyncio.Task[None]] = {}
@@ -93,20 +93,20 @@ class PhoneServer(MeshListener):
 
     @asynccontextmanager
     async def serving(self, api_port: int) -> AsyncIterator[None]:
-        """Serve phones while the context is open, by the API at a port."""
+        """Serve phones during the context, forwarding their requests to `api_port`."""
         self._api_port = api_port
         async with AsyncExitStack() as parts:
             await run_with(parts, self._keep_up())
             yield
 
     def check_now(self) -> None:
-        """Follow the phones, the invitation and the relays."""
+        """React to a change of the phones, the invitation or the relays."""
         self._is_due.set()
         for each in self._connections:
             each.changed.set()
 
     def addresses(self) -> list[str]:
-        """Return where the ICE-lite listener is, the most promising address first."""
+        """Return the ICE-lite listener's addresses, the most promising first."""
         near = [Address(str(ip), self._port) for ip in local_addresses()]
         near = near or [Address("127.0.0.1", self._port)]
         return [str(x) for x in (near[0], self._mesh.outer.listener, *near[1:]) if x]
@@ -116,7 +116,7 @@ class PhoneServer(MeshListener):
         return await apps_at(self._mesh.relays.allowed())
 
     async def invite(self) -> tuple[str, int]:
-        """Return a new code, and when it ends. Raises `ConflictError`."""
+        """Return a new pairing code and its expiry time. Raises `ConflictError`."""
         self._phones.check_room()
         self.cancel()
         code = new_code(self._clocks.randomness(CODE_BYTES))
@@ -135,7 +135,7 @@ class PhoneServer(MeshListener):
         return code, now_ms + LIFE_MS
 
     def cancel(self) -> None:
-        """End the invitation, if it goes on."""
+        """Cancel the current invitation, if any."""
         self.invitation.ending = self.invitation.ending or "over"
         self.check_now()
 
@@ -143,7 +143,7 @@ class PhoneServer(MeshListener):
         """Pair the phone that shows these digits, or raise `ConflictError`."""
         invitation = self.invitation
         self._phones.put(invitation.asking(check, self._clocks.wall_ms()))
-        await self._access.store()  # only then the phone learns of it
+        await self._access.store()  # before the phone is notified
         invitation.ending = "paired"
         self.check_now()
 
@@ -218,7 +218,7 @@ class PhoneServer(MeshListener):
     async def _ask(
         self, invitation: PhoneInvitation, connection: "PhoneConnection"
     ) -> None:
-        """Let a phone wait for the person's answer; it has used up the code."""
+        """Consume the pairing code, and let the phone wait for confirmation."""
         wall_ms, now_ms = self._clocks.wall_ms, self._clocks.wall_ms()
         if invitation.state(now_ms) != "open":
             return
@@ -242,7 +242,7 @@ class PhoneServer(MeshListener):
         return PhoneStanding("paired", addresses=tuple(self.addresses()), relays=relays)
 
     def _allowances(self, phone: Phone) -> dict[RelayAddress, bytes]:
-        """Return them by the relays that a browser can reach; empty if not known."""
+        """Return the phone's allowance at each HTTPS relay; empty bytes if unknown."""
         return {
             address: given[phone.key[0] % len(given)] if given else b""
             for address, given in self._mesh.relays.allowed().items()
@@ -289,7 +289,7 @@ class PhoneServer(MeshListener):
 
 
 def _load() -> None:
-    """Import what phones need. Call this in a thread: it takes a while."""
+    """Import the modules that serve phones. This is slow, so call it in a thread."""
     load_webrtc()
     for name in (
         "transport.links.ice_lite",

@@ -25,7 +25,7 @@ from transport.phones.frames import (
 )
 
 MAX_REQUESTS: Final = 64
-"""Of one link at the same time."""
+"""Concurrent requests per connection."""
 OUTBOX: Final = "/v1/phones/outbox"
 _ASKED: Final = frozenset({"content-type", "if-match", "idempotency-key", "range"})
 _TOLD: Final = ("Content-Type", "ETag")
@@ -34,7 +34,7 @@ _Send: TypeAlias = Callable[[bytes], Awaitable[None]]
 
 @asynccontextmanager
 async def api_as(port: int, token: str) -> AsyncIterator[ClientSession]:
-    """Yield a client of the API that asks with the token of a phone."""
+    """Yield an API client that authenticates with a phone's token."""
     async with ClientSession(
         f"http://127.0.0.1:{port}",
         headers={hdrs.AUTHORIZATION: f"Bearer {token}"},
@@ -44,9 +44,9 @@ async def api_as(port: int, token: str) -> AsyncIterator[ClientSession]:
 
 
 async def hand_in(api: ClientSession, entry: bytes | None) -> int:
-    """Bring an entry for the personal space, if any; return the last number taken.
+    """Submit a personal-space outbox entry, if any; return the last accepted number.
 
-    Raises `MalformedError` for an entry that is none, `ConflictError` for "later".
+    Raises `MalformedError` for an invalid entry, `ConflictError` to retry later.
     """
     body = None if entry is None else _whole(entry)
     with suppress(ClientError):
@@ -63,7 +63,7 @@ async def hand_in(api: ClientSession, entry: bytes | None) -> int:
 
 
 async def offer(api: ClientSession, entry: bytes, space: str) -> None:
-    """Bring an entry for a shared space, which may be gone or refuse it.
+    """Submit an outbox entry to a shared space, which may be gone or refuse it.
 
     The phone keeps it in any case, and learns the result on its next connection.
     """
@@ -77,7 +77,7 @@ async def _whole(entry: bytes) -> AsyncIterator[bytes]:
 
 
 class Tunnel:
-    """The open requests of one link."""
+    """The open API requests of one phone connection."""
 
     def __init__(
         self, api: ClientSession, send: _Send, tasks: asyncio.TaskGroup
@@ -88,7 +88,7 @@ class Tunnel:
         self._open: dict[int, tuple[asyncio.Task[None], asyncio.Queue[bytes]]] = {}
 
     def receive(self, kind: int, number: int, content: bytes) -> None:
-        """Take a frame of the phone, or raise `MalformedError`."""
+        """Handle a frame from the phone, or raise `MalformedError`."""
         task, parts = self._open.get(number, (None, asyncio.Queue[bytes]()))
         if kind == FrameKind.HEAD:
             if task is not None or len(self._open) >= MAX_REQUESTS:
@@ -109,7 +109,7 @@ class Tunnel:
     ) -> None:
         headers = {name: head.headers[name] for name in _ASKED & head.headers.keys()}
         last = FrameKind.CANCEL
-        with suppress(ClientError, ValueError):  # the answer broke, or the path is none
+        with suppress(ClientError, ValueError):  # broken response or invalid path
             async with self._api.request(
                 head.method,
                 URL(head.path, encoded=True),
