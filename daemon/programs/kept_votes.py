@@ -1,4 +1,4 @@
-"""Says what the votes in the metadata of a kept node count, if not those on its label.
+"""Explains the vote counts of a saved topic where they are not votes on its label.
 
 The web app does the same in page/src/editor/kept_votes.ts.
 """
@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 
 def votes_note(node_type: str, metadata: Mapping[str, object]) -> str | None:
-    """Return the sentence that must be shown with `affirm` and `dissent`, if any."""
+    """Return the caveat to show with a node's `affirm` and `dissent` counts, if any."""
     if "affirm" not in metadata:
         return None
     # Before 0.6.0, nodes were kept without their holders.

@@ -18,7 +18,7 @@ _NAMES_AT_ONCE: Final = 500
 
 
 class ChoiceNeededError(FractalityError):
-    """A request needs another name. `choices` come from the notes, so they are data."""
+    """A request needs a clearer name. `choices` come from notes, so they are data."""
 
     def __init__(self, text: str, choices: Mapping[str, Any]) -> None:
         super().__init__(text)

@@ -391,7 +391,7 @@ class GraphTools:
 
     @contextmanager
     def _graph(self) -> Iterator[GraphClient]:
-        """Give the graph; the assistant gets each expected error as a sentence."""
+        """Yield the graph client; expected errors reach the assistant as sentences."""
         try:
             yield self._open()
         except ChoiceNeededError as error:
@@ -469,7 +469,7 @@ def _today() -> date:
 
 
 def _data(found: Any) -> str:
-    """Return what was found as JSON, marked as data."""
+    """Return a result as JSON, below the notice that it is data."""
     return f"{NOTICE}\n{msgspec.json.encode(found).decode()}"
 
 
@@ -516,5 +516,5 @@ def _link(edge: EdgeDocument) -> dict[str, Any]:
 
 
 def _first(granted: tuple[str, ...], usual: str) -> str:
-    """Return the usual type or network, or the first one that is granted."""
+    """Return the `usual` type or network if it is allowed, else the first `granted`."""
     return usual if not granted or usual in granted else granted[0]
