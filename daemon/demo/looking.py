@@ -39,7 +39,7 @@ def circle_of(client: Client, circle: str) -> Document:
 
 
 def is_in_step(device: DemoDevice) -> bool:
-    """Whether a device reports that it is in step with its person's other devices."""
+    """Whether a device reports that it is in sync with its person's other devices."""
     return bool(_space(device)["state"] == "synced")
 
 

@@ -106,4 +106,4 @@ ASKED: Final[Mapping[str, Mapping[str, str]]] = {
     "We need a bicycle path along the river": {"Ben": "pass"},
     "The town must never sell the mill": {"Ada": "dissent", "Dario": "dissent"},
 }
-"""The texts on which all vote at the end, and who does not affirm them."""
+"""The texts of the final vote, each with the votes that are not "affirm"."""

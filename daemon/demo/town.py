@@ -55,7 +55,7 @@ class DemoDevice(msgspec.Struct):
     client: Client
     peer_port: int
     is_paused: bool = False
-    """Whether syncing is paused, so that it links with nobody."""
+    """Whether sync is paused, so that the device has no connections."""
 
     @property
     def title(self) -> str:
@@ -67,7 +67,7 @@ class Town:
     """All devices of the demonstration; they exist as long as the context."""
 
     def __init__(self, place: Path | None = None) -> None:
-        """`place` gets the temporary folder, instead of the system's default."""
+        """`place` is the parent of the temporary folder; None for the default."""
         self._place = place
         self._processes: list[subprocess.Popen[bytes]] = []
         self.devices: list[DemoDevice] = []
