@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 
 class CircleParts(msgspec.Struct, frozen=True):
-    """The circles, and what connects them with the graph."""
+    """The circles, and the components that connect them with the graph."""
 
     circles: Circles
     thoughts: Thoughts

@@ -116,7 +116,7 @@ async def open_meaning(store: OpenStore, mesh: Mesh) -> Meaning:
 
 
 def start_search_warmup(store: OpenStore, meaning: Meaning) -> None:
-    """Begin to load what the first search needs."""
+    """Start preloading the data that the first search needs."""
 
     async def words() -> bool:
         loop, reader = asyncio.get_running_loop(), store.slow_reader
@@ -131,7 +131,7 @@ def start_search_warmup(store: OpenStore, meaning: Meaning) -> None:
 
 
 def _embedder_for_search(store: OpenStore, folder: Path) -> Embedder:
-    """Return a new embedder; to a shared space, that of the personal one."""
+    """Return a new embedder; a shared space reuses the personal space's."""
     known = store.common.embedders
     if store.personal is None:
         known[folder] = make_embedder(store, folder)
@@ -139,7 +139,6 @@ def _embedder_for_search(store: OpenStore, folder: Path) -> Embedder:
 
 
 def make_embedder(store: OpenStore, folder: Path) -> Embedder:
-    """Return an embedder for the model in a folder."""
     return Embedder(
         folder,
         store.clocks.awake_ms,
@@ -149,7 +148,7 @@ def make_embedder(store: OpenStore, folder: Path) -> Embedder:
 
 
 async def open_land(store: OpenStore, meaning: Meaning) -> Land:
-    """Start to compute the positions of nodes on the land."""
+    """Start to compute the positions of nodes in the graph view."""
     parts, owner = store.parts, store.owner
     reader = parts.enter_context(LandReader(store.database, owner.replica.index))
     meaning.follow_vectors(reader.vectors_changed)
@@ -161,7 +160,7 @@ async def open_land(store: OpenStore, meaning: Meaning) -> Land:
 
 
 async def open_attachments(store: OpenStore, mesh: Mesh) -> Attachments:
-    """Begin to keep attachments."""
+    """Start storing and syncing attachments."""
     clocks, owner, megabytes = store.clocks, store.owner, store.config.files_mb
     key = await files_key(owner, clocks.randomness)
     deps = AttachmentDeps(
@@ -204,7 +203,7 @@ async def open_notes_folders(
 
 
 def make_backup_writer(store: OpenStore, spaces: SharedSpaces[Service]) -> BackupWriter:
-    """Return what backs up a shared space alone, or the personal one with all."""
+    """Return the backup writer: for a shared space alone, or else for all spaces."""
 
     async def sources() -> list[BackupSource]:
         shared = [] if store.personal else await spaces.all()
@@ -220,7 +219,6 @@ def make_backup_writer(store: OpenStore, spaces: SharedSpaces[Service]) -> Backu
 
 
 def make_backup_schedule(store: OpenStore, writer: BackupWriter) -> BackupSchedule:
-    """Return the schedule of automatic backups."""
     home, device = store.home, format_id(store.held.identity.device)
     return BackupSchedule(
         store.config.backup_folder,

@@ -1,4 +1,4 @@
-"""Opens the parts that talk to other devices, relays, shared folders and phones."""
+"""Opens the parts that talk to other devices, relays, transfer folders and phones."""
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -170,7 +170,7 @@ def _files_by_folder(
 
 
 def _discovery(store: OpenStore) -> Discovery:
-    """Return what announces this device on the local network, and discovers others."""
+    """Return the `Discovery` that announces and finds devices on the local network."""
 
     def secrets() -> TokenSecrets:
         replica, device = store.owner.replica, store.held.identity.device

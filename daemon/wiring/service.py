@@ -62,7 +62,7 @@ from transport.lifetime import run_with
 
 @asynccontextmanager
 async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
-    """Open all parts, serve other devices, and yield what the API uses."""
+    """Open all parts, serve other devices, and yield the `Service` for the API."""
     common = CommonParts()
     spaces: SharedSpaces[Service] = SharedSpaces(
         start.home,

@@ -2,9 +2,9 @@
 
 Rules of this file:
 
-1. What a browser began goes on at the same port. The port is never free in between:
-   another program could take it, and ask the person for the 24 words.
-2. Whoever has only a terminal presses Enter.
+1. The daemon continues on the same port, which is never free in between: another
+   program could take it, and ask the person for the recovery phrase.
+2. A person without a browser presses Enter to continue in the terminal.
 """
 
 import asyncio
@@ -76,13 +76,13 @@ class FirstRunEnd(Enum):
 
 
 class FirstStart(msgspec.Struct, frozen=True):
-    """What the daemon goes on with after the first run."""
+    """The socket, sessions and key that the daemon takes over from the first run."""
 
     ending: FirstRunEnd
     listening: socket.socket
     """Bound to the port of the API; a browser may wait there."""
     browsers: Browsers
-    """Those that are signed in."""
+    """The browsers that are signed in."""
     key: StoreKey | None
     """Opens the store, if the device was made or unlocked in the browser."""
 
@@ -90,7 +90,7 @@ class FirstStart(msgspec.Struct, frozen=True):
 def make_device(
     home: Path, config: Config, ask_passphrase: AskPassphrase | None
 ) -> FirstStart | None:
-    """Give an empty home its device; None if nobody was asked in a browser."""
+    """Create an empty home's device; return None if the browser was not used."""
     if has_supervisor(os.environ):  # it has no terminal, so no phrase is printed
         return run_measured(choose_in_browser(home, config))
     if is_service(os.environ, sys.stdout.fileno()):
@@ -115,7 +115,7 @@ def make_device(
 
 
 def can_choose_in_browser(config: Config) -> bool:
-    """Whether to ask in the browser: as set, else if there is a terminal."""
+    """Whether to run setup in the browser: by the setting, else if in a terminal."""
     if config.browser is not None:
         return config.browser
     return sys.stdin.isatty() and sys.stdout.isatty() and (SITE / "index.html").exists()
@@ -205,7 +205,7 @@ def _served(home: Path, config: Config) -> ServedHome:
 
 
 async def _invite(home: Path, url: str, browsers: Browsers) -> None:
-    """Open the page in a browser, and say in the terminal what can be done."""
+    """Open the setup page in a browser, and print the options in the terminal."""
     address = url
     if sys.stdout.isatty():
         code = browsers.issue_code(_wall_ms()).code

@@ -32,7 +32,7 @@ from transport.lifetime import ended_with
 
 
 class DaemonStart(msgspec.Struct, frozen=True):
-    """What a daemon is opened with."""
+    """The settings and resources with which a daemon is opened."""
 
     home: Path
     key: StoreKey
@@ -43,37 +43,36 @@ class DaemonStart(msgspec.Struct, frozen=True):
     for_peers: Sequence[socket.socket]
     """Bound to the port for other devices."""
     browsers: Browsers | None
-    """Those that are signed in already; None if only the store knows them."""
+    """Browsers that are already signed in; None to use only the stored sessions."""
 
     @property
     def peer_port(self) -> int:
-        """The port for other devices."""
         return int(self.for_peers[0].getsockname()[1])
 
 
 class CommonParts(msgspec.Struct, frozen=True):
-    """What the shared spaces use together with the personal one."""
+    """The components that shared spaces have in common with the personal space."""
 
     peer_port: PeerPort = msgspec.field(default_factory=PeerPort)
     pairing: PairingPort = msgspec.field(default_factory=PairingPort)
     embedders: dict[Path, Embedder] = {}
-    """The newest of the personal space for each model's folder."""
+    """The personal space's newest embedder for each model folder."""
 
 
 class OpenStore(DaemonStart, frozen=True):
-    """The open store, and what all other parts share."""
+    """The open store, and the resources that all other parts share."""
 
     parts: AsyncExitStack
     """Closes all that is open."""
     common: CommonParts
     personal: Service | None
-    """Of a shared space: the daemon's personal space."""
+    """For a shared space: the daemon's personal space."""
     started_ms: int
     database: Database
     held: Secrets
     owner: Owner
     listeners: list[Callable[[Committed], None]]
-    """Each is told of all commits, in this order, before those who await them go on."""
+    """Called in this order for each commit, before its awaiting callers resume."""
     events: EventLog
     metrics: Metrics
     slow_reader: GraphReader
@@ -98,7 +97,7 @@ async def open_store(
             listener(committed)
 
     def log(committed: Committed) -> None:
-        metrics.commits += committed.state is not None  # else a piece of one
+        metrics.commits += committed.state is not None  # else part of a split commit
         metrics.events += len(committed.events)
         events.extend(committed.first_event, committed.events)
 
@@ -149,7 +148,7 @@ async def open_api_access(store: OpenStore) -> Access:
     access = await open_access(store.owner, open_reader, store.clocks.randomness)
     ended_with(store.parts, access.threads)
     await store.parts.enter_async_context(access.keeping())
-    if store.personal is not None:  # so that they end with the browser that got them
+    if store.personal is not None:  # tickets end with the browser that got them
         access.tickets = store.personal.access.tickets
     if store.browsers is not None:
         access.take_over(store.browsers)
