@@ -66,16 +66,18 @@ logger = logging.getLogger(__name__)
 
 STOPPED: Final = 0
 _STOP_SECONDS: Final = 60
-"""More than a stop waits for notes folders, relays and shared folders."""
+"""Longer than shutdown waits for notes folders, relays and transfer folders."""
 _SWITCH_SECONDS: Final = 0.0003
-"""How long a thread keeps the interpreter while others wait. The event loop gives it up
-for each packet that it receives or sends. So while another thread works on something
-long, Python's 5 ms would add up until an answer goes out."""
+"""The GIL's switch interval. The event loop releases the GIL for each packet that it
+receives or sends, so beside a busy thread, Python's default of 5 ms would add up for
+each response.
+"""
 
 _COLLECT_AFTER: Final = (1_000, 200, 100)
-"""Thresholds of the garbage collector. It looks at new objects often, since ten times
-as many take up to 5 ms. It looks at all rarely: after an import, that blocks the event
-loop for 30 ms."""
+"""Garbage collector thresholds. New objects are collected often, since ten times as
+many take up to 5 ms. Full collections are rare: after an import, one blocks the event
+loop for 30 ms.
+"""
 
 
 def run(home: Path, flags: Mapping[str, object]) -> int:
@@ -89,7 +91,7 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
     try:
         return _run_home(home, partial(load_config, home, os.environ, flags))
     except (FractalityError, BaseExceptionGroup) as error:
-        cause = _only(error)
+        cause = _unwrapped(error)
         if not isinstance(cause, FractalityError):
             raise
         notify(os.environ, status(str(cause)))
@@ -137,7 +139,7 @@ def _failure_shown(home: Path) -> Iterator[None]:
     try:
         yield
     except (FractalityError, BaseExceptionGroup) as error:
-        if isinstance(cause := _only(error), FractalityError):
+        if isinstance(cause := _unwrapped(error), FractalityError):
             show_failure(str(cause), home)
         raise
 
@@ -152,19 +154,19 @@ def _service_needs(home: Path, source: KeySource) -> bool:
 
 
 def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
-    """Return the key. A service waits for a keyring: nobody would start it again."""
+    """Return the store key. A service waits for a keyring: nothing would restart it."""
     if _service_needs(home, "keyring"):
         return wait_for_key(partial(open_key, home, None))
     return open_key(home, ask_passphrase)
 
 
 def _announce_upgrade(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
-    """Tell the person, and systemd: it would end a long upgrade again and again."""
+    """Announce a store upgrade, also to systemd, lest it time a long one out."""
     announce_in_terminal(text, has_steps)
     notify(os.environ, status("Upgrading the store"), patience(6 * 3600))
 
 
-def _only(error: BaseException) -> BaseException:
+def _unwrapped(error: BaseException) -> BaseException:
     """Return the original error: task groups wrap it into groups of one."""
     while isinstance(error, BaseExceptionGroup) and len(error.exceptions) == 1:
         error = error.exceptions[0]
@@ -172,22 +174,22 @@ def _only(error: BaseException) -> BaseException:
 
 
 class _Start(msgspec.Struct, frozen=True):
-    """What the daemon begins to serve with."""
+    """The settings and state with which the daemon starts serving."""
 
     config: Config
     read_config: Callable[[], Config]
     """Returns the settings as they are now."""
     browsers: Browsers | None = None
-    """Those that are signed in already; None if only the store knows them."""
+    """Browsers that are already signed in; None to use only the stored sessions."""
     listening: socket.socket | None = None
     """Bound to the port of the API; None if it is not bound yet."""
 
 
 async def _serve(home: Path, key: StoreKey, begin: _Start) -> _Start | None:
-    """Serve until told to stop, or until a device that joined replaces this one.
+    """Serve until stopped, or until a newly joined device replaces this one.
 
-    In the second case it returns with what to serve that device: the same settings,
-    with the ports that were in use, and the same browsers.
+    In the second case, return the `_Start` for that device: the same settings, ports
+    and browsers.
     """
     stop = asyncio.Event()
     with platform.stop_requests(stop.set), loop_watched():
@@ -217,10 +219,11 @@ async def _serve_until(
         ):
             url = f"http://127.0.0.1:{server.port}"
             record = RunRecord(os.getpid(), server.port, peer_port, url)
-            # It goes before the port is free: who has that next must not get the token.
+            # Remove `run.json` before freeing the port, so that clients do not send the
+            # token to the port's next owner.
             with run_record_kept(home, record):
                 await _run(service, url, stop)
-        # No client can write any more, so all that one was told is handed over.
+        # No client can write any more, so every acknowledged write is handed over.
         notify(os.environ, patience(_STOP_SECONDS))
         await asyncio.gather(
             service.peering.handover.before_stop(), service.spaces.close()
@@ -232,7 +235,7 @@ async def _serve_until(
 
 
 async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
-    """Do what goes on beside requests, until `stop` is set."""
+    """Run the background work until `stop` is set."""
     # These objects live as long as the daemon, so no collection need see them.
     gc.freeze()
     gc.set_threshold(*_COLLECT_AFTER)
@@ -251,7 +254,7 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
             parts,
             keep_watchdog(stop),
             _stop_after(service.quit_requested.wait, stop),
-            _stop_after(service.owner.wait_ended, stop),  # its thread ends by a fault
+            _stop_after(service.owner.wait_ended, stop),  # its thread failed
             _stop_after(service.peering.joiner.has_joined.wait, stop),
             service.peering.pairing.keep_time(),
             service.backups.keep(),
