@@ -52,7 +52,7 @@ class InnerMounts:
             self.known = (self.known - moved) | new
 
     def forget(self, path: str) -> None:
-        """Treat a mount point, and any inside it, as an ordinary subfolder again."""
+        """Forget the mount points at or below `path` whose disks are absent."""
         self.known -= {each for each in self.missing() if is_within(each, path)}
 
     def _is_missing(self, path: str) -> bool:

@@ -8,7 +8,7 @@ from daemon.formats.folder_marker import MARKER_FILE
 from fractality_client import platform
 
 MarkerStamp: TypeAlias = tuple[int, int]
-"""A marker file's inode and change time, which survive a rename but not a copy."""
+"""A marker's inode and change time. Renaming its folder keeps both; copying doesn't."""
 
 
 def marker_stamp(folder: Path) -> MarkerStamp | None:

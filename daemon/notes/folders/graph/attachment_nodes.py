@@ -78,7 +78,7 @@ class AttachmentNodes:
     def describing(
         self, replica: Replica, key: NodeKey, stored: StoredAttachment
     ) -> Iterator[Executable]:
-        """Yield commands that change only a node's file description."""
+        """Yield commands that write an attachment's description, time and mode."""
         item, entry = stored.item, stored.entry
         own = as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
         own |= first_meetings.birth_marks(replica, self._settings, key, item)

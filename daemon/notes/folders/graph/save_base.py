@@ -6,7 +6,7 @@ the other device's change is missing there, but nobody removed it.
 
 Rules of this file:
 
-1. Who saves a former text without a change wants it back. So no program and this one
+1. Saving a former text unchanged restores it. So an editor and the daemon never
    write two versions over each other for ever.
 2. A save is stale if it takes back a change since a former text, and has no trace of
    the lines that have arrived since.
