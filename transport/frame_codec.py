@@ -36,7 +36,6 @@ class UnknownVersionError(MalformedError):
 
 
 def encode_message(version: int, message: msgspec.Struct) -> bytes:
-    """Return the bytes of a message."""
     return bytes([version]) + msgspec.msgpack.encode(message)
 
 

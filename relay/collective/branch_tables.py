@@ -108,7 +108,6 @@ async def set_children(
     height: int,
     children: Mapping[int, bytes],
 ) -> None:
-    """Replace the children of a branch."""
     await connection.execute(
         "UPDATE branch SET height = $2, edition = $3, children = $4"
         " WHERE branch_id = $1",

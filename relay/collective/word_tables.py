@@ -36,7 +36,6 @@ def entry_of(cell: int, node: CollectiveNode) -> bytes:
 
 
 def node_of(entry: bytes) -> bytes:
-    """Return the id of the node of an entry."""
     return entry[1 : 1 + REFERENCE_BYTES]
 
 

@@ -120,7 +120,7 @@ class BoxStore:
         await self._writer.write(_STORE, new, size)
 
     async def reserve(self, place: BoxPlace, former: Sequence[bytes]) -> None:
-        """Reserve the full quota for a box; empty its reserved `former` boxes."""
+        """Let a box use the full quota; empty its reserved `former` boxes."""
         await self._writer.write(_RESERVE, BoxReservation(place, former))
 
     async def is_reserved(self, place: BoxPlace) -> bool:
@@ -250,7 +250,7 @@ async def _free_bytes(connection: PostgresConnection, new: NewBoxItems) -> int:
 async def reserve_room(
     connection: PostgresConnection, reservation: BoxReservation
 ) -> None:
-    """Reserve the full quota for a box, and empty its reserved predecessors."""
+    """Let a box use the full quota, and empty its reserved predecessors."""
     place = reservation.place
     await connection.execute(
         "UPDATE box SET is_reserved = true"

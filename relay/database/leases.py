@@ -66,7 +66,9 @@ class Leases(RunningPart):
         self._leases: dict[bytes, _Lease] = {}
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        """Register this process. Raises `StoreInUseError` if another relay runs."""
+        """Register this process. Raises `StoreInUseError` if a relay with other keys
+        uses the database.
+        """
         await self._writer.prepare_also(self._enter)
         await self._writer.write(one_by_one(_forget_dead), self._number)
         await run_with(parts, self._keep_beating())

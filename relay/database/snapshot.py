@@ -21,7 +21,9 @@ _PAUSE_SECONDS: Final = 0.1
 
 
 async def settle_session(connection: PostgresConnection) -> None:
-    """Configure a session for one connection per machine and fixed value formats."""
+    """Configure this transaction: one connection per machine, fixed value formats, and
+    no timeouts.
+    """
     for setting in (
         "citus.propagate_set_commands = 'local'",  # without Citus these do nothing
         "citus.multi_shard_modify_mode = 'sequential'",

@@ -35,7 +35,6 @@ class CollectiveLoader:
         self._histories: dict[int, DataLoader[bytes, Sequence[CollectiveMoment]]] = {}
 
     async def count_cells(self) -> int:
-        """Return how many cells the map has."""
         return await self._reader.read(reading.count_cells, MAP_PRESETS)
 
     async def node(self, node: bytes) -> CellNode | None:

@@ -20,7 +20,6 @@ class VotesObject:
 
     @classmethod
     def of(cls, count: StanceCount) -> Self:
-        """Return the object for a count."""
         return cls(affirm=count.affirm, dissent=count.dissent, passed=count.passed)
 
 
@@ -64,7 +63,6 @@ class TextResultObject:
 
     @classmethod
     def of(cls, found: TextResult) -> Self:
-        """Return the object for a row."""
         return cls(
             id=found.id,
             text=found.text,
@@ -178,7 +176,6 @@ class ReportObject:
 
     @classmethod
     def of(cls, found: CircleReport) -> Self:
-        """Return the object for a report."""
         counts = {x: getattr(found.turnout, x) for x in found.turnout.__struct_fields__}
         return cls(
             question=found.question,

@@ -1,10 +1,9 @@
-"""Keeps the last confirmation of each device of a space, and passes it on.
+"""Stores and forwards the latest confirmation of each device of a space.
 
-Specification: docs/protocol/sync.md. Rules of this file:
+Specification: docs/protocol/sync.md.
 
-1. A confirmation is durable before anybody gets it. Its author gets it, too, and so
-   learns that.
-2. Only present members leave or get one. The relay cannot read it, and checks nothing.
+1. A confirmation is forwarded once it is durable, also to its author as a receipt.
+2. Only current members send or receive one. The relay cannot read or validate it.
 """
 
 import asyncio

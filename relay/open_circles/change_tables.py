@@ -1,10 +1,8 @@
-"""Numbers the changes of a circle, so that many processes can have it in memory.
-
-Rules of this file:
+"""Numbers the changes of a circle, so that many processes can cache it.
 
 1. A change is stored only on top of the revision for which it was planned. So no
-   process owns a circle, and none can write from a memory that is behind.
-2. The transaction that stores a change asks for the computation of its circle.
+   process owns a circle, and none can write from a stale cache.
+2. The transaction that stores a change queues the computation of its circle.
 """
 
 import os

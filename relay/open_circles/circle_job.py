@@ -1,9 +1,7 @@
 """Computes the consensus of circles, in a worker.
 
-Rules of this file:
-
-1. A circle stays in memory while there is room, and then only its changes are read.
-2. What is in memory is trusted only after a job that ended well.
+1. A circle stays cached while memory allows, and then only its changes are read.
+2. A cached circle is trusted only if its last job succeeded.
 """
 
 import os

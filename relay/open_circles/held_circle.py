@@ -51,7 +51,7 @@ class HeldCircle:
 
     @property
     def tree(self) -> InviteTree:
-        """Who invited whom."""
+        """The tree of invitations among the circle's members."""
         invited = invitations(self.sets.membership.roster).items()
         return InviteTree(
             {who: InvitedMember(each.inviter, each.is_vouched) for who, each in invited}

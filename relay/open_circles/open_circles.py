@@ -1,10 +1,8 @@
 """All circles that this relay may read.
 
-Rules of this file:
-
-1. `keep` takes records from anybody: each circle checks what it gets.
-2. Nothing is computed here: workers do that, and tell of each result.
-3. A circle is in memory once. One that is busy is never dropped.
+1. `keep` accepts records from any client: each circle validates them.
+2. Workers compute the results, and send a notification for each.
+3. Each circle is cached at most once, and is never evicted while in use.
 """
 
 import asyncio
@@ -160,7 +158,9 @@ class OpenCircles(RunningPart):
                 del self._watchers[circle]
 
     def _tell(self, changed: str | None) -> None:
-        """Wake the subscribers of circle `changed`; of all circles if it is None."""
+        """Wake the subscribers of circle `changed`. None wakes all subscribers, since
+        notifications may have been missed.
+        """
         watched = self._watchers
         for circle in watched if changed is None else [bytes.fromhex(changed)]:
             for watcher in watched.get(CircleId(circle), ()):

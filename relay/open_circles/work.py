@@ -90,7 +90,9 @@ async def give_up(connection: PostgresConnection, kind: WorkKind, key: bytes) ->
 async def hold_off(
     connection: PostgresConnection, kind: WorkKind, keys: Sequence[bytes]
 ) -> list[bytes]:
-    """Lock jobs until the transaction ends, except running ones; return their keys."""
+    """Lock jobs until the transaction ends, skipping running ones; return the keys of
+    the locked jobs.
+    """
     rows = await connection.fetch(
         "SELECT key FROM unnest($1::bytea[], $2::bigint[]) AS wanted (key, lock)"
         " WHERE pg_try_advisory_xact_lock(lock)",

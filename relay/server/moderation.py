@@ -51,7 +51,9 @@ async def take_down_circle(place: RelayPlace, given: str) -> Takedown:
 async def revoke_code(
     place: RelayPlace, given: str, *, takes_circles: bool
 ) -> tuple[Takedown, int]:
-    """Revoke a map code (or its name); return the takedown and its circle count."""
+    """Revoke a map code, given in full or by name. Return the takedown, and the number
+    of circles that the code admitted.
+    """
     async with _map_of(place) as connection:
         keys, name = RelayHome(place.folder).keys(), given.partition(".")[0]
         sponsor = sponsor_of(keys, given if "." in given else map_code(keys, name))

@@ -1,10 +1,8 @@
 """The folder of a relay's backup. Specification: docs/protocol/relay-backup.md.
 
-Rules of this file:
-
-1. A backup has its name only when all of it is on the disk.
-2. Only its owner can read it: it has the relay's secret keys.
-3. A table's digest does not depend on the order of its rows, which no engine keeps.
+1. A backup gets its final name only once it is complete and durable.
+2. Only its owner can read it, since it contains the relay's secret keys.
+3. A table's digest is independent of row order, which no engine preserves.
 """
 
 import gzip

@@ -1,11 +1,9 @@
-"""Puts the tables of a backup in the place of those in a database.
+"""Replaces the tables of a database with those of a backup.
 
-Rules of this file:
-
-1. All happens in one transaction. It ends well only if each table, read again, has the
-   rows of the backup.
-2. Tables are emptied, not made again, so hypertables and shards stay as they are. Only
-   a schema that is newer than the backup is made again, and migrated with its rows.
+1. A restore is one transaction, which commits only if each table reads back with the
+   backup's rows.
+2. Tables are emptied, not recreated, which preserves hypertables and shards. Only a
+   schema newer than the backup is recreated, and migrated with its rows.
 """
 
 import gzip

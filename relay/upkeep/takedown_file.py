@@ -1,10 +1,8 @@
-"""Keeps the operator's takedowns in the relay's folder, too, and so across a restore.
+"""Mirrors the operator's takedowns in a file, so that they survive a restore.
 
-Rules of this file:
-
-1. File and table are merged, never replaced: of each decision the later state holds.
-2. The work that a decision causes is asked for in the transaction that stores it. So
-   workers finish it if this process is interrupted.
+1. File and table are merged, never replaced: a takedown's later version wins.
+2. A takedown's jobs are queued in the transaction that stores it, so workers finish
+   them if this process is interrupted.
 """
 
 from collections.abc import Iterable, Sequence

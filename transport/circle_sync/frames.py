@@ -209,7 +209,6 @@ CircleFrame: TypeAlias = (
 
 
 def encode(frame: CircleFrame) -> bytes:
-    """Return the bytes of a frame."""
     if isinstance(frame, Hello | StateChanged):
         fields = msgspec.structs.astuple(frame.state)
         while fields[-1] is None:  # sets that the sender does not know

@@ -124,7 +124,7 @@ class StallWatch:
         self._since_ms = now_ms
 
     def observe(self, now_ms: int, *, awaits_peer: bool) -> list[CircleAction]:
-        """Report if a stall began or ended."""
+        """Report the start or end of a stall."""
         if not awaits_peer:
             self._since_ms = now_ms
         is_long = now_ms - self._since_ms >= STALL_MS

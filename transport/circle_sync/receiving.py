@@ -33,7 +33,6 @@ class Receiver:
         return self._waiting[kind]
 
     def answer_hello(self) -> Send:
-        """Acknowledge the Hello."""
         return Send(Acknowledge(0, 0))
 
     def receive(

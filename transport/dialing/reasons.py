@@ -147,7 +147,7 @@ class NoRoute(msgspec.Struct, frozen=True):
 
 
 class DialFailed(msgspec.Struct, frozen=True):
-    """A dial failed after reaching an endpoint; for a relay, at any stage."""
+    """The last dial failed after reaching an endpoint; for a relay, at any stage."""
 
     cause: FailureCause | RelayFailure
     ago_ms: int

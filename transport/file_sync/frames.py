@@ -79,7 +79,6 @@ FileFrame: TypeAlias = FilesHeld | FilesDropped | PiecesWanted | PieceGiven | Pi
 
 
 def encode(frame: FileFrame) -> bytes:
-    """Return the bytes of a frame."""
     return encode_message(VERSION, frame)
 
 

@@ -1,13 +1,11 @@
-"""The contents of a folder as one device sees them now: a listing, and manifests.
+"""One device's current view of a transfer folder: a listing, and manifests.
 
-Rules of this file:
-
-1. Nothing is remembered. The view follows from the files that are there. So a folder
-   that lost files, or was set back, is just another folder.
-2. A file that another device lists may still be on its way. It counts as kept until it
-   is late. Then its writer is told, and writes it again.
-3. Envelopes of a device with several histories do not count, and neither does a
-   checkpoint that counts them: it has ids that others have replaced.
+1. The view derives only from the files present, so lost files or a rollback need no
+   special handling.
+2. A file that another device lists counts as in transit until it is overdue. Then its
+   writer is notified, and writes it again.
+3. A forked device's envelopes are ignored, as is a checkpoint that covers them: it has
+   ids that were since replaced.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -103,7 +101,9 @@ def view_of(
 
 
 def _counted(manifest: Manifest, chainless: Collection[DeviceId]) -> Manifest:
-    """Return a manifest without the files that involve forked (`chainless`) devices."""
+    """Return a manifest without the files that involve `chainless` devices: removed
+    ones whose envelopes no longer count.
+    """
     if not chainless:
         return manifest
     checkpoint = manifest.checkpoint

@@ -82,7 +82,6 @@ LinkMessage: TypeAlias = Chunk | AbandonFrame | Credit | Ping | Pong | Bind
 
 
 def encode_message(message: LinkMessage) -> bytes:
-    """Return the bytes of a message."""
     match message:
         case Chunk(payload, is_last):
             return bytes([_Kind.LAST if is_last else _Kind.MORE]) + payload

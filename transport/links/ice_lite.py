@@ -65,14 +65,14 @@ class DataChannel:
         self._is_over = False
 
     def deliver(self, _: Channel, message: bytes, /) -> None:
-        """Keep a message for `receive`."""
+        """Queue a message for `receive`."""
         if self._arrived.qsize() >= MAX_WAITING:
             self._connection.abort()
         else:
             self._arrived.put_nowait(message)
 
     def wake_senders(self) -> None:
-        """Note that there is room to send."""
+        """Signal that the send buffer has space."""
         self._has_room.set()
 
     def end(self, _: LinkEnd, /) -> None:

@@ -153,7 +153,6 @@ class DeviceInvitation(msgspec.Struct):
 
     @property
     def expires_ms(self) -> int:
-        """When the code expires."""
         return self.opened_ms + LIFETIME_MS
 
     @property

@@ -214,7 +214,6 @@ _Content = TypeVar(
 
 
 def encode(message: AnyMessage) -> bytes:
-    """Return the bytes of a message."""
     return encode_message(VERSION, message)
 
 

@@ -127,7 +127,6 @@ BoxAnswer: TypeAlias = (
 
 
 def encode_box_frame(frame: BoxRequest | BoxAnswer) -> bytes:
-    """Return the bytes of a frame."""
     return encode_message(_VERSION, frame)
 
 

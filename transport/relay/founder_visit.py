@@ -36,7 +36,9 @@ _MAX_PAGES: Final = MAX_GUEST_VOTES // VOTES_OF_A_PAGE + 1
 
 
 async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) -> None:
-    """Authenticate as a circle's founder, which the `fetch_…` functions require."""
+    """Authenticate as a circle's founder. Otherwise only a public report can be
+    fetched.
+    """
     asked = await _ask(relay, AskChallenge(), FounderChallenge)
     signature = founder.sign(Domain.FOUNDER, circle + asked.challenge)
     await _ask(relay, ProveFounder(founder.public_key, signature), SharingDone)

@@ -60,7 +60,6 @@ MeetingFrame: TypeAlias = MeetingCall | MeetingReply | DevicesArrived | DeviceLe
 
 
 def encode_meeting_frame(frame: MeetingFrame) -> bytes:
-    """Return the bytes of a frame."""
     return encode_message(_VERSION, frame)
 
 

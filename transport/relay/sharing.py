@@ -109,7 +109,7 @@ class OpenRelay:
         return (await self._done(OpenCircleHere(founding, code))).receipt
 
     async def anchor(self, anchor: bytes, code: str = "") -> Sequence[bytes]:
-        """Upload a member's anchor; return the anchors of others.
+        """Upload a member's anchor; return the newest anchor of each author.
 
         The relay has not checked that their authors are members. Raises `RelayError`.
         """

@@ -399,7 +399,6 @@ Frame: TypeAlias = SyncFrame | SideFrame | CheckpointWanted
 
 
 def encode(frame: Frame) -> bytes:
-    """Return the bytes of a frame."""
     return encode_message(VERSION, frame)
 
 

@@ -125,7 +125,6 @@ class Receiver:
         return [*actions, *self._keep_next()]
 
     def answer_hello(self, vector: Mapping[DeviceId, int]) -> Action:
-        """Acknowledge the Hello."""
         return Send(Acknowledge(self._acknowledged_bytes, self._grown(vector)))
 
     def acknowledge(self, vector: Mapping[DeviceId, int]) -> list[Action]:
