@@ -74,7 +74,7 @@ class EarlyEnvelopes:
         return self._ready_author(heads) is not None
 
     def take_ready(self, validator: EnvelopeValidator) -> list[EnvelopeVerdict]:
-        """Remove and validate envelopes whose causal past has arrived: 50 ms of work.
+        """Remove and validate envelopes whose past has arrived: about 50 ms of work.
 
         Concurrent writers depend on each other at nearly every envelope. So an accepted
         envelope unblocks others at once, and none is decrypted early.

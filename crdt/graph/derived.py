@@ -22,7 +22,7 @@ def is_derived(edge: Edge) -> bool:
 
 
 def without_mark(metadata: Metadata) -> Metadata:
-    """Return an edge's metadata without the marker of derived edges."""
+    """Return an edge's metadata without the derived marker and placement claims."""
     return without_claims(as_deliberate(metadata))
 
 

@@ -89,7 +89,7 @@ def is_same(left: object, right: object) -> bool:
 
 
 def is_same_node(left: Node, right: Node) -> bool:
-    """Whether two states of a node have equal content, ignoring their times."""
+    """Whether two states of a node have equal content and time of deletion."""
     return (
         left.label == right.label
         and left.type == right.type

@@ -65,7 +65,7 @@ class _PlanForm(msgspec.Struct, frozen=True):
 
 
 def encode_plan(plan: LandPlan) -> Metadata:
-    """Return the metadata that hold a layout plan: 16 kB for a thousand beacons.
+    """Return the metadata of a layout plan: about 16 kB for a thousand beacons.
 
     It is a single value, so one of two concurrent plans wins whole on all devices.
     """

@@ -145,7 +145,7 @@ class GraphReader(HistoryReader, SearchReader):
         return found  # noqa: RET504  # mypy assumes that a transaction hides errors
 
     def own_topics(self, key: str) -> list[Node]:
-        """Return the mind map topics exclusive to a node, or raise `NotFoundError`."""
+        """Return a visible node's exclusive map topics, or raise `NotFoundError`."""
         number = self._index.keys.number(self.node(key).key)
         with store_errors():
             graph = StoredGraph(self._connection, self._index)
