@@ -35,7 +35,9 @@ _READINGS: Final = 8
 _READING_BYTES: Final = 8_000_000
 """Memory limit for caching one parsed body."""
 _DOCUMENT_BYTES: Final = 512 * 1024
-"""Limit for all cached documents' snapshots; loaded, they take 30 times as much."""
+"""Limit for the snapshots of all cached documents. The loaded documents take about 30
+times as much memory.
+"""
 _SHORT_BYTES: Final = 1024
 """A snapshot up to this size is rewritten as cheaply as a tail."""
 _TAIL_UPDATES: Final = 64

@@ -46,7 +46,7 @@ _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
 _LOG_BYTES: Final = 64_000 * 1024
 _MUCH_LOG_BYTES: Final = 128_000 * 1024
-"""The write-ahead log's size at which SQLite checkpoints during bulk writes."""
+"""Write-ahead log sizes at which SQLite checkpoints: normally, and in bulk writes."""
 _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024

@@ -185,7 +185,9 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         A regular update is wholly new, and inserts only between neighbours that were
         adjacent for its author: any Yjs client could have written it."""
         self._inserted: Sequence[TextItem] = ()
-        """The items that the last remote save inserted, up to `MAX_DERIVED`."""
+        """The first `MAX_DERIVED` items that the last remote update inserted by saving
+        a whole text.
+        """
 
     def clocks(self) -> dict[int, int]:
         """Return how far each client's changes are merged without a gap."""

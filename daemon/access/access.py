@@ -189,7 +189,7 @@ class Access(msgspec.Struct):
             await self.store_if_possible()
 
     async def store_if_possible(self) -> None:
-        """Call `store`, but only log a `StoreError`, as from a full disk."""
+        """Call `store`, but only log a `StoreError`: a full disk or retired store."""
         try:
             await self.store()
         except StoreError:

@@ -73,9 +73,7 @@ class Phones:
         self.on_change()
 
     def allow(self, phone_id: str, space: str, *, is_allowed: bool) -> None:
-        """Grant or revoke a phone's access to a shared space.
-        Raises `NotFoundError`.
-        """
+        """Set a phone's access to a shared space. Raises `NotFoundError`."""
         found = self.known.get(phone_id)
         if found is None or found.is_ended:
             message = Message(
@@ -87,9 +85,7 @@ class Phones:
         self.put(replace(found, spaces=(*others, space) if is_allowed else others))
 
     def forget_space(self, space: str) -> None:
-        """Revoke all phones' access to a space; rejoining it does not
-        restore access.
-        """
+        """Revoke all phones' access to a space; rejoining does not restore it."""
         for each in self.paired:
             if space in each.spaces:
                 self.allow(each.id, space, is_allowed=False)

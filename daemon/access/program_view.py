@@ -80,9 +80,7 @@ class ProgramWriter:
         self._owner.check_writable()
 
     def _scoped(self, command: Executable) -> Executable:
-        """Add the scope to an `EditTree`: only the writer knows the nodes
-        it affects.
-        """
+        """Add the scope to an `EditTree`: only the writer knows the affected nodes."""
         match command:
             case EditTree():
                 return msgspec.structs.replace(command, scope=self._reader.scope)

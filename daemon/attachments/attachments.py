@@ -362,9 +362,7 @@ class Attachments(RunningPart):
         return self._is_tried.is_set() and self._fault is None
 
     async def _wait_begun(self) -> None:
-        """Wait until the local files are listed, or raise the error that
-        prevented it.
-        """
+        """Wait until the local files are listed, or raise the listing's error."""
         await self._is_tried.wait()
         if self._fault is not None:
             raise self._fault.with_traceback(None)
@@ -441,9 +439,7 @@ class Attachments(RunningPart):
                 self._tell(has_new=not after <= before)
 
     async def _wait_after_fault(self, unread: dict[str, None]) -> None:
-        """Release waiting callers after a read error, and retry `unread`
-        nodes later.
-        """
+        """Release waiting callers after a read error; retry `unread` nodes later."""
         self._is_asked.clear()
         self._is_followed.set()
         await asyncio.sleep(_RETRY_SECONDS)
@@ -459,9 +455,7 @@ class Attachments(RunningPart):
         )
 
     def _fetch(self, files: Iterable[FileHash]) -> None:
-        """Fetch described files, unless this device stores only files that
-        it opened.
-        """
+        """Fetch described files, unless this device stores only opened files."""
         if self._deps.limit is not None:
             return
         for file in files:

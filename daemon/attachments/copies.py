@@ -58,9 +58,7 @@ class Copies:
         self._note_news(device)
 
     def told_lacked(self, device: DeviceId, told: FilesDropped) -> None:
-        """Record the files that a device lacks, and that it wants to store
-        all files.
-        """
+        """Record the files that a device lacks, and that it wants all files."""
         self._keepers.add(device)
         self.told_dropped(device, told)
 

@@ -271,9 +271,7 @@ class FileExchange(RunningPart, MeshListener):
         self._perform(self._fetching.told_dropped(relay, dropped, self._now()))
 
     def relay_gave(self, relay: DeviceId, piece: PieceGiven) -> None:
-        """Accept a piece from a relay; raise `MalformedError` if it was
-        not requested.
-        """
+        """Accept a piece from a relay; raise `MalformedError` if it is unrequested."""
         self._perform(self._fetching.receive(relay, piece, self._now()))
 
     def begin(self) -> None:

@@ -127,7 +127,9 @@ class RelayKnowledge:
         return frozenset(each.hash for each in self._awaited())
 
     def has_news(self) -> bool:
-        """Whether this device's file list at the relay needs an update."""
+        """Whether this device's file list at the relay needs an update, for devices
+        that have no connection to it.
+        """
         here = self.to_tell()
         if self.told is None or self.told[0] != self.deps.epochs()[-1]:
             return bool(here) or self.deps.has_erased()

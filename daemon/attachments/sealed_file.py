@@ -164,6 +164,7 @@ def verified_chunks(file: IO[bytes], key: bytes, hash_: FileHash) -> Iterator[by
 
 
 def piece_hash(content: bytes) -> bytes:
+    """Return the SHA-256 of a piece."""
     return hashlib.sha256(content).digest()
 
 

@@ -34,9 +34,7 @@ def uncollected() -> Iterator[None]:
 
 
 class MemoryWatch:
-    """Releases memory only after the process has grown, since that pauses
-    all threads.
-    """
+    """Releases memory, which pauses all threads, only after the process has grown."""
 
     def __init__(self) -> None:
         self._least_bytes = platform.resident_bytes()

@@ -5,9 +5,7 @@ from typing import Any
 
 
 def record_lines(records: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """Yield one JSON object per line, from the response of a circle's
-    `records` route.
-    """
+    """Yield each line's JSON object from the response of a circle's `records` route."""
     yield from records["members"]
     yield from ({"record": each} for each in records["contributions"])
     yield from ({"vote": each} for each in records["votes"])

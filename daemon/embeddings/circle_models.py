@@ -86,9 +86,7 @@ class CircleModel(RunningPart):
         return None
 
     async def embed_approximately(self, texts: Sequence[str]) -> list[bytes]:
-        """Return fast, inexact vectors that no member will verify. Raises an
-        `EmbeddingError`.
-        """
+        """Return fast, inexact vectors no member verifies. Raises `EmbeddingError`."""
         return await (await self._present_embedder()).embed(texts)
 
     async def embed_in_background(self, texts: Sequence[str]) -> list[bytes]:

@@ -41,9 +41,7 @@ async def _repeat(step: _Step) -> None:
 
 
 def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:
-    """Run a loading step, then free the database pages it read: no search
-    needs them.
-    """
+    """Run a loading step, then free its database pages: no search needs them."""
     has_more = load(reader)
     reader.drop_cache()
     return has_more

@@ -34,7 +34,7 @@ def _first_time(named: Mapping[str, Any], names: Iterable[str]) -> int:
 
 
 def by_plain_names(fields: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the fields with lower-case names, and spaces in place of punctuation."""
+    """Return the fields with lower-case names, and spaces in place of `_` and `-`."""
     return {_plain(name): value for name, value in fields.items()}
 
 

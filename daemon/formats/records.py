@@ -93,7 +93,7 @@ class WrittenNode(msgspec.Struct, frozen=True):
 
     node: ImportNode
     text: str
-    """The tag of the node's text, see `crdt.read_model.past.node_past.text_tag`."""
+    """The tag of the node's text, see `crdt.graph.commands.text_tag`."""
     path: str = ""
     """The path of its note or attachment in the export, if it has one."""
     digest: str = ""

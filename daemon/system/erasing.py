@@ -68,9 +68,7 @@ class Erasing(RunningPart):
         return self._is_scrubbed.is_set()
 
     async def erase(self, keys: Sequence[str], kind: ErasureKind) -> None:
-        """Erase nodes or their versions, or raise the refusal. Call
-        `scrub` afterwards.
-        """
+        """Erase nodes or their versions, or raise the refusal. Call `scrub` next."""
         for first in range(0, len(keys), AT_ONCE):
             some = keys[first : first + AT_ONCE]
             await self._owner.run(partial(self._erase, some, kind))

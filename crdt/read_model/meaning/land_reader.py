@@ -39,7 +39,7 @@ from crdt.store.database import Connection, Database, StoreReader
 from crdt.store.sqlite_errors import store_errors
 
 LEAST_THOUGHTS: Final = 8
-"""Minimum number of nodes for a layout by meaning."""
+"""Minimum number of nodes for a layout by meaning; with fewer, each is an island."""
 LEAST_WHILE_BUSY: Final = 2_000
 """Minimum number of nodes for a layout while texts wait for their vectors."""
 _GROWTH: Final = 2

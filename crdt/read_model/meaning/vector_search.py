@@ -124,6 +124,7 @@ class VectorSearch(StoreReader):
         return self.backlog().length
 
     def node_count(self) -> int:
+        """Return how many nodes are visible."""
         return bytes(self._index.states).count(VISIBLE)
 
     def number(self, key: str) -> int:

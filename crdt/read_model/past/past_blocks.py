@@ -32,7 +32,9 @@ round, so small rounds would make its history slow to read.
 """
 BLOCK_ROWS: Final = 250
 MANY_ROWS: Final = 1_000
-"""Minimum number of new changes that are written directly into blocks."""
+"""Minimum number of new changes that are written directly into blocks. Fewer wait to be
+packed with other changes of their nodes.
+"""
 _BLOCKS_AT_ONCE: Final = 4
 _PACKED_THROUGH: Final = "past packed through"
 _PLAIN: Final = b"\0"

@@ -15,7 +15,9 @@ _COMPOUNDING: Final = {"danish", "dutch", "finnish", "german", "norwegian", "swe
 _LINKING_LETTERS: Final = ("", "s", "n", "en", "es")
 _SHORTEST_STEM: Final = 3
 _MOST_STEMMED: Final = 1_000
-"""Limit for the words to stem, the shortest first; each takes up to 0.1 ms."""
+"""Of the words that start like a stem, this many of the shortest are stemmed. Each
+takes up to 0.1 ms.
+"""
 _SHORTEST_PART: Final = 4
 _SHORTEST_PART_ELSEWHERE: Final = 6
 """In English, a short word is inside others mostly by chance: `rate` in `separate`."""

@@ -116,9 +116,7 @@ def named_claims(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
 
 
 def write_inferred_claims(batch: WriteBatch, children: Iterable[NodeKey]) -> None:
-    """Stage inferred placement claims for moves that had none, before other edges get
-    new ones.
-    """
+    """Stage placement claims for moves without any, before other edges get new ones."""
     for child in children:
         edges = parent_edges(batch, child)
         claims = claims_by_edge(batch, edges)

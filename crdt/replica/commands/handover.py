@@ -89,7 +89,7 @@ class Joined(msgspec.Struct, frozen=True):
 
 
 def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
-    """Return the result of merging the node `giver` into `taker`.
+    """Return the result of merging the node `giver` into `taker`; both are visible.
 
     Raises `InvalidError` if it is too large.
     """

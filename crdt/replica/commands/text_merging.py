@@ -170,7 +170,7 @@ def checked_merge(read: str, written: str, present: str) -> MergedText:
 
 
 def checked_versions(written: str, present: str) -> MergedText:
-    """Combine two texts without a merge base; raise `InvalidError` if too long."""
+    """Keep both texts, for lack of a merge base; raise `InvalidError` if too long."""
     merged = both_versions(present, written)
     check_body(merged.text)
     return merged

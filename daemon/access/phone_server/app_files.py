@@ -17,9 +17,7 @@ _MANIFEST_BYTES: Final = 4096
 
 
 def app_files() -> dict[str, Path]:
-    """Return the phone app's files by their paths on a host, or
-    raise `ConflictError`.
-    """
+    """Return the phone app's files by path on a host, or raise `ConflictError`."""
     if not (_APP / _MANIFEST).is_file():
         message = Message(
             "phone.app_not_built",

@@ -32,9 +32,7 @@ SILENT_SECONDS: Final = 20.0
 
 
 class PhoneConnection:
-    """An encrypted connection whose peer knows the secret and has
-    proved `proof.key`.
-    """
+    """An encrypted connection whose peer knows the secret and proved `proof.key`."""
 
     proof: PhoneProof
 

@@ -28,9 +28,7 @@ class PhoneInvitation:
         return "open" if self.phone is None else "asking"
 
     def asking(self, check: str, now_ms: int) -> Phone:
-        """Return the waiting phone if `check` is its digits, or
-        raise `ConflictError`.
-        """
+        """Return the phone waiting with the digits `check`; else `ConflictError`."""
         if self.phone is None or (self.state(now_ms), self.check) != ("asking", check):
             message = Message(
                 "phone.digits_unknown",

@@ -190,7 +190,7 @@ def _new(key: str, entry: OutboxEntry, now_ms: int) -> list[Executable]:
 
 
 def _label(entry: OutboxEntry) -> str:
-    """Return the entry's label, truncated to the maximum length."""
+    """Return the entry's label; if it is too long, the start of its first line."""
     if 0 < len(entry.label.encode()) <= MAX_LABEL_BYTES:
         return entry.label
     return entry.label.strip().partition("\n")[0][:_SHORT_LABEL] + "…"

@@ -69,9 +69,7 @@ class Addition:
         return last
 
     def _continues(self, note: NoteLines, last: int) -> bool:
-        """Whether the added lines continue a list, table or footnotes at
-        line `last`.
-        """
+        """Whether added lines continue a list, table or footnotes at line `last`."""
         if last < 0:
             return False
         kind, first = note.roles[last].kind, self._first.kind

@@ -132,7 +132,7 @@ class ExportedNotes:
         yield changed
 
     def read(self, file: ArchivedFile) -> Note | None:
-        """Parse a note; if the export had none at `path`, defer it and return None.
+        """Parse a note; if an export had none at its path, defer it and return None.
 
         Raises `InvalidError` if it cannot be read.
         """

@@ -59,9 +59,7 @@ def _quoted(text: str) -> str:
 
 
 def _prose(text: str) -> str:
-    """Disable markup with word joiners, or in a formula with spaces, which
-    TeX skips.
-    """
+    """Disable markup with word joiners; in a formula with spaces, which TeX skips."""
     parts = split_at_spans(text.strip("\n").expandtabs(4))
     for at, part in enumerate(parts):
         if at % 2 and part.startswith("$"):

@@ -275,9 +275,7 @@ def _place(
 
 
 def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> str:
-    """Apply (start, end, new text) replacements to a text, skipping
-    overlapping ones.
-    """
+    """Apply (start, end, new text) replacements to a text; skip overlapping ones."""
     parts, at = list[str](), 0
     for start, end, new in sorted(changes):
         if start >= at:

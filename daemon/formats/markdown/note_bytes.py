@@ -114,9 +114,7 @@ def written_note(
 
 
 def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
-    """Return the labels that a node's note at `path` implies without an
-    added `title`.
-    """
+    """Return the labels that a node's note at `path` implies if no `title` is added."""
     return notes.read(path, _told_parts(exported, path)).labels
 
 
@@ -180,7 +178,7 @@ def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:
 def _set_on_purpose(
     missing: list[Edge], edges: list[Edge], said: Pointers, names: NoteNames
 ) -> list[Edge]:
-    """Return the `missing` edges that were added by hand, not derived from a link.
+    """Return the `missing` edges that were set explicitly, not derived from a link.
 
     0.5.0 does not mark derived edges. So each link without an edge accounts for one
     missing edge: one that leads to its name, else any if no file has its name.

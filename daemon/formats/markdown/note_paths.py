@@ -118,9 +118,7 @@ def _path_in(origin: Origin, key: NodeKey) -> str:
 
 
 def has_note(node: Node) -> bool:
-    """Whether a node is exported as a note, unlike bare tags, placeholders
-    and files.
-    """
+    """Whether a node exports as a note, unlike bare tags, placeholders and files."""
     if node.has_body or node.type not in _NAMES_ONLY:
         return node.has_body or not describes_file(node)
     return node.type == TAG_TYPE and tag_of(node.key) is None

@@ -79,9 +79,7 @@ class Pointers(msgspec.Struct, frozen=True):
 
 
 class NoteLabels(msgspec.Struct, frozen=True):
-    """A note's implied label, by the current and the legacy rule; never written
-    to it.
-    """
+    """A note's implied label by the current and legacy rule; never written to it."""
 
     present: str
     """Its `title`, else a `#` heading with which it begins and which is its only one,

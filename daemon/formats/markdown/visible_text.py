@@ -87,9 +87,7 @@ class _Passage(msgspec.Struct, frozen=True):
 _BLOCKS: Final = ParseCache[Sequence[VisibleBlock]](
     16_000_000, lambda blocks: 500 + sum(150 + len(each.text) for each in blocks)
 )
-"""A cache: each tick in a preview, and each list of posts, rereads hundreds
-of notes.
-"""
+"""A cache: each tick in a preview and each list of posts rereads hundreds of notes."""
 
 
 def visible_blocks(body: str) -> Sequence[VisibleBlock]:

@@ -137,9 +137,7 @@ def _paths_and_names(
 def _noting_names(
     nodes: Iterable[ExportedNode], names: dict[NodeKey, list[str]]
 ) -> Iterator[ExportedNode]:
-    """Yield `nodes`; add the label and aliases of each note from a folder
-    to `names`.
-    """
+    """Yield `nodes`; add the labels and aliases of notes from folders to `names`."""
     for exported in nodes:
         if note_origin(exported) is not None:
             node = exported.node

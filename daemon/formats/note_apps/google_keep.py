@@ -189,7 +189,9 @@ def _time(microseconds: object) -> int:
 
 def _text(raw: KeepNote, note: ConvertedNote, conversion: Conversion) -> str:
     def formatted(plain: str | None, html: str | None) -> str:
-        """Return `html` as Markdown if it has all of `plain` and more; else ""."""
+        """Return `html` as Markdown if it only adds formatting to `plain`, or if
+        `plain` is empty; else an empty string.
+        """
         if not html or (plain and not _FORMATTING.search(html)):
             return ""
         from daemon.formats.note_apps.html_text import markdown_of, parse_html

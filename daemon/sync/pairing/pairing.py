@@ -195,9 +195,7 @@ class Pairing:
         )
 
     async def give_way(self) -> None:
-        """End this invitation so that another space can invite.
-        Raises `ConflictError`.
-        """
+        """End this invitation for another space's, or raise `ConflictError`."""
         await self.cancel()
         self._check_nobody_joins()
         self.leave_port()

@@ -77,9 +77,7 @@ async def _ask_address(
 def _not_given(
     address: RelayAddress, failure: RelayFailure, *, may_be_device: bool
 ) -> str:
-    """Explain a failed fetch. A device ignores requests with another
-    person's phrase.
-    """
+    """Explain a failed fetch. Devices ignore requests with another person's phrase."""
     if failure in _NO_RELAY and may_be_device:
         return Message(
             "recovery.no_answer",
@@ -109,9 +107,7 @@ def _not_given(
 async def _ask_folder(
     folder: SharedFolder, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
-    """Read the statements in a transfer folder, which the new device will
-    keep using.
-    """
+    """Read a transfer folder's statements. The new device keeps reading the folder."""
     folder = replace(folder, access="read")
     sealed = SealedFolder(
         files_of(folder),

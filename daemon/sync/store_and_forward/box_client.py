@@ -48,9 +48,7 @@ from transport.relay.relay_address import RelayAddress
 ANSWER_SECONDS: Final = 60.0
 """The relay has this time for an answer."""
 MAX_LISTED_NAMES: Final = 524_288
-"""Names per mailbox, so that no relay fills the memory; the largest circle
-has fewer.
-"""
+"""Names per mailbox, so no relay fills the memory; the largest circle has fewer."""
 ITEMS_AT_ONCE: Final = 256
 """Items that are asked for together."""
 

@@ -133,9 +133,7 @@ class FolderPort(Protocol):
     async def checkpoint(
         self, store: Callable[[Sequence[bytes]], Awaitable[None]]
     ) -> VersionVector:
-        """Write a checkpoint through `store`; return a version vector that
-        it covers.
-        """
+        """Write a checkpoint via `store`; return a version vector that it covers."""
 
 
 class FolderStanding(msgspec.Struct, frozen=True):
@@ -323,9 +321,7 @@ class FolderExchange:
         )
 
     async def _take(self) -> None:
-        """Read the data that this device lacks; statements first, as they
-        carry keys.
-        """
+        """Read the data this device lacks; statements first, as they carry keys."""
         while await self._take_statements() or await self._take_envelopes():
             pass
         found = needed_checkpoint(self._view(), self._port.state().vector)

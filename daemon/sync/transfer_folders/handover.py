@@ -100,9 +100,7 @@ class Handover(msgspec.Struct, frozen=True):
         return [_with_notes(each, notes) for each in places], notes
 
     async def before_stop(self) -> None:
-        """Before shutdown, scan notes folders and hand changes over, within time
-        limits.
-        """
+        """Scan notes folders and hand changes over, within shutdown's time limits."""
         until_ms = self.awake_ms() + STOP_READING_MS
         self.notes.scan()
         with suppress(StoreError):  # it has failed, or another device replaces this one

@@ -121,9 +121,7 @@ class MeshPort(msgspec.Struct, frozen=True):
     async def checkpoint(
         self, store: Callable[[Sequence[bytes]], Awaitable[None]]
     ) -> VersionVector:
-        """Write a checkpoint through `store`; return a version vector that
-        it covers.
-        """
+        """Write a checkpoint via `store`; return a version vector that it covers."""
         replica, covered = self._replica(self.folder), self.mesh.view.holding.vector
         made = await replica.write_checkpoint(None)
         waiting: list[bytes] = []

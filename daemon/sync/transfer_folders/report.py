@@ -107,7 +107,9 @@ class FolderProgress(msgspec.Struct, frozen=True):
 def explain_access(
     folder: SharedFolder, standing: FolderStanding
 ) -> tuple[str, str] | None:
-    """Return (cause, fix) if a restore or recovery paused a folder, else None."""
+    """Return (cause, fix) if a restore or recovery paused a folder. None if not, or if
+    a recovered device cannot read the folder for another reason.
+    """
     fix = Message(
         "shared_folder.paused.fix",
         "To sync through it: {command}",

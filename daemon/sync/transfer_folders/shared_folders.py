@@ -105,9 +105,7 @@ class SharedFolders(RunningPart):
         *,
         inner_step: Callable[[SealedFolder], FolderStep],
     ) -> None:
-        """`inner_step` creates the step that is repeated in each
-        attachment subfolder.
-        """
+        """`inner_step` creates the step to repeat in each attachment subfolder."""
         self._home = home
         self._identity = identity
         self._owner = owner
@@ -272,9 +270,7 @@ class SharedFolders(RunningPart):
         await steps.visits.keep(partial(self._visit, steps, step))
 
     async def _visit(self, steps: _Steps, step: FolderStep) -> float:
-        """Run a step; return the seconds until the next poll, as folders send no
-        events.
-        """
+        """Run a step; return the seconds to the next poll: folders send no events."""
         if self._mesh.view.is_paused or self._mesh.view.awaits_member:
             return LOOK_SECONDS
         asked = steps.asked

@@ -51,9 +51,7 @@ class ServiceManager(Protocol):
         """The home that the service runs."""
 
     def check(self, *, is_change: bool) -> None:
-        """Raise `ServiceError` with a fix if the manager cannot be queried
-        or changed.
-        """
+        """Raise `ServiceError` with a fix if the manager cannot be read or changed."""
 
     def define(self, folders: Iterable[Path]) -> str:
         """Return the definition of a service that may also write into `folders`."""

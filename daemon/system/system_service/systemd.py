@@ -195,8 +195,7 @@ def _is_seen_by_all(path: Path) -> bool:
 
 
 def _writable_place(folder: Path) -> Path:
-    """Return the sandbox's writable path for a folder: on another disk, its mount
-    point.
+    """Return a folder's writable path in the sandbox: on another disk, its mount point.
 
     systemd bind-mounts each such path. Below a mount point, that would keep a stick in
     use after it was unmounted, and hide the next one.

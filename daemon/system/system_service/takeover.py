@@ -21,9 +21,7 @@ from daemon.system.system_service.login_start import LoginStart
 from daemon.system.system_service.service import usable_service
 
 _PROGRAM: Final = re.compile(r'^(?:ExecStart=:?|Exec=)?"(.+?)" ', re.MULTILINE)
-"""Finds the program in a unit, autostart entry or registry value. macOS has
-no package.
-"""
+"""The program in a unit, autostart entry or registry value. macOS has no package."""
 _METADATA: Final = (
     "../lib/python*/site-packages/fractality-*.dist-info",
     "../Lib/site-packages/fractality-*.dist-info",
