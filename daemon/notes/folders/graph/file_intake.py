@@ -245,6 +245,9 @@ class FileIntake:
         if agreed is not None:
             self._revive(replica, agreed.node)
         item, mixed = _item_of(replica, read), None
+        if agreed and first_meetings.was_deleted_with(replica, agreed, read.content):
+            entry = _agreement(read, agreed.node, item, agreed)
+            return _Staged(read, entry, (), (), is_alone=False)
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
             mixed, agreed, item = agreed, None, read.item
             self._source.set_apart_at(replica, item)

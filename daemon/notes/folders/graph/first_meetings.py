@@ -15,6 +15,7 @@ Only the owner thread uses this module.
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from functools import partial
+from itertools import takewhile
 from typing import Final
 
 import msgspec
@@ -37,6 +38,7 @@ from crdt.graph.origin import (
     former_items,
     has_more_makers,
     is_made_in,
+    is_marked,
     is_mixture,
     item_tag,
     origin_of,
@@ -232,6 +234,18 @@ def is_version_of(replica: Replica, key: NodeKey, file: ArchivedFile) -> bool:
     return (is_old or was_replaced(node, content_digest(file.content))) and (
         is_in_place or bool(text.strip() or put.metadata)
     )
+
+
+def was_deleted_with(replica: Replica, entry: BaselineEntry, content: bytes) -> bool:
+    """Whether a note had this content after its baseline entry, and was then deleted.
+
+    Such a file is no edit: a restore, or another sync tool, has outdated its entry.
+    """
+    node = any_node(replica, entry.node)
+    if node is None or node.deleted_ms is None or is_marked(node) or is_mixture(node):
+        return False
+    digests = map(content_digest, past_contents(replica, node.key))
+    return content_digest(content) in takewhile(entry.digest.__ne__, digests)
 
 
 def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:

@@ -298,3 +298,23 @@ def test_a_link_that_left_a_text_is_not_written_back(three: list[Mirrored]) -> N
         phone.write(path, text)
     exchange(*three)
     assert laptop.read() == wanted | {"tea.md": "tea.md [[tea]]\n"}
+
+
+@pytest.mark.parametrize(
+    ("text", "is_edit"), [("c\n", False), ("d\n", False), ("a\n", True), ("e\n", True)]
+)
+def test_only_an_edit_that_a_deleted_note_lacks_brings_it_back(two, text, is_edit):
+    """After a restore, a file can be newer than its baseline without any local edit."""
+    laptop, phone = two
+    for version in "abcd":
+        laptop.write("Dose.md", f"{version}\n")
+        laptop.settle()
+        give(laptop.device, phone.device)
+        if version in "ab":
+            phone.settle()
+    (laptop.folder / "Dose.md").unlink()
+    laptop.settle()
+    give(laptop.device, phone.device)
+    phone.write("Dose.md", text)
+    exchange(*two)
+    assert [*laptop.read()] == [*phone.read()] == ["Dose.md"] * is_edit
