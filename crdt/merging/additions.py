@@ -1,12 +1,12 @@
 """Orders the blocks that both sides added in one place.
 
 Rules of this file:
-1. Each addition stays in one piece, unless a part of the other one would then stand
-   below a wrong heading or item.
-2. Equal blocks become one only if they have the same parent, and the additions look
-   like copies of one template. A line that is equal by chance stays in both.
-3. A template that both inserted into a note, and filled in at the same places, stays
-   twice. In a new note, such as that of a day, it appears once.
+1. Each addition stays contiguous, unless part of the other addition would then end up
+   below the wrong heading or item.
+2. Equal blocks are deduplicated only if they have the same parent, and the additions
+   look like copies of one template. A line that is equal by chance stays in both.
+3. A template that both sides inserted into a note, and filled in at the same places,
+   stays twice. In a new note, such as a daily note, it appears once.
 """
 
 import heapq

@@ -4,8 +4,8 @@ Rules of this file:
 1. An edit or an addition follows a block that the other side moved.
 2. An edit wins against a removal, and keeps the heading or item above it. That is a
    conflict.
-3. If both replaced the same blocks differently, both versions stay whole, one after the
-   other. That is a conflict, too.
+3. If both sides replaced the same blocks differently, both versions stay whole, one
+   after the other. That is a conflict, too.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -23,7 +23,7 @@ from crdt.merging.results import MergedText
 EditMerger: TypeAlias = Callable[
     [TextBlock | None, TextBlock, TextBlock], MergedText | None
 ]
-"""Merges two versions of one block, with its base. None means that both must stay."""
+"""Merges two versions of a block, given their base. Returns None if both must stay."""
 
 
 class _Group(NamedTuple):
@@ -42,7 +42,7 @@ def merge_blocks(
 
 
 class _BlockMerge:
-    """One merge."""
+    """The state of one three-way merge of blocks."""
 
     def __init__(
         self, versions: Sequence[Sequence[TextBlock]], merge_edits: EditMerger
@@ -230,7 +230,9 @@ class _BlockMerge:
     def _contested(
         self, group: _Group, side: int, written: Sequence[TextBlock]
     ) -> range:
-        """Return the range of `written` that replaces base blocks."""
+        """Return the range of `written` that replaces base blocks; the rest are
+        additions.
+        """
         own = self._sides[side]
         rescued = {each for each in written if self._is_rescued(side, each)}
         found = rescued | {e for e in written if not rescued.isdisjoint(e.ancestors())}

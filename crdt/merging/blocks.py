@@ -65,7 +65,7 @@ class TextBlock:
     """The empty lines before it; None at the start of the text."""
     after: str | None = None
     depth: int = _TEXT_DEPTH
-    """A block belongs to the nearest one above it that is less deep."""
+    """The nesting depth. A block's parent is the nearest shallower block above it."""
     parent: "TextBlock | None" = None
     is_in_comment: bool = False
     """Whether it stands between lines of `%%`, where plugins keep their data."""

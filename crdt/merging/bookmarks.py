@@ -1,10 +1,10 @@
-"""Takes Obsidian's tree of bookmarks apart for a merge, and puts it together again.
+"""Flattens Obsidian's tree of bookmarks for a merge, and rebuilds it.
 
 Rules of this file:
 
-1. A bookmark or group is known by its type and its time of creation, which stay when it
-   is renamed or moved. If several have the same time, their targets count too.
-2. The order is never a conflict: that of a side that changed it stays.
+1. A bookmark or group is identified by its type and its time of creation, which stay
+   when it is renamed or moved. If several have the same time, their targets count too.
+2. The order is never a conflict: the side that changed it wins.
 3. A bookmark whose group is gone moves to the top level.
 """
 

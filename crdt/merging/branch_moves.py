@@ -4,8 +4,8 @@ A move to another depth changes every line of its branch, so a merge by lines ca
 follow it. Afterwards, the versions differ only by edits, additions and removals.
 
 Rules of this file:
-1. A new parent wins against a new order. Otherwise the first side wins, also if the
-   two moves would make a cycle.
+1. Reparenting wins against reordering. Otherwise the first side wins, also if the two
+   moves would make a cycle.
 2. A branch with a new parent stays, and so does that parent, even if the other side
    removed them.
 """
@@ -100,7 +100,7 @@ class _Version:
         at = 0 if anchor is None else children.index(anchor) + 1
         if anchor and anchor.is_topic and siblings[place - 1].is_topic:
             return at
-        # Paragraphs stay above it, also if they were edited or added.
+        # Paragraphs stay above the moved node, even if they were edited or added.
         later = {each.id for each in siblings[place:]}
         while at < len(children) and not (
             children[at].is_topic or children[at].id in later

@@ -2,10 +2,9 @@
 
 Rules of this file:
 
-1. A position, a size and an end of an edge are each one value.
+1. A position, a size and an end of an edge are each merged atomically.
 2. An edit, or a new edge, wins against the deletion of its card.
-3. Where both contradict each other there are two results, which differ only in those
-   places.
+3. Conflicts produce two results, which differ only in the conflicting values.
 """
 
 import codecs
@@ -49,7 +48,7 @@ def is_canvas(path: str) -> bool:
 
 
 def merge_canvases(base: bytes, one: bytes, two: bytes) -> MergedCanvas | None:
-    """Return a canvas with the changes of both, None if a version is no canvas."""
+    """Merge two edits of a canvas; return None if a version is not a valid canvas."""
     try:
         before, first, second = map(_parse, (base or b"{}", one, two))
         merge = _CanvasMerge(0)

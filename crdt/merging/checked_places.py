@@ -25,10 +25,11 @@ def line_places(
     names: Sequence[Mapping[LineContent, LineContent]],
     repeated: Collection[LineContent],
 ) -> list[list[LinePlace]]:
-    """Return the places of the lines of the base, both sides and the result.
+    """Assign ids and parent ids to the lines of the base, both sides and the result.
 
-    A unique parent keeps its id wherever it moves. Others are told apart by theirs.
-    The title of the note is no parent, because it is about every line.
+    A unique parent keeps its id wherever it moves. Repeated ones are distinguished by
+    their own parents. The title of the note is no parent, because it is about every
+    line.
     """
     repeated_words = {each.words for each in repeated}
     headings = (Counter(e.content.words for e in v if e.is_heading) for v in versions)
@@ -144,7 +145,9 @@ class Regrouping:
     def _neighbours(
         self, siblings: Sequence[LinePlace]
     ) -> tuple[list[int | None], list[int | None]]:
-        """Return the result's parents of the nearest old lines above, and below."""
+        """For each sibling, find the nearest base line above and below; return the
+        parent ids of those lines in the merge result.
+        """
         aboves, belows = list[int | None](), list[int | None]()
         for line, name, *_ in siblings:
             parent = self._parents.get(name) if name in self._old else None
@@ -210,7 +213,7 @@ class Labels:
     def labelled(
         self, version: Sequence[LinePlace], *, with_new: bool = False
     ) -> Iterator[tuple[LineContent | None, LineContent]]:
-        """Yield the label and the name of each line.
+        """Yield the label and the original content of each line.
 
         With `with_new`, a heading or a paragraph that the base lacks is a label, too.
         """

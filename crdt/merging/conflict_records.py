@@ -1,10 +1,11 @@
 """Records conflicts in the metadata of their node. Format: docs/protocol/shard.md.
 
 Rules of this file:
-1. A record names its passage by a hash, and is open while the note has that passage. So
-   an edit of the place settles it, in any editor and with any release.
-2. A record follows from the merge alone, so devices that both merge write it once.
-3. What another device wrote may be anything. An invalid record counts as none.
+1. A record identifies its passage by a hash, and is open while the note has that
+   passage. So an edit of the passage resolves the conflict, in any editor and with any
+   release.
+2. A record depends only on the merge, so devices that both merge write the same record.
+3. Records from other devices are untrusted. Invalid ones are ignored.
 """
 
 import hashlib
@@ -58,10 +59,14 @@ class ConflictRecord(msgspec.Struct, frozen=True):
     """
     authors: tuple[SideAuthor, SideAuthor] = SideAuthor(), SideAuthor()
     late: _Count = 0
-    """The first side's envelope that came without its base, see `late_versions`."""
+    """The sequence of the first side's envelope that arrived after its base was
+    forgotten; see `late_versions`.
+    """
 
     def name(self, salt: int) -> str:
-        """Return its name in the metadata; `salt` tells repeated conflicts apart."""
+        """Return the record's metadata field name; `salt` distinguishes repeated
+        conflicts.
+        """
         return CONFLICT + _hash(f"{self.part} {self.hash} {salt}")
 
 

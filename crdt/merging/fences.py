@@ -49,7 +49,7 @@ def is_json(fence: str) -> bool:
 
 
 def merged_data(base: str, one: str, two: str) -> MergedText:
-    """Return a fenced block with the changes of both, or raise `UnmergeableError`."""
+    """Merge two edits of a fenced data block, or raise `UnmergeableError`."""
     clean = merged_cleanly(base, one, two)
     are_json = is_json(one) and is_json(two)
     if clean is not None and (is_json(clean) or not are_json):

@@ -40,8 +40,9 @@ def late_conflicts(
 ) -> tuple[MergedText, int]:
     """Return `text` with a conflict wherever late versions have changed it.
 
-    `records` are the earlier ones of this kind. The number is the sequence of the first
-    late envelope; 0 if several devices were late, as none can answer for the others.
+    `records` are the conflict records of earlier late versions. The number is the
+    sequence of the first late envelope; 0 if several devices were late, as none can
+    answer for the others.
     """
     graph = history.graph
     known = 0

@@ -109,7 +109,7 @@ def _gap(above: MergedBlock, below: MergedBlock, empty_line: str) -> str:
     if written:
         is_unchanged = below.base is not None and written[0] == below.base.before
         return written[-1] if is_unchanged else written[0]
-    # They are neighbours on neither side.
+    # The two blocks are adjacent on neither side.
     afters = [each.after for each in above.sources if each]
     befores = [each.before for each in below.sources if each]
     known = [each for each in (*afters, *befores) if each is not None]

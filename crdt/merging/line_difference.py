@@ -126,9 +126,9 @@ class _Search:
                 boxes += (left, x, top, y), (x, right, y, bottom)
 
     def _middle(self, left: int, right: int, top: int, bottom: int) -> tuple[int, int]:
-        """Return where the searches from both corners meet.
+        """Return the point where Myers' forward and backward searches meet.
 
-        Each knows how far it has come on each diagonal, which is named by x - y.
+        Each tracks its furthest point on each diagonal, indexed by x - y.
         """
         one, two = self._one, self._two
         first, last = left - top, right - bottom

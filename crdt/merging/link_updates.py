@@ -14,7 +14,9 @@ _LINK: Final = re.compile(
     r"|!?\[[^\[\]\n]{0,999}+\]\((?:[^()\n]|\([^()\n]{0,99}+\)){0,999}+\)"
     r"|(?<=\]: )\S++)"
 )
-"""Part of the merge rules, so it must not change with the parser of notes."""
+"""Matches links. It is part of the merge rules, so it must not change with the parser
+of notes.
+"""
 _CHECKBOX_OR_NUMBER: Final = re.compile(r"\[\S\]|\d+")
 _WORD: Final = re.compile(r"[^\W\d]{2,}")
 _MAX_CANDIDATES: Final = 8

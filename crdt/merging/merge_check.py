@@ -2,11 +2,11 @@
 
 A line of the result is doubtful unless all of this holds:
 
-1. Somebody wrote it, or it joins two edits of what is clearly one line.
+1. It occurs in an input, or it joins two edits of what is clearly one line.
 2. It stands below the heading, label and list item where its author put it, and its
    cells stand below their column names.
-3. It is there no more often than the two sides wrote it. If it may be an edit on one
-   side and an addition on the other, it is there only once below its parent.
+3. It occurs no more often than the two sides wrote it. If it may be an edit on one side
+   and an addition on the other, it occurs only once below its parent.
 4. If it is a label, it has the repeated lines below it that both sides kept.
 
 Lines are compared by their words, so indentation, bullets and padding may differ. Front

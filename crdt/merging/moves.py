@@ -29,7 +29,9 @@ class BlockMoves:
             self._follow(side)
 
     def _choose_place(self, old: TextBlock) -> None:
-        """Choose a moved block's position: the side that reparented it wins."""
+        """Choose the position of a block that both sides moved. Reparenting wins
+        against reordering; with two different new parents, the block appears twice.
+        """
         one, two = (each.versions[old] for each in self._sides)
         is_moved_out = self._has_new_parent(0, one), self._has_new_parent(1, two)
         parents = {each.parent and each.parent.key for each in (one, two)}

@@ -4,9 +4,9 @@ Rules of this file:
 1. Lists merge by items, texts by lines, and mappings name by name. Two edits of one
    item merge like two values.
 2. A value wins against an empty one, and against its removal.
-3. Of two times at which a program says that the note changed, the later one counts.
+3. Of two modification timestamps, the later one wins.
 4. Two links become a list of both.
-5. Two other values conflict: the first one stays, and the caller keeps the second.
+5. Any other two values conflict: the first one stays, and the caller keeps the second.
 """
 
 import re

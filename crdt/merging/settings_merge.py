@@ -3,15 +3,15 @@
 Rules of this file:
 
 1. Lists of plugins and snippets are sets, and bookmarks merge one by one. Any other
-   list is one value.
-2. Of two times or counts that a plugin notes as it runs, the later one stays, without a
-   conflict. Nor is the state of a view one: its zoom, its panels, or its recent files.
-3. Where two versions contradict each other there are two results, which differ only in
-   those places.
-4. A stale save is a conflict. The values that it takes back stay, unless it changes
-   only one value: a person may have undone that.
-5. Bookmarks are saved only when a person changes them. So a save that only takes some
-   back is meant, and a stale save with a change of its own merges without a conflict.
+   list is atomic.
+2. Of two timestamps or counters that a plugin maintains, the later one wins without a
+   conflict. View state (zoom, panels, recent files) never conflicts either.
+3. Conflicts produce two results, which differ only in the conflicting values.
+4. A stale save, one based on an outdated version, is a conflict. The newer values that
+   it would revert stay, unless it changes only one value: a person may have undone
+   that.
+5. Bookmarks are saved only when a person changes them. So a save that only reverts some
+   is intentional, and a stale save with a change of its own merges without a conflict.
 """
 
 import json

@@ -22,7 +22,7 @@ def row_key(row: str) -> str:
 
 
 def merged_row(base: str, one: str, two: str) -> str | None:
-    """Return a row with the edits of both, None if they conflict."""
+    """Merge two edits of a table row; return None on a conflict."""
     rows = [cells_of(each) for each in (base, one, two)]
     if len({*map(len, rows)}) > 1:
         return None

@@ -2,12 +2,12 @@
 
 Rules of this file:
 1. There are three ways to merge: as `git merge-file` does, by blocks, and by blocks
-   after repeating the moves of headings and list items in all versions. A result counts
-   only if `merge_check` doubts none of its lines. Before that, a link that one side
-   renamed is renamed in the other side's edit of its line.
-2. If it doubts them all, the doubtful passages of the best result become conflicts.
-3. By blocks, a fenced block or a table that both changed is merged by its lines in the
-   same way, and a line by its words.
+   after repeating the moves of headings and list items in all versions. A result is
+   accepted only if `merge_check` doubts none of its lines. Before that, a link that one
+   side renamed is renamed in the other side's edit of its line.
+2. If no result is accepted, the doubtful passages of the best result become conflicts.
+3. In a merge by blocks, a fenced block or a table that both sides changed is merged by
+   its lines in the same way, and a line by its words.
 4. Data, such as a drawing, are not merged if they conflict. Both texts stay.
 """
 
@@ -60,7 +60,9 @@ from crdt.yjs.text_difference import lines_of
 
 
 def merge_texts(base: str, one: str, two: str) -> MergedText:
-    """Merge two edits of `base`. Where both add text, that of `one` comes first."""
+    """Merge two edits of `base`. Where both add text at the same position, that of
+    `one` comes first.
+    """
     if len({base, one, two}) == 3:
         base, one, two = with_renamed_links(base, one, two)
     if len({base, one, two}) < 3:
@@ -237,7 +239,7 @@ def _by_blocks(texts: Sequence[str], kind: BlockKind | None = None) -> MergedTex
 def _merged_block(
     old: TextBlock | None, one: TextBlock, two: TextBlock
 ) -> MergedText | None:
-    """Return a block with the edits of both, None if both versions have to stay."""
+    """Merge two edits of a block; return None if both versions must stay."""
     texts = old.text if old else "", one.text, two.text
     if one.key == two.key:  # spaces at the end of a line can be a line break
         return MergedText(_changed(*texts) if old else max(texts, key=len))

@@ -32,7 +32,7 @@ class VersionGraph:
         self.pasts = _pasts(versions)
         self.everything = (1 << len(versions)) - 1
         self.written = self.everything & ~self.of_kind(VersionKind.MERGE)
-        """The bit mask of all versions but merges."""
+        """The bit mask of the versions that are edits rather than merges."""
         self.late = self.of_kind(VersionKind.LATE)
         self._texts: dict[int, str] = {}
         self._room = _ROOM

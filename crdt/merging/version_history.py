@@ -1,14 +1,16 @@
 """Computes the merged text of concurrent versions.
 
-Yjs merges letters, and knows nothing of lines. So each device keeps the recent updates
-of a text, with what their authors knew. They form a history as in git, and from it
-follows a three-way merge. Reasons: docs/decisions/equal-changes.md. Rules of this file:
+Yjs merges characters, and knows nothing of lines. So each device keeps the recent
+updates of a text, with their causal dependencies. They form a history as in git, and
+from it follows a three-way merge. Reasons: docs/decisions/equal-changes.md. Rules of
+this file:
 
-1. A merge is no new version. It only says what the versions that it knew are together.
-2. If devices have merged the same versions differently, the smallest text counts. So
-   they cannot correct each other for ever.
-3. A merge by older rules does not count against one by these. Its author would insist
-   on it, so it is corrected by a new version, which every release accepts.
+1. A merge does not count as an edit. It only records the combined text of its
+   ancestors.
+2. If devices have merged the same versions differently, the smallest text wins. So they
+   cannot correct each other for ever.
+3. A merge by older rules loses to one by the current rules. Its device would repeat it,
+   so it is corrected by a new version, which every release accepts.
 4. Two texts without a known base are not merged: both stay.
 5. If a version cannot be rebuilt, there is no result; see `late_versions`.
 """
@@ -49,7 +51,9 @@ class Meeting(msgspec.Struct, frozen=True):
     is_correction: bool = False
     """Whether the result must replace another device's merge of the same versions."""
     base_size: int = 0
-    """With conflicts, the characters ever written before the sides diverged."""
+    """If there are conflicts, the number of characters ever written before the sides
+    diverged.
+    """
 
 
 class TextHistory:
@@ -251,7 +255,8 @@ class TextHistory:
         """
         sides = [self._recent(each & self.graph.written) for each in (one, two)]
         if all(map(self._has_typed, sides)):
-            return None  # they only began with the same keys
+            # The texts are equal only because both began with the same keystrokes.
+            return None
         ages = [
             {self.graph.text(at): age for age, at in reversed([*enumerate(side)])}
             for side in sides

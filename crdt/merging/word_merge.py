@@ -38,7 +38,7 @@ class _Edit(NamedTuple):
 
 
 def merged_line(base: str, one: str, two: str) -> str | None:
-    """Return a line with both edits, None if they conflict."""
+    """Merge two edits of a line by words; return None on a conflict."""
     if base == one or two in (base, one):
         return two if base == one else one
     if len(base) + len(one) + len(two) > _MAX_CHARACTERS:
