@@ -80,7 +80,6 @@ class CircleBoxes:
 
     @property
     def relays(self) -> tuple[CircleRelay, ...]:
-        """The relays that the circle uses."""
         return relays_of_circle(self._records.sets.cards, self._records.roster.ranked)
 
     @property

@@ -1,7 +1,7 @@
 """Turns the records of a circle into items of a box, and back.
 
-Specification: docs/protocol/circle-box.md. Rule: what comes from a box is as untrusted
-as what comes from a device. It is stored only by `CircleRecords.keep`, which checks it.
+Specification: docs/protocol/circle-box.md. Rule: mailbox items are as untrusted as
+items from a device. They are stored only by `CircleRecords.keep`, which validates them.
 """
 
 import asyncio

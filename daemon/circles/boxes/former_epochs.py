@@ -1,6 +1,6 @@
 """Finds the statements that lead from a former epoch of a circle to the next one.
 
-Specification: docs/protocol/circle-box.md. Members who were off when an epoch began
+Specification: docs/protocol/circle-box.md. Members who were offline when an epoch began
 know only the box of the former one. So these statements have to be there.
 """
 

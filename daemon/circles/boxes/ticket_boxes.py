@@ -1,8 +1,8 @@
-"""Lets people join a circle while the inviter is off: requests wait in a box.
+"""Lets people join a circle while the inviter is offline: requests wait in a box.
 
 Specification: docs/protocol/circle-joining.md, "By a relay". Requests and answers are
-the same as without a relay, and sealed in the same way. Who has the ticket can find
-the box, and still cannot read what others ask.
+the same as without a relay, and sealed in the same way. A ticket holder can find the
+box, but cannot read other people's requests.
 """
 
 import asyncio
@@ -72,7 +72,6 @@ class TicketBoxes:
         relays: Callable[[], Sequence[CircleRelay]],
         desk: TicketDesk,
     ) -> None:
-        """`relays` returns the relays of the circle."""
         self._circle = circle
         self._reach = reach
         self._relays = relays

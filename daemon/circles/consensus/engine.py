@@ -77,7 +77,6 @@ class Engine:
             self._resonance.put(records)
 
     def apply(self, changes: Iterable[EngineChange]) -> None:
-        """Apply changes, in order."""
         for change in changes:
             self._check_stopped()
             change(self._resonance)
@@ -162,7 +161,7 @@ class CircleConsensus(RunningPart):
         parts.push_async_callback(self._stop)
 
     async def _stop(self) -> None:
-        """Stop the computation; cancel those who wait for it."""
+        """Stop the computation, and cancel its waiting callers."""
         if self._idle is not None:
             self._idle.cancel()
         if self._engine is not None:
@@ -293,7 +292,6 @@ class CircleConsensus(RunningPart):
         return await loop.run_in_executor(self._threads, work, *values)
 
     def _restart_idle_timer(self) -> None:
-        """Start the idle timer again."""
         if self._idle is not None:
             self._idle.cancel()
         loop = asyncio.get_running_loop()

@@ -1,16 +1,16 @@
 """Checks in the background that each contribution's vector belongs to its text.
 
-A contribution is taken, counted and shown as soon as it comes, and its text is embedded
-when there is time. If the vector does not belong to the text, the contribution is
-quarantined: it is no longer shown or handed on, and never taken again.
+A contribution is accepted, counted and shown as soon as it arrives, and its text is
+embedded when there is time. If the vector does not belong to the text, the contribution
+is quarantined: it is no longer shown or forwarded, and never accepted again.
 
 Rules of this file:
 
-1. A device checks each contribution once, even if the program ends in between.
+1. A device checks each contribution once, even across restarts.
 2. Without the model that made a vector, a device cannot check it. The contribution is
-   left unchecked, and people are told so. So is a text on which the model crashes.
-3. Nothing here fails for good: after a pause it is tried again.
-4. A fault in one circle leaves the others alone.
+   left unchecked, and reported as such. So is a text on which the model crashes.
+3. Every failure is retried after a pause.
+4. A failure in one circle does not affect the others.
 """
 
 import asyncio
@@ -81,7 +81,7 @@ class EmbeddingModel(Protocol):
         """Return the tag of the model that makes vectors now, None if there is none."""
 
     async def embed_in_background(self, texts: Sequence[str]) -> list[bytes]:
-        """Return vectors by that model, or raise an `EmbeddingError`."""
+        """Embed texts with the current model, or raise an `EmbeddingError`."""
 
 
 class VectorChecker:
@@ -113,7 +113,6 @@ class VectorChecker:
         self._arrived.set()
 
     def status(self) -> CheckStatus:
-        """Return the progress of checking, and its results."""
         names = self._records.sets.names(ItemKind.CONTRIBUTION)
         unchecked = sum(name.id not in self._checked for name in names)
         return CheckStatus(self._state, unchecked, self._forged, self._cause)

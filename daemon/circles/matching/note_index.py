@@ -50,7 +50,7 @@ class IndexedNote(msgspec.Struct, frozen=True):
 
     @property
     def texts(self) -> dict[NoteTextId, str]:
-        """The two texts that are embedded."""
+        """The note's title and digest, which are embedded separately."""
         return {
             NoteTextId(self.key, is_title=True): self.title,
             NoteTextId(self.key, is_title=False): self.compared,

@@ -65,7 +65,7 @@ class PostIndex:
         self._posts: Sequence[IndexedPost] = ()
 
     async def posts(self) -> Sequence[IndexedPost]:
-        """Return the posts by their ids; the same object until they change."""
+        """Return the posts sorted by id; the same object until they change."""
         async with self._lock:
             sums = [self.records.sets.sum(kind) for kind in _KINDS]
             if sums != self._sums:

@@ -1,10 +1,11 @@
-"""Keeps the stored vectors of matches in step with the texts that are compared.
+"""Stores the vectors of the texts that are matched, and deletes outdated ones.
 
 Rules of this file:
 
 1. A vector is written only if the store still has its text in that transaction. Else a
    vector that was being computed during an erasure would outlast its text.
-2. A vector that search has by the same model is taken from there, and not stored again.
+2. A vector that the search index has for the same model is reused, and not stored
+   again.
 """
 
 import asyncio

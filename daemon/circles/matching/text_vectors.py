@@ -1,6 +1,6 @@
 """Embeds the texts that are matched, in the background, and keeps their vectors.
 
-Rule: a vector is dropped from memory when nobody wants its text any more.
+Rule: a vector is dropped from memory when no group contains its text any more.
 """
 
 import asyncio

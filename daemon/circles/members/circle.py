@@ -144,7 +144,7 @@ class Circle:
         }
 
     async def run(self) -> None:
-        """Take part while this person is in the circle; run until cancelled."""
+        """Sync the circle while this person is a member; run until cancelled."""
         async with self.consensus:
             if not self._has_left:
                 async with (

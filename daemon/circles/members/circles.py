@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. Each circle runs by itself: a fault in one leaves the others alone.
+1. Circles run independently: a failure in one does not affect the others.
 2. Anybody can send requests to join. A rate limit bounds how many are decrypted.
 """
 
@@ -272,7 +272,7 @@ class Circles(RunningPart, MeshListener):
         return await self._enter(joined)
 
     async def _enter(self, joined: JoinedCircle) -> Circle:
-        """Take part in a circle that this person has joined."""
+        """Store and open a circle that this person has just joined."""
         circle = await self._begin(joined.founding, joined.membership)
         circle.participation.note_joined()
         circle.participation.receive_own_cards((joined.card,))
@@ -280,14 +280,14 @@ class Circles(RunningPart, MeshListener):
         return circle
 
     def pause(self, *, is_paused: bool) -> None:
-        """Stop exchanging records with other devices, or go on."""
+        """Pause or resume the exchange of records with other devices."""
         self._is_paused = is_paused
         for circle in self._circles.values():
             circle.participation.pause(is_paused=is_paused)
             circle.check_relays()
 
     def sync_now(self) -> None:
-        """Dial every device that has no link now."""
+        """Dial all unconnected devices now."""
         for circle in self._circles.values():
             circle.participation.connecting.sync_now()
             circle.check_relays()

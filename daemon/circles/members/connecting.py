@@ -1,10 +1,10 @@
-"""Keeps the links of one circle: dials devices, answers them, knows their addresses.
+"""Manages one circle's connections: dials devices, accepts them, tracks addresses.
 
 Rules of this file:
 
-1. This device dials and answers only devices of members, by their cards.
-2. A device that dials this one without being its neighbour is a guest. It stays as long
-   as it is linked; the number of guests is limited.
+1. This device dials and answers only devices of members, as listed in their cards.
+2. A device that dials this one without being its ring neighbour is a guest. It stays as
+   long as it is connected; the number of guests is limited.
 """
 
 import asyncio
@@ -36,7 +36,7 @@ TURN_SECONDS: Final = 20.0
 
 
 class Connecting(RunningPart):
-    """Keeps links with devices of one circle."""
+    """Maintains the connections to the devices of one circle."""
 
     def __init__(
         self,
@@ -110,13 +110,13 @@ class Connecting(RunningPart):
             self.meetings.network_changed()
 
     def sync_now(self) -> None:
-        """Dial every device that has no link now."""
+        """Dial all unconnected devices now."""
         if self._is_open:
             self._connector.sync_now()
 
     @property
     def linked(self) -> frozenset[DeviceId]:
-        """The devices with which there is a link."""
+        """The connected devices."""
         return self.connections.linked
 
     def _member(self, device: DeviceId, /) -> KnownDevice | None:
@@ -189,7 +189,7 @@ class Connecting(RunningPart):
             self._has_lost_link.set()
 
     async def _keep_choosing(self) -> None:
-        """Try other devices while there are few links; drop guests without a link."""
+        """Dial other devices while connections are few; drop unconnected guests."""
         clock = asyncio.get_running_loop().time
         turn_ends = clock() + TURN_SECONDS
         while True:

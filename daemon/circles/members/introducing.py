@@ -5,8 +5,8 @@ device that gets no answer shows its card, sealed to the other device. In return
 the statements that it lacks: by them it may learn that its person was removed.
 Specification: docs/protocol/signalling.md, "Introduction in a circle".
 
-Rule: cards and statements are signed, so anybody may bring them. Only present and
-former members get an answer, and former ones only what was stated up to their removal.
+Rule: cards and statements are signed, so anybody may deliver them. Only present and
+former members get an answer, and former ones only the statements up to their removal.
 """
 
 from collections.abc import Callable

@@ -2,10 +2,10 @@
 
 Specification: docs/protocol/circle-joining.md. Rules of this file:
 
-1. Requests are answered one after the other, and only after every change is durable.
-   So a repeated request waits for the answer to the first.
-2. A use of a ticket is counted before the person is added. So a crash lets in no more
-   persons than the ticket allows.
+1. Requests are answered one at a time, and only after every change is durable. So a
+   repeated request waits for the answer to the first.
+2. A use of a ticket is counted before the person is added. So a crash admits no more
+   people than the ticket allows.
 """
 
 import asyncio

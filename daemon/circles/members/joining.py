@@ -3,8 +3,8 @@ response.
 
 Rules of this file:
 
-1. Nothing is stored unless the answer has everything that a member needs.
-2. If an answer is lost, the same question is asked again; that does no harm.
+1. Nothing is stored unless the response has all data that a member needs.
+2. If a response is lost, the request is repeated; it is idempotent.
 """
 
 import asyncio
@@ -45,7 +45,7 @@ HANDLER_NAME: Final = "circlejoin"
 """The name of the handler at the inviter's endpoint."""
 MAX_REPEATS: Final = 6
 FEW_REPEATS: Final = 2
-"""The number of retries if the ticket names a relay, where the request can wait."""
+"""The number of attempts if the ticket names a relay, where the request can wait."""
 STAGGER_SECONDS: Final = 0.3
 """How long to wait for an answer before the next address is asked as well."""
 
@@ -67,7 +67,7 @@ class NotAdmittedError(ConflictError):
 
 
 class JoinedCircle(msgspec.Struct, frozen=True):
-    """Everything that a new member needs."""
+    """The identity, membership and provisioning data of a newly joined circle."""
 
     who: CircleIdentity
     founding: Statement
@@ -133,7 +133,9 @@ class Application(Confidential, frozen=True):
         )
 
     def joined(self, provisioning: CircleProvisioning) -> JoinedCircle:
-        """Check the data; return everything to store, or raise `NobodyAnswersError`."""
+        """Validate the inviter's provisioning data, and return the circle to store.
+        Raises `NobodyAnswersError`.
+        """
         try:
             membership = check_provisioning(provisioning, self.who, self.founding)
         except PeerError as error:
@@ -214,7 +216,7 @@ class _JoinAttempt(msgspec.Struct, frozen=True):
     addresses: Sequence[Address]
     deps: JoinCircleDeps
     turns: int
-    """How often an unanswered request is retried."""
+    """The most attempts for each request."""
 
     async def run(self) -> CircleProvisioning:
         """Fetch all provisioning data from the inviter. Raises like `join_circle`."""

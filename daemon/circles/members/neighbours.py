@@ -1,9 +1,9 @@
-"""Chooses the devices of a circle with which a device keeps links.
+"""Chooses the devices of a circle to which a device stays connected.
 
 Rules of this file:
 
-1. Each item travels on from device to device, so a few links are enough to get all of
-   them. The number of links stays small however many members there are.
+1. Records spread by gossip, so a few connections suffice. Their number stays small
+   however many members there are.
 2. From the same list of devices, both ends make the same choice. If their lists differ,
    the device that dials is a guest: see `daemon/circles/members/connecting.py`.
 """
@@ -15,7 +15,7 @@ from typing import Final
 from crdt.ids import DeviceId
 
 MAX_FULL: Final = 8
-"""Up to this number of others, every device is linked with every other."""
+"""Up to this many other devices, the connections form a full mesh."""
 DISTANCES: Final = (1, 2, 4, 8)
 """How far away neighbours are on the ring, in both directions."""
 FEW: Final = 3

@@ -1,11 +1,11 @@
-"""Lets a device take part in a circle: its links, its sessions, its card, its duties.
+"""Runs a device's connections, sessions, card and roster duties in one circle.
 
 Everything here runs on the event loop. Rules of this file:
 
 1. Duties and cards are checked after each change, and every few seconds while anything
-   is pending. So what failed is tried again.
-2. A member who leaves or is removed learns it over the links that are open. Then these
-   links end. The same applies to this person.
+   is pending. So failures are retried.
+2. A member who leaves or is removed learns it over the open connections, which are then
+   closed. The same applies to this person.
 """
 
 import asyncio
@@ -93,7 +93,7 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
 
 
 class Participation(RunningPart):
-    """Takes part in one circle with this device."""
+    """Runs this device's connections, sessions and mailboxes for one circle."""
 
     def __init__(
         self,
@@ -191,7 +191,6 @@ class Participation(RunningPart):
         return joined_ms is not None and now_ms - joined_ms < CONNECTING_MS
 
     def note_joined(self) -> None:
-        """Note that this device has joined the circle just now."""
         if not any(each.is_greeted for each in self.sessions.health):
             self._joined_ms = self._deps.clocks.steady_ms()
 

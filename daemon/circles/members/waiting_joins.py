@@ -1,7 +1,7 @@
-"""Joins circles by requests that wait at relays until the inviter is on.
+"""Joins circles by requests that wait at relays until the inviter is online.
 
 Specification: docs/protocol/circle-joining.md, "By a relay". Rule: a request is stored
-before it is left at a relay. So it is not forgotten if this device goes off.
+before it is left at a relay. So it survives a restart.
 """
 
 import asyncio
@@ -68,7 +68,9 @@ class WaitingJoinDeps(msgspec.Struct, frozen=True):
     enter: Callable[[JoinedCircle], Awaitable[object]]
     """Takes part in a circle that this person has joined."""
     leave_seconds: float
-    """The timeout for leaving a request at a relay; then the join is unanswered."""
+    """The timeout for leaving a request at a relay. After it, the person is told that
+    nobody answers.
+    """
 
 
 class _Waiting(msgspec.Struct):
@@ -93,7 +95,6 @@ class WaitingJoins:
     """The person's join requests that wait at relays."""
 
     def __init__(self, deps: WaitingJoinDeps, tasks: asyncio.TaskGroup) -> None:
-        """`tasks` runs the joins that wait."""
         self._deps = deps
         self._tasks = tasks
         self._waiting: dict[CircleId, _Waiting] = {}

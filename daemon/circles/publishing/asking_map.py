@@ -2,7 +2,8 @@
 
 Rules of this file:
 
-1. The relay gets only ids of branches and cells, sorted. The device compares.
+1. The relay gets only ids of branches and cells, sorted. Vectors are compared on this
+   device.
 2. The map is queried only on the person's request, and a saved result is not updated:
    otherwise the relay would see the same cells again and again.
 """
@@ -129,8 +130,8 @@ async def _nearest_cells(
 
 
 def _cells_below(root: "MapRoot") -> int:
-    """Return a map's number of cells, so that a relay cannot pass off a tree as fully
-    fetched.
+    """Return a map's number of cells. A tree of several levels counts as larger than
+    `SEARCHED`, so that a relay cannot pass it off as fully fetched.
     """
     return len(root.children) if root.height == 1 else max(root.cells, SEARCHED + 1)
 

@@ -2,10 +2,11 @@
 
 Rules of this file:
 
-1. Consensus is computed only when somebody asks. Then the consensus nodes that the
-   graph keeps are updated, too, and watchers are told what changed.
+1. Consensus is computed only on request. The topics saved in the graph are then updated
+   too, and subscribers are notified.
 2. Nothing here publishes anything.
-3. Several devices of a person may do this at the same time: they write the same.
+3. Several devices of a person may update the graph concurrently: they write the same
+   values.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,7 +1,7 @@
 """Lets a founder manage guest voting in an open circle.
 
-Rule: a founder's decisions are records, which reach the relay sooner or later. What
-guests send stays at the relay, so reading it needs a connection.
+Rule: a founder's decisions are records, which reach the relay sooner or later. Guests'
+votes and proposals stay at the relay, so reading them needs a connection.
 """
 
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Sequence

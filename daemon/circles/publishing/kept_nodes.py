@@ -11,7 +11,8 @@ Rules of this file:
 2. A label that the user has changed is never overwritten.
 3. An update writes only the values that differ. So two devices that see the same result
    make the same change.
-4. A label is another person's text, and can reach a file. So it runs no plugin.
+4. A label is another person's text, and can reach a file. So it must not trigger an
+   editor's plugin.
 """
 
 from collections.abc import Iterable, Mapping

@@ -2,13 +2,13 @@
 
 Rules of this file:
 
-1. After a start, this device first restores what it noted in its last run.
-2. When a circle changes, its consensus is computed only if somebody follows events or
-   the graph keeps a consensus node of the circle.
+1. After a start, this device first restores the results recorded in its last run.
+2. When a circle changes, its consensus is computed only if there is an event
+   subscriber, or one of its topics is saved in the graph.
 3. Changes are collected for `GATHER_SECONDS` before consensus is computed, and for
    longer after a long computation: members who publish all the time cannot keep the
    processor busy.
-4. A fault in one circle is logged and leaves the others alone.
+4. A failure in one circle is logged, and does not affect the others.
 """
 
 import asyncio

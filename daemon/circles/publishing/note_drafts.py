@@ -1,8 +1,8 @@
 """Turns notes and headings into titles, excerpts, parents and links, without any I/O.
 
-Rule: a note that is not public is no parent and no link. An excerpt shows the name in a
-link only if that leads to a public note: else it may be of an ignored or erased one.
-Public is what is posted already, or is posted at the same time.
+Rule: only a public note can be a parent or link target. An excerpt shows the name in a
+link only if that leads to a public note: otherwise it might reveal an ignored or erased
+one. A note is public if it is posted already, or is posted at the same time.
 """
 
 import re
@@ -41,7 +41,7 @@ from daemon.formats.markdown.links import (
 from daemon.formats.markdown.visible_inline import VISIBLE_LINK
 
 ResolveLink: TypeAlias = Callable[[PostableNote, MarkdownLink], NodeKey | None]
-"""Returns the existing note that a link in a note means."""
+"""Returns the existing note to which a link in a note resolves."""
 UntickedReason: TypeAlias = Literal[
     "too_long",
     "not_one_line",
@@ -75,7 +75,7 @@ class OfferedPost(msgspec.Struct, frozen=True):
     draft: PostDraft
     is_ticked: bool
     reason: UntickedReason | None
-    """Why it starts unticked."""
+    """Why the row is initially unselected."""
 
 
 def offered_posts(

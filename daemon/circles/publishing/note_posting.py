@@ -148,7 +148,7 @@ class NotePosting:
         self._embed = embed
         self._wall_ms = wall_ms
         self._turn = asyncio.Lock()
-        """Two requests at once could pass the quota together."""
+        """Serialises posting: concurrent requests could together exceed the quota."""
 
     async def read(
         self, records: CircleRecords, question: Callable[[OwnPosts], Answer]

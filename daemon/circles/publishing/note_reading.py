@@ -65,7 +65,6 @@ class NoteReading:
         return self._notes[key]
 
     def headings(self, key: NodeKey) -> list[PostablePart]:
-        """Return the headings of a note."""
         if key not in self._headings:
             note = self.note(key)
             self._headings[key] = [] if note is None else headings_of(note)

@@ -1,7 +1,7 @@
 """Remembers posted folders, so that the notes that are added later can be offered.
 
-A folder has a field in the node that the person's devices share. The field has only
-hashes, so the folder is found by the paths of its posted notes.
+A folder has a field in the shared state node. The field has only hashes, so the folder
+is found by the paths of its posted notes.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

@@ -2,8 +2,9 @@
 
 Rules of this file:
 
-1. Other people's text keeps its form, but links, embeds, tags and runs nothing.
-2. An update only inserts. A comment in the note lists the posts that it has had, so one
+1. Other people's text keeps its formatting, but cannot create links, embeds or tags, or
+   run code.
+2. An update only inserts. A comment in the note lists all posts ever inserted, so one
    that the person deleted does not come back.
 """
 

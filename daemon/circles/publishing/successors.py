@@ -1,7 +1,7 @@
-"""Finds the present consensus node for a key that a node had earlier.
+"""Resolves a former key of a consensus node to the current node.
 
 The key of a node follows from the dates of its contributions, which nobody can check.
-So a key in a link, in the graph or at a watcher may be a former one.
+So a key in a link, in the graph or at a subscriber may be a former one.
 
 Rules of this file:
 

@@ -1,7 +1,7 @@
-"""Finds the votes on each consensus node, and makes this person's votes.
+"""Finds the votes on each consensus node, and casts this person's votes.
 
-Rule: the votes on a result depend on the shared sets only ([vote.md]). They are found
-again when the result or a set changed.
+Rule: the votes on a result depend on the shared sets only ([vote.md]). They are
+recomputed when the result or a set changed.
 """
 
 import asyncio
@@ -82,6 +82,8 @@ async def cast_on_text(
 
 
 def room_for_votes(circle: Circle) -> int:
-    """Return how many more votes this person can cast before an old one is evicted."""
+    """Return on how many more posts or topics this person can vote before an old vote
+    is evicted.
+    """
     held = circle.records.sets.maps[ItemKind.VOTE]
     return VOTES_OF_AN_AUTHOR - len(held.entries_of(circle.records.author))

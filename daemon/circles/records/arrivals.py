@@ -1,4 +1,4 @@
-"""Knows the order in which a circle's posts arrived here, and which are unseen.
+"""Tracks the order in which a circle's posts arrived here, and which are unseen.
 
 Rules of this file:
 

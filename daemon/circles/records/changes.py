@@ -38,7 +38,7 @@ class RecordsChange(msgspec.Struct, frozen=True):
     reload all.
     """
     are_members_changed: bool = False
-    """Whether there are other members, or other facts about who invited them."""
+    """Whether the members or the invitation tree changed."""
 
 
 def entered(

@@ -2,11 +2,11 @@
 
 Specification: docs/protocol/excerpt.md and whole-note.md. Rules of this file:
 
-1. The sets have a text only while its post stands and is not hidden. A text is deleted
-   in the transaction that deletes its post, and a whole note also with its excerpt.
+1. The sets have a text only while its post is live and not hidden. A text is deleted in
+   the transaction that deletes its post, and a whole note also with its excerpt.
 2. Other people's texts are stored only while they are in the sets. This person's own
    stay with their post, so that they return when a hiding or a removal is undone.
-3. Only `CircleRecords` calls the methods that write, one after the other.
+3. Only `CircleRecords` calls the methods that write, one at a time.
 """
 
 import asyncio
@@ -293,7 +293,7 @@ def _next_excerpt(
     is_same = (draft.text, parent, sorted(links)) == (said or ("", None, []))
     if is_same and (draft.whole or "") == whole_before:
         return None
-    # By the clock, so that the later edit wins if two devices were apart.
+    # Use the clock, so that the later of two concurrent edits wins.
     sequence = max(next_sequence(before.sequence if before else 0), now_ms)
     return write_excerpt(draft.post, sequence, draft.text, parent, links)
 

@@ -128,7 +128,6 @@ class CircleRecords:
         store: CircleStore,
         clocks: Clocks,
     ) -> None:
-        """Use `sets`, which were read from `store`."""
         self.identity: Final = identity
         self.sets: Final = sets
         """The current records, in memory. Only this class changes them."""
@@ -151,7 +150,6 @@ class CircleRecords:
 
     @property
     def circle(self) -> CircleId:
-        """The id of the circle."""
         return self.identity.circle
 
     @property
@@ -176,7 +174,6 @@ class CircleRecords:
 
     @property
     def members(self) -> frozenset[AuthorKey]:
-        """The present members."""
         return self.sets.members
 
     def on_change(self, listener: Callable[[RecordsChange], None]) -> None:
