@@ -33,11 +33,9 @@ class KeysByValue(Generic[_Value]):
         return self._keys.get(value, ())
 
     def add(self, value: _Value, key: NodeKey) -> None:
-        """Add a node."""
         self._keys[value] = (*self[value], key)
 
     def remove(self, value: _Value, key: NodeKey) -> None:
-        """Remove a node."""
         if others := tuple(e for e in self._keys.pop(value, ()) if e != key):
             self._keys[value] = others
 

@@ -1,10 +1,10 @@
-"""Finds the files that cross between spaces in a vault, and what their notes embed.
+"""Finds the files that move between spaces in a vault, and their notes' embeds.
 
 Rules of this file:
 
 1. An ignored file is neither listed nor copied.
 2. An embedded attachment is copied, as other notes may use it. An embedded note is only
-   named: a copy would drift apart.
+   reported: a copy would diverge.
 """
 
 import posixpath

@@ -311,7 +311,9 @@ class FolderCycle:
         return is_other or not entry.state
 
     def _withhold_unknown(self) -> None:
-        """After a restore, a file that the space lacks may have been withheld."""
+        """After a restore, withhold the files that the space lacks: they may have been
+        ignored before.
+        """
         ignored = self._disk.ignored
         if not ignored.record.is_outdated:
             return

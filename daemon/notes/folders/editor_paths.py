@@ -1,7 +1,7 @@
-"""Says which files of `.obsidian` sync, and under which choice.
+"""Defines which files of `.obsidian` sync, and under which option.
 
-Only known files do: all others may be window layouts or caches. Names that a disk could
-take for that of a plugin's file are no settings.
+Only known files sync: all others may be window layouts or caches. A name that a file
+system could confuse with a plugin's file does not count as settings.
 """
 
 import re

@@ -1,7 +1,7 @@
-"""Tells which files of a folder are notes, and which paths a note may have there.
+"""Decides which files of a folder are notes, and which paths a note may have there.
 
-Names from other devices are checked like all that comes from outside: none leads out of
-the folder, or to a hidden file other than those of `editor_paths`.
+Names from other devices are untrusted: none may lead out of the folder, or to a hidden
+file other than those of `editor_paths`.
 """
 
 import hashlib
@@ -47,7 +47,6 @@ class SyncKind(Enum):
 
 
 def kind_at(path: str) -> SyncKind:
-    """Return the kind of a synced file."""
     if path.startswith(f"{EDITOR_FOLDER}/"):
         return SyncKind.EDITOR
     return SyncKind.NOTE if is_note(path) else SyncKind.ATTACHMENT

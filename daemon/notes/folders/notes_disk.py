@@ -126,7 +126,6 @@ class NotesDisk:
 
     @property
     def name(self) -> str:
-        """The name of the folder."""
         return self._name
 
     def check(self) -> int:

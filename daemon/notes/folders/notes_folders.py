@@ -132,7 +132,6 @@ class NotesFolders(RunningPart):
                 each.kept.runner.nodes_changed(keys)
 
     def reports(self) -> list[NotesFolderReport]:
-        """Return the status of each folder."""
         return [report_of(each.folder, each.kept) for each in self._used.values()]
 
     def running(self) -> "list[tuple[NotesFolder, KeptFolder | None]]":
@@ -386,7 +385,9 @@ class NotesFolders(RunningPart):
         return report_of(used.folder, used.kept)
 
     async def choose_status_note(self, path: str, *, is_wanted: bool) -> None:
-        """Switch a folder's status note. Raises `NotFoundError` or `InvalidError`."""
+        """Enable or disable a folder's status note. Raises `NotFoundError` or
+        `InvalidError`.
+        """
         used = await self._find(path)
         self._check_status_note(is_wanted=is_wanted)
         if used.folder.has_status_note != is_wanted:
@@ -535,7 +536,9 @@ class NotesFolders(RunningPart):
         )
 
     def _neighbours(self) -> dict[str, str]:
-        """Return the folders of other spaces; only the personal one gets their ids."""
+        """Map the folders of other spaces to their space ids. The ids are empty unless
+        this is the personal space.
+        """
         return {
             path: "" if self.space else each.space or ""
             for each in self.other_spaces()

@@ -30,7 +30,7 @@ def check_apart(folder: Path, space: str | None, others: Iterable[Path]) -> None
     """Raise `InvalidError` if a new folder would get the files of another space.
 
     `space` is the id of its space, None for the personal one. `others` are the folders
-    of other open spaces; markers tell of the rest. This asks the disk.
+    of other open spaces; the rest are found by their markers. Accesses the disk.
     """
     for each in (folder, *folder.parents):
         # A damaged marker of the folder itself is replaced.

@@ -1,7 +1,7 @@
-"""Tells the state of one path in a notes folder, for `fractality why PATH`.
+"""Determines the state of one path in a notes folder, for `fractality why PATH`.
 
-It runs beside the folder's cycle, so it changes nothing there and reads the ignore file
-anew. What it takes from the cycle, it takes in single steps.
+It runs concurrently with the folder's cycle, so it changes nothing there and reads the
+ignore file anew. It reads the cycle's state only in atomic operations.
 """
 
 import os

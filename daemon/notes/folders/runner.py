@@ -25,7 +25,7 @@ from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 600.0
-"""A change that the system did not report is found within this time."""
+"""The interval of full scans, which find changes that the watcher missed."""
 _RETRY_SECONDS: Final = 3.0
 _MANY_NODES: Final = 20
 _GAP_SECONDS: Final = 0.25
@@ -59,7 +59,9 @@ class CycleRunner:
         self.fault: FolderFault | IgnoreFileError | None = None
         """Why the folder cannot be used now."""
         self.is_failing = False
-        """Whether writing the folder's changes to the store has failed."""
+        """Whether the last sync step or save failed for a reason other than `fault`,
+        such as a store error.
+        """
         self.is_store_full = False
         """Whether storing failed because the home's disk is full."""
         self._scans: list[Scan] = []

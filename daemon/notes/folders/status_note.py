@@ -1,11 +1,11 @@
-"""Writes the note that lists what needs attention at the top of a vault.
+"""Writes the status note, which lists conflicts and problems, at the top of a vault.
 
 Rules of this file:
 
 1. A file of that name is replaced or removed only if it begins with `HEADER`. Plugins
    may have put properties before that, and the file's name as a heading.
 2. The note ends in a digest of its text, and is replaced only if that digest changes.
-   So this program and one that formats notes do not rewrite it in turns.
+   So this program and one that formats notes do not keep overwriting each other.
 3. Names, causes and the sides of conflicts may come from other people, so all are
    escaped.
 """

@@ -32,7 +32,6 @@ class SnapshotToExport:
         self._open_file = open_file
 
     def nodes(self, *, with_bodies: bool) -> Iterator[ExportedNode]:
-        """Yield every node."""
         pins = self._pins
         has_pins = bool(pins.pinned) or pins.template is not None
         for node, landmarks in self._snapshot.nodes():
@@ -50,11 +49,9 @@ class SnapshotToExport:
             )
 
     def edges(self) -> Iterator[Edge]:
-        """Yield every edge."""
         return self._snapshot.edges()
 
     def edges_from(self, key: NodeKey) -> Iterator[Edge]:
-        """Yield the edges whose source is `key`."""
         return self._snapshot.edges_from(key)
 
     def attachment(self, node: Node) -> tuple[int, Iterator[bytes]] | None:

@@ -3,7 +3,8 @@
 Rules of this file:
 1. A node keeps its key, unless the graph has its file under another key, or has another
    file under this key. So the order of an import and `folder add` does not matter.
-2. A source of the export is compared with those of the graph as a folder is.
+2. A source of the export is matched with the graph's sources by content, like an
+   imported folder.
 3. A node that has an origin keeps it. Nothing is unpinned, and no template is replaced.
 
 Only the thread that owns the replica uses this.

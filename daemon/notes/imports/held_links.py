@@ -32,10 +32,10 @@ class HeldLinks:
             self._links[hash(part.source) % _BUCKETS].add(part)
 
     def drain(self) -> Iterator[tuple[str, list[EdgeCommand]]]:
-        """Yield each node in the file that has links, with all of them.
+        """Yield the key of each node in the file that has links, with all its links.
 
-        Those of items come in the order of the items: so the rows that change together
-        are neighbours.
+        Items come in their original order, so that rows which change together are
+        adjacent.
         """
         for item in self._items.drain():
             yield item.source, [*item.edges()]

@@ -94,7 +94,7 @@ class ImportProgress(msgspec.Struct, frozen=True):
 
     applied: int
     changed: int
-    """The number of items that changed the graph; the others were there already."""
+    """The number of applied commands that changed the graph."""
     refusals: Sequence[ItemRefusal] = ()
     effects: Sequence[ItemEffect] = ()
 
@@ -120,12 +120,12 @@ async def take_in_steps(
     chunks: AsyncIterator[bytes],
     report: Callable[[ImportProgress], Awaitable[None]],
 ) -> None:
-    """Carry out the steps that follow from a stream; `report` is awaited after each.
+    """Run the import steps generated from a stream; `report` is awaited after each.
 
     `steps` runs in a thread, and goes on when its last step is done and durable, or
     before that after a step `Meanwhile`; only one step waits. Raises `InvalidError`,
     `BrokenOffError` or another `FractalityError` if the input cannot be read any
-    further. What was reported before that stays.
+    further. Steps reported before that stay applied.
     """
     loop = asyncio.get_running_loop()
     waiting = _Chunks(loop)
@@ -172,7 +172,7 @@ class _Chunks:
         self._is_broken = False
 
     async def put(self, chunk: bytes) -> None:
-        """Add a chunk when there is room, or when nobody reads any more."""
+        """Add a chunk, waiting until the queue has space or the reader has ended."""
         await self._room.acquire()
         self._queue.put(chunk)
 
@@ -200,7 +200,9 @@ class _Chunks:
 def fitting_node(
     node: PutNode | ImportNode,
 ) -> tuple[PutNode | ImportNode, list[ItemRefusal]]:
-    """Return a node without its invalid fields, and a refusal for each of those."""
+    """Return a node without its invalidly named fields, and one refusal if it had any.
+    An empty label is replaced by the key.
+    """
     refusals: list[ItemRefusal] = []
     odd = [name for name in node.metadata if not is_metadata_name(name)]
     if odd:

@@ -1,4 +1,4 @@
-"""Compares what a folder or file holds with the sources of the graph.
+"""Compares the items of a folder or file with the sources of the graph.
 
 Only the thread that owns the replica uses it. `naming` decides by the counts.
 """

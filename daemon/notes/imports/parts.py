@@ -26,7 +26,9 @@ class ReadItem(msgspec.Struct, frozen=True):
     """An item as it was read from its file."""
 
     node: PutNode | ImportNode
-    """Its key is good only within the file, unless it comes from an export."""
+    """The item's node. Its key is valid only within the file, unless it comes from an
+    export.
+    """
     text: str = ""
     place: NotePlace | None = None
     written: WrittenNode | None = None

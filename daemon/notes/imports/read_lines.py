@@ -41,7 +41,6 @@ def write(imported: Iterable[Imported]) -> Iterator[bytes]:
 
 
 def line_of(part: Part) -> bytes:
-    """Return the line for a part."""
     return _encode((type(part).__name__, part)) + b"\n"
 
 

@@ -1,11 +1,11 @@
 """Imports a whole source, applying its changes since the last import.
 
 Rules of this file:
-1. A thread reads the file and makes steps; the owner of the replica carries them out.
-   So a large source needs little memory.
+1. A thread reads the file and generates steps, which the owner thread executes. So a
+   large source needs little memory.
 2. An item counts as gone only after the whole source was read. If most items are gone,
    the person is asked first.
-3. A trial takes the same steps and changes nothing.
+3. A trial (dry run) executes the same steps and changes nothing.
 """
 
 from collections import Counter
@@ -100,15 +100,15 @@ class ReadingOptions(msgspec.Struct, frozen=True):
     place: str = ""
     """The input's path on this device, by which a repeated import is recognised."""
     source: str = ""
-    """The name of the source, if the person says so."""
+    """The name of the source, if the person specifies one."""
     digest: str = ""
     """A fingerprint that changes whenever the input does."""
     is_trial: bool = False
     may_delete: bool = False
     """Whether missing items are deleted without asking, however many they are."""
     has_only_notes: bool = False
-    """Whether the input is only a subset of the source's notes, so that other items are
-    not missing.
+    """Whether the input is only a subset of the source's notes. The other items are
+    read elsewhere, and do not count as deleted.
     """
     has_short_items: bool = False
     """Whether the input is a table, map or the like, whose items may equal those of
@@ -161,7 +161,7 @@ class SourceReading:
         self._given: dict[str, int] = {}
         self._seen: set[str] = set()
         self._unread: set[str] = set()
-        """What could not be read: files, or places in a file."""
+        """The files, or positions in a file, that could not be read."""
         self._nodes: dict[str, tuple[str, NodeKey]] = {}
         """The name and the node of each item, by its key in the file."""
         self._taken_keys: set[str] = set()

@@ -115,9 +115,8 @@ def _candidates(
 
 
 def _samples(text: str, same: Sameness) -> list[int]:
-    """Return some hashes of a text, most of which a similar one has as well.
-
-    They are the least ones of its lines or pairs of words (MinHash).
+    """Return a text's MinHash sketch: the smallest hashes of its lines or word pairs. A
+    similar text shares most of them.
     """
     pieces = same.parts(text)
     if same.parts is BY_WORDS.parts:

@@ -35,7 +35,6 @@ class SourceKeys:
     """The nodes of one source in the graph."""
 
     def __init__(self, replica: Replica, identity: SourceIdentity) -> None:
-        """Read which node each item has."""
         self.source = identity.name
         self._replica = replica
         self.has_older_nodes = identity.has_older_nodes

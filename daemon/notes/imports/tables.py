@@ -1,8 +1,8 @@
 """Finds the table of nodes that belongs to a table of edges, and the other way round.
 
-Gephi and spreadsheets save a graph as two files. So here, and only here, an id means a
-node of another source. Ids that are names show which table that is. Counted ids show
-nothing: all graphs of Gephi begin with 0.
+Gephi and spreadsheets save a graph as two files. So here, and only here, an id refers
+to a node of another source. Ids that are names identify that table. Serial numbers do
+not: all graphs of Gephi begin with 0.
 """
 
 import re

@@ -4,7 +4,8 @@ Rules of this file:
 1. A text that occurs once, both now and at the last import, is the same item.
 2. Equal texts are the same item only below the same parent. Equal siblings are told
    apart by their other content, and by their order if that is equal too.
-3. In doubt an item is new. A duplicate is better than a note on the wrong topic.
+3. When in doubt, an item counts as new. A duplicate is better than a note on the wrong
+   topic.
 
 Only the thread that owns the replica uses it.
 """

@@ -1,7 +1,7 @@
-"""Answers questions about links in a thread of its own, so that no write waits.
+"""Runs link queries in a dedicated thread, so that they delay no write.
 
-It has its own `GraphNames`, which are loaded at the first question. Before each one,
-they learn which nodes have changed. So a question sees every write that has returned.
+It has its own `GraphNames`, loaded at the first query and updated before each one. So a
+query sees every write that has returned.
 """
 
 import asyncio
@@ -33,7 +33,7 @@ class LinkReader:
         self._names: GraphNames | None = None
         self._lock = threading.Lock()
         self._changed: set[NodeKey] | None = None
-        """Nodes that have changed since the last question; None for any."""
+        """Nodes that have changed since the last query; None if any may have."""
 
     def note_events(self, events: Sequence[Event]) -> None:
         """Note which nodes a commit has changed; called in the owner's thread."""

@@ -101,7 +101,7 @@ class LinkRequest:
         placeholders: bool = True,
         former: str | None = None,
     ) -> None:
-        """Give nodes the edges of their texts; `former` is a text before its edit."""
+        """Derive nodes' edges from their texts; `former` is a text before its edit."""
         within = None if self.scope == EVERYTHING else self.scope
         options = LinkOptions(placeholders=placeholders, within=within)
         self.linker.derive(keys, options, self.now_ms, self.id, former)

@@ -1,6 +1,6 @@
-"""Lets the links in personal texts follow files that have moved in or among spaces.
+"""Updates links in personal texts after files move within or between spaces.
 
-Rule: only personal texts are changed. A new target in a shared text would tell its
+Rule: only personal texts are changed. A new target in a shared text would reveal to its
 members a name from another space.
 """
 

@@ -1,12 +1,12 @@
 """Resolves links in a vault whose files belong to several spaces.
 
-A link means, in this order:
+A link resolves, in this order, to:
 1. the file that Obsidian finds in the vault on disk;
-2. what it means in its own space;
+2. its target in its own space;
 3. a note of another space that had the name when it was first read.
 
-The text of a thought without a file asks its own space first. Nothing is stored, so no
-space learns a name of another one.
+Links in a note without a file are resolved in its own space first. Nothing is stored,
+so no space learns a name of another one.
 """
 
 from collections import defaultdict
@@ -49,14 +49,14 @@ class PartFile(msgspec.Struct, frozen=True):
         return self.path[: -len(SUFFIX)] if self.file.note else self.path
 
     def in_vault(self) -> ForeignFile:
-        """Return it as a file in the personal notes folder around it."""
+        """Return this file as the enclosing personal notes folder sees it."""
         key = NodeKey(f"\n{self.part.space}/{self.key}")  # no key has a line break
         note = self.file.note and replace(self.file.note, path=self.link_path, key=key)
         return ForeignFile(self.part.vault, key, SourceFile(self.path, note))
 
 
 def names_in(link: MarkdownLink) -> set[str]:
-    """Return each `last_name` that the target of a link may have."""
+    """Return each base name (`last_name`) that a link's target may have."""
     targets = [link.target, link.otherwise]
     if link.target.lower().endswith(OTHER_SUFFIXES):
         targets.append(link.target.rpartition(".")[0])

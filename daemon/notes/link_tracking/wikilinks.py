@@ -167,7 +167,7 @@ class Wikilinks(RunningPart):
         placeholders: bool,
         within: NodeScope = EVERYTHING,
     ) -> None:
-        """Give a text its edges after an edit; `former` is what it was before."""
+        """Derive a text's edges after an edit; `former` is the previous text."""
 
         def link(each: "LinkRequest") -> None:
             if former is not None:

@@ -1,7 +1,8 @@
-"""Finds the texts whose links may mean something else after names have changed.
+"""Finds the texts whose links may resolve differently after names have changed.
 
 Most are found by their edges: these lead to a placeholder, to a namesake, or to the
-node itself. Links without an edge, such as references to blocks, are found by words.
+node itself. Links without an edge, such as references to blocks, are found by searching
+for the names.
 """
 
 import re
@@ -212,7 +213,7 @@ class AffectedTexts:
                 self.found.setdefault(node.key, False)
 
     def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:
-        """Yield all that looks like a link: that is much faster than parsing."""
+        """Yield everything that looks like a link; much faster than parsing."""
         text, fields = body_text(self._graph, node.key), shown_metadata(node.metadata)
         dialect = notes.dialect_of(path, fields)
         yield from (link for *_, link in links.named_places(text, dialect))

@@ -94,9 +94,9 @@ class Deriver:
     def edges_of(
         self, pointers: Pointers, scope: LinkScope, *, placeholders: bool = True
     ) -> TextEdges:
-        """Return the edges that links and tags give now.
+        """Return the current edges for a text's links and tags.
 
-        Those that a program wrote give no new edge that leads out of its scope.
+        Links and tags that a program wrote create no new edge out of its scope.
         """
         node = self._names.node(scope.key) if scope.key else None
         entries = [] if node is None else [*program_links(node.metadata)]
@@ -133,7 +133,9 @@ class Deriver:
         return targets.of_text(pointers, scope)
 
     def _within(self, edges: TextEdges, key: str, scope: NodeScope) -> TextEdges:
-        """Return those edges of a node that it has, or that stay within a scope."""
+        """Keep the `edges` that the node `key` already has, or that stay within
+        `scope`.
+        """
 
         def includes(target: str) -> bool:
             node = self._names.node(target) or edges.missing.get(target)

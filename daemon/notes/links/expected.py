@@ -28,7 +28,9 @@ class ExpectedFiles:
         """Whether `change` was called since `take_released`."""
 
     def change(self, source: str, new: Collection[str], gone: Iterable[str]) -> None:
-        """Expect some items of a source, and others no longer."""
+        """Start expecting the `new` items of a source, and stop expecting the `gone`
+        ones.
+        """
         for item in gone:
             self._notes[source].discard(item)
             self._files[source].pop(item, None)

@@ -17,7 +17,6 @@ class LinkedNodes:
     """The targets of one node, read once for all of its links. A commit outdates it."""
 
     def __init__(self, graph: GraphView, key: str) -> None:
-        """Read the keys of the targets."""
         self._graph = graph
         self._targets = sorted(graph.index.targets(key))
         self.keys = {target for _, target in self._targets}

@@ -1,11 +1,12 @@
 """Derives the edges of texts, and updates them when a text or a name changes.
 
 Rules of this file:
-1. The device that changes a text derives its edges. Each device derives those anew that
-   a changed name concerns: the author of a link may not have known the name.
-2. The edges of a note always follow its text. Those of a thought do if somebody asks.
+1. The device that changes a text derives its edges. When a name changes, every device
+   derives the affected edges again: the author of a link may not have known the name.
+2. The edges of a note with a file always follow its text. Those of other nodes are
+   derived on request.
 3. A link to a file that is about to be read gets no placeholder.
-4. What is done in the background is no step for an undo.
+4. Background work creates no undo step.
 
 Only the thread that owns the replica uses this.
 """
@@ -105,7 +106,7 @@ class Linker:
         request: bytes,
         former: str | None = None,
     ) -> None:
-        """Give nodes their edges, as a part of a request."""
+        """Derive and write the edges of nodes, as part of the undo step `request`."""
         commands: list[Executable] = []
         nodes = [*filter(None, map(self.names.node, keys))]
         for node in nodes:
@@ -118,7 +119,7 @@ class Linker:
         self._written.difference_update(node.key for node in nodes)
 
     def read_again(self, keys: Iterable[NodeKey], now_ms: int) -> None:
-        """Give notes the edges and labels of the rules that hold now."""
+        """Derive the edges and labels of notes again, by the current parsing rules."""
         nodes = filter(None, map(self.names.node, keys))
         commands = [e for node in nodes for e in self.deriver.deriving_again(node)]
         self.apply(commands, now_ms, UNDO_REQUEST)

@@ -1,8 +1,8 @@
 """Resolves links to nodes, and finds the link name for a node.
 
 In a note from a folder, the files of that folder come first, as in Obsidian; then come
-thoughts that have no file. The text of a thought can name the notes of all folders.
-The owner's thread and the thread that reads links each have a `GraphNames`.
+notes without a file. A note without a file can link to the notes of all folders. The
+owner's thread and the thread that reads links each have a `GraphNames`.
 """
 
 from collections import defaultdict
@@ -173,14 +173,14 @@ class GraphNames:
         return [*self._absent_names]
 
     def resolve_node(self, link: MarkdownLink, scope: LinkScope) -> Node | None:
-        """Return the node that a link means, perhaps a placeholder."""
+        """Resolve a link to a node, which may be a placeholder."""
         key = self.resolve(link, scope)
         if key is None:
             key = self.placeholder(absolute_target(link, scope.path), scope)
         return None if key is None else self.node(key)
 
     def resolve(self, link: MarkdownLink, scope: LinkScope) -> NodeKey | None:
-        """Return the node that a link means, but no placeholder."""
+        """Resolve a link to the key of a node that is not a placeholder."""
         name = absolute_target(link, scope.path)
         if scope.source:
             key = self.source(scope.source).index.resolve(link, scope.path)

@@ -95,7 +95,7 @@ def only_stands(node: Node) -> bool:
 
 
 def has_placeholder_label(node: Node) -> bool:
-    """Whether a node is called as a placeholder with its key would be."""
+    """Whether a node has the default label of a placeholder with its key."""
     return node.label in (label_of(posixpath.basename(node.key)), node.key)
 
 

@@ -26,7 +26,9 @@ class SourceFile(msgspec.Struct, frozen=True):
     note: KnownNote | None = None
 
     def last_names(self) -> set[str]:
-        """Return the `last_name` of each name by which a link may mean it."""
+        """Return the base name (`last_name`) of each name by which links can refer to
+        the file.
+        """
         if self.note is None:
             return {last_name(self.item)}
         day = [self.note.day.isoformat()] if self.note.day else []
@@ -47,7 +49,6 @@ class SourceNames:
     """The files of a source. `update` must be told of each node that changes."""
 
     def __init__(self, graph: GraphView, source: str) -> None:
-        """Read the names of all its files."""
         self._graph = graph
         self._source = source
         self.files: dict[NodeKey, SourceFile] = {}

@@ -16,7 +16,7 @@ from fractality_client.messages import Message
 
 
 class DeletionPlan(msgspec.Struct, frozen=True):
-    """What a deletion removes, and the commands for that."""
+    """The targets of a deletion, and the commands that remove them."""
 
     keys: list[NodeKey]
     empty_folders: list[str]

@@ -1,7 +1,7 @@
-"""Knows the paths of all notes, files and folders, and checks new ones.
+"""Lists the paths of all notes, files and folders, and validates new ones.
 
 A path begins with the name of its source, as in the tree of the web app. Paths that
-differ only in case are one: many disks cannot hold both.
+differ only in case count as equal: many disks cannot hold both.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -169,7 +169,9 @@ class FolderTree:
         return path, self.changing([path], [])
 
     def removing(self, path: str) -> list[Executable]:
-        """Return commands that remove an empty folder. Raises a `RefusedError`."""
+        """Return commands that remove a folder without files. Raises
+        a `RefusedError`.
+        """
         if path not in self.folders:
             raise not_found(path)
         if path in self._filled or "/" not in path:

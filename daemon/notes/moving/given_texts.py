@@ -1,8 +1,8 @@
-"""Turns the text that a person or program hands over into the commands for a note.
+"""Turns the text that a person or program submits into the commands for a note.
 
 Rules of this file:
-1. The reader of files takes the text, so the note's file gets exactly these bytes.
-2. Front matter becomes properties, and keeps its lines. If it is no valid YAML, it
+1. The text is parsed like a file, so the note's file gets exactly these bytes.
+2. Front matter becomes properties, and keeps its lines. If it is not valid YAML, it
    stays in the body as it does in a file, and nothing is put above it.
 """
 

@@ -1,7 +1,8 @@
-"""Moves and renames notes, files and folders, with the links that this concerns.
+"""Moves and renames notes, files and folders, and updates the affected links.
 
 Rules of this file:
-1. A move is one transaction and one step for undo. If any part is refused, all is.
+1. A move is one transaction and one step for undo. If any part is refused, nothing
+   changes.
 2. Only the graph changes. Each notes folder then moves its files.
 3. Nothing gets a path that is in use.
 """
@@ -57,7 +58,9 @@ class WantedMove(msgspec.Struct, frozen=True):
     foreign: Sequence[ForeignFile] = ()
     """The files of shared folders in the vault. Links to them keep their meaning."""
     scope: NodeScope = EVERYTHING
-    """If a program asks: what it may move, and where."""
+    """The requesting program's scope, which limits the sources and targets of
+    the move.
+    """
 
 
 class MoveOutcome(msgspec.Struct, frozen=True):

@@ -37,7 +37,9 @@ source or `BESIDE`.
 _VAULT: Final = "vault."
 """The field prefix for a vault's settings, followed by the hash of its source."""
 _SINCE_0_9: Final = ("daily_plugin", "unusable_in_plugins", "excluded")
-"""Each is a field of its own, because older devices replace the vault's field whole."""
+"""Settings that are stored as separate fields, because older devices replace the
+vault's field whole.
+"""
 
 
 class NewFilePlaces:

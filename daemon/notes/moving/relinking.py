@@ -1,7 +1,7 @@
-"""Changes the links that would mean something else after a move, and no others.
+"""Changes the links that would resolve differently after a move, and no others.
 
 Each link is resolved before the move and after it. It is changed if
-1. it would mean another node, or none;
+1. it would resolve to another node, or to none;
 2. only Fractality would still resolve it, by a key; or
 3. it is a Markdown link with the exact path of its file, and would no longer be one:
    many programs resolve nothing else.
@@ -10,7 +10,7 @@ Of a link that has no target, only a path that begins with `./` or `../` is chan
 that it names the same place.
 
 In a text that the moving program can read, a link out of its scope is treated as one
-without a target: the new form would tell it a path, or at least that there is one.
+without a target: the new form would reveal a path, or at least that there is one.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -108,10 +108,11 @@ def relink(
 
 
 def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
-    """Return the nodes whose links may be concerned.
+    """Return the nodes whose links a move may affect.
 
     Notes are found by their edges. Texts that may lack edges are found by their words:
-    thoughts, what is being typed, and all notes during an import or an upgrade.
+    notes without a file, texts being edited, and all notes during an import or an
+    upgrade.
     """
     names, graph = linker.names, linker.replica
     nodes = [*moved, *filter(None, (names.node(each.key) for each in moved))]

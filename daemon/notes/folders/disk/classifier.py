@@ -1,7 +1,8 @@
 """Decides for each path of a notes folder whether it syncs, and if not, why.
 
-Rule: the walk and `fractality why` both ask here. What does not sync has either a
-`SkipRule` or a `PathObstacle`, which is reported; nothing else leaves a path out.
+Rule: the walk and `fractality why` both use this module. A path that does not sync has
+either a `SkipRule` or a `PathObstacle`, which is reported; nothing else leaves a path
+out.
 """
 
 import os

@@ -6,7 +6,9 @@ from typing import Final, Self
 from fractality_client import platform
 
 MOST_FILES: Final = 50
-"""Each file stays open until it is flushed, and macOS allows a process 256."""
+"""The most files per flush group. Each stays open until it is flushed, and macOS allows
+a process 256.
+"""
 _MANY: Final = 8
 
 
@@ -20,7 +22,6 @@ class FlushGroup:
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Close the files that were not flushed."""
         while self._files:
             os.close(self._files.popitem()[1])
 

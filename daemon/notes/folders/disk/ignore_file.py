@@ -30,7 +30,7 @@ _INHERITED: Final = Message(
 def ignore_stamp(root: Path) -> bytes | str:
     """Return the bytes of the ignore files of a folder, or why there are none.
 
-    Its time would not do: on FAT, an edit may keep it.
+    Modification times would not do: on FAT, an edit may leave them unchanged.
     """
     try:
         return b"\0".join(map(ignore_bytes, (root, *_outer_folders(root))))

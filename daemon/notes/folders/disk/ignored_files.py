@@ -4,10 +4,10 @@ A pattern stops covering a file if a folder around it is renamed or moved, or if
 program such as git changes the ignore file. Such a file is *withheld*: it still counts
 as ignored, and the person is asked. Rules of this file:
 
-1. Every folder records what it ignores, since the file may move into a shared one.
-2. A file is known by its path, or by its inode and name. Who gives the file itself a
-   name that no pattern covers wants to share it.
-3. A subfolder is known by its path, or by its inode once that path is gone.
+1. Every folder records its ignored files, since they may move into a shared one.
+2. A file is identified by its path, or by its inode and name. Renaming the file itself
+   to a name that no pattern covers counts as consent to share it.
+3. A subfolder is identified by its path, or by its inode once that path is gone.
 """
 
 import os

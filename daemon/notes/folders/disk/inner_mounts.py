@@ -1,7 +1,7 @@
 """Remembers the subfolders at which disks are mounted.
 
 Rule: while such a disk is missing, nothing below its mount point is read, written or
-taken for deleted. Only the person can say that it is gone for good.
+treated as deleted. Only the person can confirm that it is gone for good.
 """
 
 import os

@@ -12,9 +12,9 @@ _CLASSES: Final = {stat.S_IRGRP: stat.S_IRWXG, stat.S_IROTH: stat.S_IRWXO}
 
 
 def first_mode(replaced: int | None, shared: int) -> int:
-    """Return the mode for a new file; the system takes the umask from it.
+    """Return the mode for a new file; the system then applies the umask.
 
-    `replaced` is the mode of the file whose place it takes, if there is one.
+    `replaced` is the mode of the file that it replaces, if there is one.
     """
     usual = PERMISSIONS if shared & stat.S_IXUSR else PERMISSIONS & ~_EXECUTE
     mode = usual if replaced is None else replaced & PERMISSIONS

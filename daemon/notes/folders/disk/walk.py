@@ -34,8 +34,8 @@ def files_below(
 ) -> Iterator[tuple[str, os.DirEntry[str], PathVerdict]]:
     """Yield each file in the folders that are entered, with its verdict.
 
-    `passed` gets the obstacles. Nothing counts as gone because of one: each known file
-    is looked at by its path. `found` gets the other results.
+    Obstacles are added to `passed`, and other results to `found`. An obstacle makes no
+    file count as deleted: each known file is checked by its path.
     """
 
     def note(verdict: PathVerdict) -> None:

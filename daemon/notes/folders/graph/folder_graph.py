@@ -205,7 +205,6 @@ class FolderGraph:
         return self._settings.marker_stamp
 
     def store_marker_stamp(self, stamp: MarkerStamp) -> None:
-        """Store a new stamp of the shared folder's marker."""
         self._update(marker_stamp=stamp)
 
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:

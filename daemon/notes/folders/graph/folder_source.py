@@ -59,7 +59,6 @@ class FolderSource:
         self._notes: SourceNotes | None = None
 
     def notes(self, replica: Replica) -> SourceNotes:
-        """Return the notes of the source."""
         if self._notes is None:
             self._notes = SourceNotes(self.linker(replica), self.name)
         return self._notes

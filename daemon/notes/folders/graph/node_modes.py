@@ -3,9 +3,9 @@
 Rules of this file:
 
 1. Only a change of a file's mode reaches its node. So neither a umask nor a disk
-   without modes takes a bit away, or invents one.
+   without modes clears or sets a bit.
 2. If both sides have changed a bit, the node wins.
-3. That a file is private is written together with the text that it had then.
+3. A file's private mode is written together with the text that it had at the time.
 """
 
 from collections.abc import Callable, Mapping

@@ -1,21 +1,21 @@
 """Infers the version of a note on which an editor's save was based.
 
 A program may have a note open while another device changes it. If it does not read the
-file again, it saves what it had, with the person's own words. Such a save is *stale*:
+file again, it saves its outdated text plus the person's edits. Such a save is *stale*:
 the other device's change is missing there, but nobody removed it.
 
 Rules of this file:
 
-1. Saving a former text unchanged restores it. So an editor and the daemon never
-   write two versions over each other for ever.
-2. A save is stale if it takes back a change since a former text, and has no trace of
+1. Saving a former text unchanged restores it. So an editor and the daemon never write
+   two versions over each other for ever.
+2. A save is stale if it reverts a change made since a former text, and has no trace of
    the lines that have arrived since.
 3. A trace is half of these lines, or several long ones. They may be edited, or just
    saved in another file. Ticks, dates, headings and deletions are no trace: two people
-   often make the same. They may also add the same line, so a single line excuses only
-   new text that is missing, not old text that is back.
-4. A save takes a change back if, at that place, it is nearer to the former text. It may
-   take back blank lines and a typo, and overwrite a few words together with the older
+   often make the same ones. They may also add the same line, so a single line excuses
+   only new text that is missing, not old text that is back.
+4. A save reverts a change if, at that place, it is nearer to the former text. It may
+   revert blank lines and a typo, and overwrite a few words together with the older
    words that they replaced or extended.
 """
 

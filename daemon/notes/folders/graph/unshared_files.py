@@ -2,12 +2,12 @@
 
 Rules of this file:
 
-1. The vault gets the text that was last agreed with the space, as a note with an
-   `Ancestry`. What has happened to the file since is an ordinary change.
+1. The vault gets the text that was last synced with the space, as a note with an
+   `Ancestry`. Any later change of the file is an ordinary change.
 2. A note that another computer has made is found by its ancestry, wherever it is now.
    The base of the merge is the newest version that both computers had.
 3. A file without such a version has no base. Its differences become conflicts.
-4. All of it may be repeated after a kill.
+4. Every step can be repeated after a crash.
 """
 
 from collections import Counter
@@ -68,9 +68,10 @@ class UnsharedFolder(msgspec.Struct, frozen=True):
 
 
 def outdated_versions(replica: Replica, source: str) -> list[str]:
-    """Name the deleted notes of a source, and the replaced versions of attachments.
+    """Return tags for a source's deleted notes and replaced attachment versions.
 
-    No personal note tells another computer that its files of these are outdated.
+    These get no personal note when the folder is unshared, so other computers could not
+    otherwise see that their files are outdated.
     """
     rows = replica.read_store(partial(read_items, source=source))
     nodes = filter(None, (any_node(replica, key) for _, key, _ in rows))

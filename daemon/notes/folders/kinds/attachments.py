@@ -1,9 +1,10 @@
-"""Attachments: they are copied byte for byte. Canvases are merged.
+"""Syncs attachments, which are copied byte for byte. Canvases are merged.
 
 Rules of this file:
 
-1. Only the worker reads their bytes, and only if their marks have changed.
-2. If the store lacks the bytes of a file that lies here, it gets them from that file.
+1. Only the worker reads their bytes, and only if their file stats have changed.
+2. If the store lacks the bytes of a file in the folder, they are restored from that
+   file.
 """
 
 from collections.abc import Iterator, Sequence

@@ -1,10 +1,10 @@
-"""The editor's settings and plugins: copied like attachments, but they are no nodes.
+"""Syncs the editor's settings and plugins like attachments, but without nodes.
 
 Rules of this file:
 
 1. Settings merge by key. Of any other file one version stays, and the other becomes a
    conflict copy.
-2. If two versions have nothing in common, the folder that opted in first wins.
+2. If two versions have no common ancestor, the folder that opted in first wins.
 3. Invalid JSON is neither stored nor written.
 """
 
@@ -156,7 +156,7 @@ def _unmerged(
 
 def _valid(chunks: Iterator[bytes], reason: str) -> Iterator[bytes]:
     """Pass through a file's bytes, or raise `BlockedFileError` if they are invalid
-    JSON.
+    JSON. A file above `MAX_SETTINGS_BYTES` is not checked.
     """
     content = b""
     for chunk in chunks:

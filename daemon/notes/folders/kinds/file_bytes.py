@@ -26,7 +26,9 @@ class FileBytes(Protocol):
         """Yield the bytes of a file, or raise `NotFoundError`."""
 
     def held(self, hash_: str, max_bytes: int) -> bytes | None:
-        """Return a small file that is here, even if no node describes it any more."""
+        """Return a locally stored file of at most `max_bytes`, even if no node
+        describes it any more.
+        """
 
     def lacking(self, hashes: Collection[str]) -> Set[str]:
         """Return the `hashes` whose files should be stored locally but are missing."""

@@ -82,7 +82,8 @@ def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem
 def moved_files(
     known: Known, files: Scanned, found: Mapping[str, FileNow]
 ) -> dict[NodeKey, str]:
-    """Return the new paths of files that were renamed but not edited.
+    """Return the new paths of renamed files: those with unchanged content, and the
+    likely renames in `known`.
 
     Renames may form chains: a new path can be the former path of another renamed file.
     """

@@ -120,7 +120,8 @@ def _writes(version: FileVersion) -> FileVersion:
 
 
 def supersedes(file: DescribedFile, digest: bytes, version: FileVersion) -> bool:
-    """Whether the author of a description knew a version of a file.
+    """Whether the described `file` equals or supersedes the file version (`digest`,
+    `version`).
 
     A hash in `before` does not show that: the version may have returned to earlier
     bytes. It counts only if the vectors cannot be compared, as 0.6.0 drops them.

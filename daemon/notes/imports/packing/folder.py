@@ -299,7 +299,6 @@ def _walk(
 
 
 def has_markdown(files: Iterable[Path]) -> bool:
-    """Whether there is a Markdown note among some files."""
     return any(each.suffix.lower() == NOTE for each in files)
 
 
