@@ -2,8 +2,9 @@
 
 Rules of this file:
 
-1. A step compares states and may be repeated. So a kill loses no intention.
-2. What fails in one space is reported, and holds up no other.
+1. A step compares desired and actual state, and is idempotent. So a crash loses no
+   pending work.
+2. A failure in one space is reported, and does not block the others.
 3. A device that was revoked no longer acts for the person.
 """
 

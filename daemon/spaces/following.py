@@ -1,8 +1,8 @@
-"""Brings the person's other devices into a space.
+"""Adds the person's other devices to a shared space.
 
-A device asks in its record. One that is in the space passes this on to the admins, and
-after the addition seals the space's keys to it. Specification:
-docs/protocol/memberships.md.
+A device requests to join in its membership record. An own device in the space forwards
+the request to the admins, and after the addition encrypts the space's keys to the new
+device. Specification: docs/protocol/memberships.md.
 """
 
 import hashlib
@@ -40,7 +40,9 @@ from daemon.spaces.records import DeviceRecord, with_key
 from transport.addresses import parse_address
 
 _MAX_ACCESS_BYTES: Final = 256 * 1024
-"""Other members decide how large a roster is, and must not fill the personal space."""
+"""The size limit for a sealed `SpaceAccess`. Other members decide how large a roster
+is, and must not fill the personal space.
+"""
 _MAX_ESCROWS_BYTES: Final = 2 * 1024 * 1024
 _ESCROW_MS: Final = 30 * 24 * 3600 * 1000
 """The interval at which the addresses in a recovery escrow are renewed."""

@@ -1,7 +1,7 @@
 """Joins a shared space in two steps, so that the person sees what they agree to.
 
-Rule: it takes no invitation to a personal space. A copy that was removed, or that has
-followed by itself meanwhile, goes on with the new key.
+Rule: invitations to a personal space are refused. A local copy whose device was
+removed, or that has joined automatically meanwhile, continues with the new key.
 """
 
 import asyncio

@@ -1,7 +1,7 @@
 """Reports text that stayed behind when its note moved to another space.
 
-Rule: only the text that a file shows crosses with it. An edit from another computer
-brings the note back in its former space, and the hidden side of a conflict stays in the
+Rule: only the text that a file shows moves with it. An edit from another computer
+revives the note in its former space, and the hidden side of a conflict stays in the
 trash. Both are listed until the person deals with them.
 """
 

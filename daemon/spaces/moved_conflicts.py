@@ -1,13 +1,14 @@
-"""Lets open conflicts follow their notes to another space.
+"""Copies open conflicts along with notes that move to another space.
 
 Rules of this file:
 
-1. Only the sides and their times cross. The devices of one space mean nothing in
-   another, and members must not learn of personal ones.
-2. Sides cross only to a note with the same text, and only from the device that moved
-   it. So nothing crosses with a note that was deleted, or that another member moved.
-3. A member gets no line that the file does not show. Such a conflict stays behind.
-4. Carrying may be repeated. What was settled in the new space does not return.
+1. Only the sides and their times are copied. Device ids mean nothing in another space,
+   and members must not learn of personal devices.
+2. Sides are copied only to a note with the same text, and only by the device that moved
+   it. So nothing is copied for a note that was deleted, or that another member moved.
+3. Members receive no line that the file does not show. A conflict with such a line
+   stays behind.
+4. Copying is idempotent. A conflict that was resolved in the new space does not return.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

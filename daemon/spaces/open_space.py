@@ -59,7 +59,7 @@ def is_admin(space: RunningSpace) -> bool:
 
 
 def has_caught_up(space: RunningSpace) -> bool:
-    """Whether this device has all that a peer, relay or folder has announced."""
+    """Whether this device has all changes that a peer, relay or folder announced."""
     heard = [each for each in space.devices.others() if each.last_ack_ms is not None]
     is_installing = space.owner.replica.installation is not None
     return bool(heard) and not is_installing and not any(e.pending_in for e in heard)

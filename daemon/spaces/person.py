@@ -49,7 +49,7 @@ class PersonSpaces:
         return self.personal.mesh.view.holding.roster
 
     def read(self) -> None:
-        """Read the records again."""
+        """Reload the membership and folder records from the shared state node."""
         state = self.personal.reader.shared_state()
         self.records = decode_device_records(state, self.roster)
         self.folders = decode_folder_records(state)
@@ -60,7 +60,7 @@ class PersonSpaces:
             self.state.of(space).devices |= {(d, e.device) for d, e in records.items()}
 
     async def save(self) -> None:
-        """Store the state if it has changed."""
+        """Store this device's state of the shared spaces, if it has changed."""
         if self.state != self._stored:
             state = deepcopy(self.state)
             write = partial(write_local_spaces, state=state)

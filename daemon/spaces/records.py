@@ -53,7 +53,9 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     is_recovered: bool = False
     """Whether it still depends on the key of a lost device, which may be revoked."""
     sent: Annotated[int, msgspec.Meta(ge=0)] = 0
-    """For a device that left, its last envelope's sequence that another device has."""
+    """For a device that left, the sequence of its last envelope that another device
+    has.
+    """
     escrow: bytes = b""
     escrow_tag: bytes = b""
     """Changes when the escrow is outdated."""

@@ -1,4 +1,5 @@
-"""Gets a space back from an escrow, and exchanges statements until it is admitted.
+"""Recovers a space from an escrow, and exchanges statements to get this device
+admitted.
 
 Relays and peers answer only devices that they know. So a recovered device first talks
 to them with the key of the lost one, its sponsor. It writes no envelope with that key.
@@ -100,8 +101,8 @@ class StatementExchange(MeshListener):
         self._hurry.set()
 
     async def begin(self) -> None:
-        """Sign the statements that add this device with the lost device's key, so that
-        an admin can write at once.
+        """Use the lost device's key to sign the statements that add this device, so
+        that an admin can write at once.
         """
         self._sponsor = await self._space.owner.run(
             lambda e: e.read_store(read_sponsor)
@@ -145,7 +146,7 @@ class StatementExchange(MeshListener):
 
     async def _act_as(self, sponsor: Identity) -> None:
         """As the lost device `sponsor`, sign the statements that admit this one, and
-        adopt its keys.
+        adopt the epoch keys sealed to the sponsor.
         """
 
         def make(own: Membership) -> Membership:

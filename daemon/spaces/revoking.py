@@ -36,7 +36,7 @@ NO_DEVICE_LEFT: Final = Message(
 
 
 async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
-    """Remove revoked devices with those that they brought in, or ask the admins to."""
+    """Remove revoked devices and the devices that they added, or ask the admins to."""
     if is_admin(space):  # no limit on requests can hold this up
         remaining = _remaining(person, space)
         await remove_present(space, set[DeviceId]().union(*remaining.values()))

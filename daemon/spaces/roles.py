@@ -38,8 +38,8 @@ from daemon.spaces.open_space import (
 from fractality_client.messages import Message
 
 _FETCH_SECONDS: Final = 15.0
-"""The longest that a removal waits for a device's last changes, so that a thief cannot
-delay it.
+"""The longest that a removal waits for a device's last changes, so that a thief who
+keeps writing cannot delay it further.
 """
 
 
@@ -58,7 +58,7 @@ async def serve_requests(space: RunningSpace) -> None:
 async def remove_present(space: RunningSpace, devices: Set[DeviceId]) -> None:
     """Remove the `devices` that are still members.
 
-    A removal drops what they wrote and only a relay has. So that is fetched first, and
+    A removal drops their changes that only a relay has. So these are fetched first, and
     a recovered device removes nobody before it has the space.
     """
     view = space.mesh.view

@@ -2,10 +2,10 @@
 
 Rules of this file:
 
-1. Each space runs in a task of its own. If it fails, it closes, and all else goes on.
-   After a fault of the disk, it is opened again.
-2. A folder gets the id as its name only when its store is complete and durable.
-3. Before a space closes, the requests that use it have ended.
+1. Each space runs in a task of its own. If it fails, it closes, and the others keep
+   running. After a disk error, it is opened again.
+2. A space's directory is renamed to its id only when its store is complete and durable.
+3. A space closes only after the requests that use it have ended.
 """
 
 import asyncio

@@ -3,13 +3,13 @@
 Rules of this file:
 
 1. The request only writes a record. Each device acts on it once, and may repeat that
-   after a kill.
+   after a crash.
 2. The space stops syncing the folder before the vault may read it.
 3. The space keeps its notes, so nothing is deleted for the members.
 4. The requesting device makes the personal notes. Only then do the others act, so each
-   of their files meets its note, and is not a second one.
+   of their files is paired with its note instead of creating a duplicate.
 
-This loads what reads notes, so it is imported on first use.
+This module loads the Markdown parser, so it is imported on first use.
 """
 
 import asyncio

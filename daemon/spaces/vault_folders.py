@@ -2,12 +2,13 @@
 
 Rules of this file:
 
-1. The device that shares a folder clears its twins first, and then writes the record.
+1. The device that shares a folder first clears the personal nodes at its path (its
+   twins), and then writes the record.
 2. Another device adds the folder only when its path has no file that the space lacks.
-3. A renamed folder is found by the stamp of its marker, which a copy does not have. If
-   two devices rename it, the record wins.
+3. A renamed folder is found by its marker's inode and change time, which differ in a
+   copy. If two devices rename it, the record wins.
 
-This loads what reads notes, so it is imported only if there is such a folder.
+This module loads the Markdown parser, so it is imported only if there is such a folder.
 """
 
 import asyncio
