@@ -47,7 +47,7 @@ class AttentionList(msgspec.Struct, frozen=True):
     phones=True,
 )
 async def list_attention(call: ScopedCall) -> web.Response:
-    """Return the entries of all spaces, or of the one that the request names."""
+    """List the problems and notices of all spaces, or of the one named."""
     return json_response(AttentionList(await attention_documents(call)))
 
 

@@ -21,7 +21,7 @@ class AttentionDocument(WithMessages, frozen=True):
     """The name of a device, a path, or empty."""
     cause: str
     fix: str | None
-    """Its commands name the space."""
+    """Advice for the user; commands in it name the affected space."""
 
 
 def attention_document(

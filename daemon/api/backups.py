@@ -31,13 +31,13 @@ class ScheduleDocument(WithMessages, frozen=True):
     """The backups of this device."""
 
     folder: str | None
-    """It gets a backup each day."""
+    """The folder for daily backups, or null."""
     backed_up_at: str | None
     """When the last backup was made, by schedule or not."""
     cause: str | None
     """Why the folder has no backup of today, or lacks attachments."""
     paused_folder: str | None = None
-    """The folder of the device from whose backup this one was restored."""
+    """After a restore: the original device's backup folder, which is not written to."""
     attachments_elsewhere: int = 0
     """How many attachments this device lacks, and so its backups, too."""
 
@@ -83,7 +83,7 @@ async def get_schedule(call: Call) -> web.Response:
     {200: ScheduleDocument},
 )
 async def put_schedule(call: Call, body: BackupFolder) -> web.Response:
-    """Change the setting `backup_folder`; the first backup follows the answer."""
+    """Set `backup_folder`; the first backup is made after the response."""
     await call.service.backups.change(body.folder)
     return _schedule(call)
 

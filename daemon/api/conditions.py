@@ -45,9 +45,9 @@ def listed_tags(request: web.Request, header: str) -> list[str]:
 
 
 def matched_tags(request: web.Request) -> tuple[str, ...]:
-    """Return the tags of texts or nodes in `If-Match`; none if any will do.
+    """Return the entity tags in `If-Match`; none if it is absent or `*`.
 
-    What follows a hyphen names only the representation, so a write leaves it out.
+    Each is cut at its first hyphen, since the rest identifies only the representation.
     """
     tags = listed_tags(request, hdrs.IF_MATCH)
     return () if _ANY in tags else tuple(e.partition("-")[0] or e for e in tags)

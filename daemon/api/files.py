@@ -66,7 +66,7 @@ class FileDocument(msgspec.Struct, frozen=True):
     devices: list[str]
     """Names of the other devices that hold it."""
     pending: bool
-    """Whether a device lacks it that holds all files."""
+    """Whether a device that stores all attachments still lacks this one."""
     nodes: list[str]
     """Keys of the nodes that describe it."""
 
@@ -84,8 +84,9 @@ class FileTextPage(msgspec.Struct, frozen=True):
     page: int | None
     """From 1; null unless the file is a PDF."""
     text: str
-    """Lines that begin with `¦` are comments, entries of a form, or second readings of
-    hyphenated words."""
+    """The extracted text. Lines that begin with `¦` are comments, form entries, or
+    alternative spellings of hyphenated words.
+    """
 
 
 class FileTextDocument(msgspec.Struct, frozen=True):
@@ -97,7 +98,7 @@ class FileTextDocument(msgspec.Struct, frozen=True):
 
 
 class AttachedQuery(shapes.Request, frozen=True):
-    """Which files of a thought are wanted."""
+    """A page of a note's attachments."""
 
     limit: shapes.Limit = shapes.DEFAULT_LIMIT
     cursor: str | None = None
@@ -160,7 +161,7 @@ def _document(service: Service, file: FileHash) -> FileDocument | None:
     is_idempotent=True,
 )
 async def put_file(call: ScopedCall) -> web.Response:
-    """Store a file; return what a node of type `file` says about it."""
+    """Store a file; return its description for the metadata of a `file` node."""
     request = call.request
     added = await _add(call)
     described = describe(added, request.headers.get(hdrs.CONTENT_TYPE, UNKNOWN_TYPE))
@@ -233,7 +234,7 @@ async def get_file_text(call: ScopedCall) -> web.Response:
     programs="write",
 )
 async def post_attached(call: ScopedCall, query: AttachQuery) -> web.Response:
-    """Store a file and attach it to a thought; 200 says that it had it already."""
+    """Store a file and attach it to a note; the status is 200 if already attached."""
     thought, name = call.service.reader.node(call.path["key"]), query.name
     if not name.strip():
         raise InvalidError(

@@ -51,12 +51,12 @@ class SetupDocument(WithMessages, frozen=True):
     the daemon starts to serve it. `ready`: use the other routes. `locked`: a browser
     must send the passphrase."""
     detail: str
-    """The same in a sentence, with what is being done."""
+    """The setup's state and current activity, as a sentence."""
     revision: int
     name: str
     """The name that the device gets if you send none: that of the machine."""
     key_sources: list[KeySource]
-    """Where the key of the store can be kept; first, what is taken if you send none."""
+    """The available places for the store's key; the first is the default."""
 
 
 class SetupQuery(Request, frozen=True):
@@ -73,7 +73,7 @@ class WordsDocument(Confidential, frozen=True):
     """The 24 words of a new person. They are shown once, and not stored."""
 
     shown: str
-    """Send it with the answers."""
+    """The id of this recovery phrase, to send back with the confirming words."""
     words: list[str]
     asked: list[int]
     """The numbers of the words to ask the person for, counted from 1."""
@@ -98,11 +98,11 @@ class DeviceContent(Confidential, Request, frozen=True, kw_only=True):
 
 
 class FoundingContent(DeviceContent, frozen=True, kw_only=True):
-    """Words that the person gives back."""
+    """The recovery phrase words that the user retyped, to create a new identity."""
 
     shown: str
     answers: list[str]
-    """In the order in which they were asked for."""
+    """The requested words of the recovery phrase, in the order of `asked`."""
 
 
 class NewcomerContent(DeviceContent, frozen=True, kw_only=True):
@@ -123,7 +123,7 @@ class RestoreContent(DeviceContent, frozen=True, kw_only=True):
 
 
 class RecoveryContent(DeviceContent, frozen=True, kw_only=True):
-    """The words, and a place that has something of the person."""
+    """The recovery phrase, and the device, relay or transfer folder to recover from."""
 
     words: str
     place: str
@@ -139,11 +139,11 @@ class MadeDocument(msgspec.Struct, frozen=True):
     device: str
     key_source: KeySource
     paused: Sequence[PausedPart] = ()
-    """What came back paused, after a restore or a recovery."""
+    """The features that stay paused after a restore or a recovery."""
     attachments: FoundAttachments | None = None
-    """What a restored backup had of its attachments."""
+    """The intact, missing and damaged attachments of a restored backup."""
     spaces: Sequence[RestoredSpace] = ()
-    """Its shared spaces."""
+    """The shared spaces of a restored backup."""
 
 
 @route(
@@ -182,7 +182,7 @@ async def post_words(call: Call) -> web.Response:
     {201: MadeDocument},
 )
 async def confirm_words(call: Call, body: FoundingContent) -> web.Response:
-    """Make the new person with this device, if the answers are right."""
+    """Create a person and this device, if the retyped recovery words are right."""
     wishes, first_run = body.wishes(), _first_run(call)
     return _made(await first_run.found(body.shown, body.answers, wishes))
 
@@ -193,7 +193,7 @@ async def confirm_words(call: Call, body: FoundingContent) -> web.Response:
     {201: MadeDocument},
 )
 async def start_unconfirmed(call: Call, body: DeviceContent) -> web.Response:
-    """Make the new person. `/v1/recovery-phrase` has the words until then."""
+    """Create a person and this device; confirm later at `/v1/recovery-phrase`."""
     wishes, first_run = body.wishes(), _first_run(call)
     return _made(await first_run.start(wishes))
 
@@ -221,7 +221,7 @@ async def join_by_code(call: Call, body: NewcomerContent) -> web.Response:
     stream="application/octet-stream",
 )
 async def put_backup(call: Call) -> web.Response:
-    """Take a backup, to restore it with the words afterwards."""
+    """Upload a backup, which a later request restores with the recovery phrase."""
     await _first_run(call).keep_backup(call.request.content.iter_any())
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
@@ -244,7 +244,7 @@ async def restore_backup(call: Call, body: RestoreContent) -> web.Response:
     {201: MadeDocument},
 )
 async def recover_by_words(call: Call, body: RecoveryContent) -> web.Response:
-    """Make a new device with the words and what is at a place."""
+    """Create this device from the recovery phrase and a device, relay or folder."""
     wishes, given = body.wishes(), body.belongs_to
     with _words_explained():
         space = None if given is None else SpaceId(parse_id(given))

@@ -22,7 +22,7 @@ class AutostartDocument(msgspec.Struct, frozen=True):
 
     enabled: bool
     is_system_service: bool
-    """If so, a browser can neither change this nor quit the daemon."""
+    """Whether the daemon is a system service, which a browser cannot manage or quit."""
 
 
 class AutostartContent(Request, frozen=True):

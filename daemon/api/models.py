@@ -14,17 +14,17 @@ from daemon.embeddings.model_downloads import ModelState
 
 
 class ModelList(msgspec.Struct, frozen=True):
-    """The models that have a name."""
+    """The built-in choice of embedding models, with their download states."""
 
     items: list[ModelState]
     next: str | None = None
 
 
 class DownloadQuery(Request, frozen=True):
-    """What to do with the model."""
+    """The options for downloading an embedding model."""
 
     use: bool = False
-    """Whether to name it in the settings, too."""
+    """Whether to select the model in the settings, too."""
     space: str | None = None
 
 
@@ -44,7 +44,9 @@ async def list_models(call: Call) -> web.Response:
 
 
 async def _suggested(call: Call, wanted: ModelState | None) -> str | None:
-    """Return the model that fits the language of the notes, if it is not wanted yet."""
+    """Return the model for the notes' language; None if `wanted`, the configured model,
+    is that one or an installed multilingual one.
+    """
     if wanted is None or (
         wanted.name == MULTILINGUAL.name and wanted.state != "absent"
     ):

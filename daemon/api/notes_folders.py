@@ -46,7 +46,7 @@ class NotesFolderDocument(WithMessages, frozen=True):
     cause: str | None
     """The reason why it is not in sync, for people."""
     fix: str | None
-    """What a person can do about it."""
+    """Advice on how to get the notes folder in sync."""
     stalled_with: Sequence[str] = ()
     """Devices and relays with which synchronising is stalled. `in_step` compares the
     folder with this device only, so its changes may not get any further."""
@@ -75,7 +75,7 @@ class NewNotesFolder(shapes.Request, frozen=True):
     path: str
     """Its absolute path; `~` is the person's home."""
     source: str | None = None
-    """The name of its notes on all devices; without it, it follows from the notes."""
+    """The folder's source name on all devices; by default inferred from its notes."""
     new_thoughts: bool = False
     ignore: tuple[str, ...] = ()
     """Patterns as in gitignore, which are added to its `.fractalityignore`."""
@@ -228,7 +228,9 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     {200: NotesFolderDocument},
 )
 async def patch_notes_folder(call: Call, body: NotesFolderChange) -> web.Response:
-    """Change the choice of this device. No file is deleted by that."""
+    """Turn a folder's settings sync, plugin sync or status note on or off, on this
+    device. No synced file is deleted.
+    """
     folders = call.service.notes_folders
     if body.status_note is not None:
         await folders.choose_status_note(body.path, is_wanted=body.status_note)
@@ -271,7 +273,7 @@ async def pause_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response
     {200: NotesFolderDocument},
 )
 async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Response:
-    """Go on with a folder, and say what happened to files that are gone."""
+    """Resume a notes folder, and decide on its missing, erased or ignored files."""
     folders = call.service.notes_folders
     others = await _of_other_spaces(call)
     if any(each.is_restored for each in folders.reports()):

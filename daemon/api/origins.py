@@ -26,7 +26,7 @@ _OPEN_PATHS: Final = frozenset(
 )
 """The paths that every origin may use without a token."""
 _TOKEN_CHECK: Final = "/v1/access"  # noqa: S105  # a path
-"""Every origin may read its 401, so that an app can tell that it was revoked."""
+"""A path whose 401 every origin may read, so that an app can detect revocation."""
 _ORIGIN: Final = re.compile(
     r"[a-z][a-z0-9+.-]{0,31}://([a-z0-9_.-]{1,253}|\[[0-9a-f:]{2,45}\])(:\d{1,5})?",
     re.ASCII,

@@ -134,7 +134,7 @@ async def get_path_state(call: Call, query: PathStateQuery) -> web.Response:
     {204: None},
 )
 async def forget_disk(call: Call, body: GoneDisk) -> web.Response:
-    """Take the mount point of a missing disk for an ordinary subfolder."""
+    """Stop waiting for a missing disk: treat its mount point as a normal subfolder."""
     _, place = await _find(call, body.path)
     if (
         place is None

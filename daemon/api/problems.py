@@ -48,13 +48,13 @@ class Problem(msgspec.Struct, frozen=True, omit_defaults=True):
     field: str | None = None
     """Name of the wrong field, or of the one that allows it, if there is one."""
     sources: tuple[str, ...] = ()
-    """The sources to which a folder or file may belong, if the person must say."""
+    """The candidate sources of an imported folder or file, if the user must choose."""
     new_source: str | None = None
-    """The `source` that keeps it apart from them."""
+    """The `source` to send for a new source instead of one of `sources`."""
     code: str | msgspec.UnsetType = msgspec.UNSET
     """A stable name for what `detail` says, such as `node.not_found`."""
     values: dict[str, str | int | CodedMessage] | msgspec.UnsetType = msgspec.UNSET
-    """What was put into `detail`, by name."""
+    """The values that were substituted into `detail`, by name."""
 
 
 class ProblemError(FractalityError):

@@ -30,10 +30,10 @@ class UnconfirmedPhrase(Confidential, frozen=True):
 
 
 class PhraseAnswers(Confidential, Request, frozen=True):
-    """Words that the person gives back."""
+    """The words that the user retyped to confirm the recovery phrase."""
 
     answers: list[str]
-    """In the order in which they were asked for."""
+    """The requested words of the recovery phrase, in the order of `asked`."""
 
 
 @route(
@@ -42,7 +42,7 @@ class PhraseAnswers(Confidential, Request, frozen=True):
     {200: PhraseState},
 )
 async def get_phrase_state(call: Call) -> web.Response:
-    """Return whether it is confirmed, without the phrase."""
+    """Return whether the user has confirmed the recovery phrase."""
     return json_response(PhraseState(call.service.unconfirmed_phrase() is None))
 
 

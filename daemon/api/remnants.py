@@ -33,7 +33,7 @@ class Remnant(WithMessages, frozen=True):
     name: str
     """The name of a device, a path or a count."""
     text: str
-    """The same as a sentence in English."""
+    """An English sentence on where the erased content may remain."""
 
 
 async def remnants(service: Service) -> list[Remnant]:

@@ -143,7 +143,7 @@ ROUTES: Final = tuple(_gated(_scoped(each)) for each in _DECLARED)
 
 
 async def refuse_without_device(_: Call) -> NoReturn:
-    """Say how the home gets a device."""
+    """Refuse a request with 409, and explain how to set up a device."""
     message = Message(
         "setup.no_device",
         "This home has no device yet. Set one up in the browser: 'fractality open'. Or"
@@ -164,7 +164,7 @@ ROUTES_WITHOUT_DEVICE: Final = tuple(map(_without_device, _DECLARED))
 
 
 async def refuse_while_locked(_: Call) -> NoReturn:
-    """Say how the home is unlocked."""
+    """Refuse a request with 503, and explain how to unlock the home."""
     raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, LOCKED)
 
 

@@ -46,7 +46,7 @@ class ApiServer(RunningPart):
     ) -> None:
         """Prepare the routes; the server will close the socket `listening`.
 
-        About `prove_seconds`, see `Acceptor`.
+        Each connection has `prove_seconds` to send a valid token.
         """
         # The cast is safe: `routes` use only the parts that this service has.
         served = cast("Service", service)

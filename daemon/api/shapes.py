@@ -87,23 +87,25 @@ class NoQuery(Request, frozen=True):
 
 
 class LinksQuery(Request, frozen=True):
-    """Whether texts get their edges."""
+    """Whether to derive edges from the links and tags in written texts."""
 
     links: Literal["all", "existing"] | None = None
-    """Gives the links and tags of the nodes that are written their edges; `all` also
-    makes placeholders."""
+    """Derives edges from the written nodes' links and tags; `all` also creates
+    placeholders.
+    """
     space: str | None = None
 
 
 class BodyQuery(Request, frozen=True):
-    """Where a text comes from."""
+    """The options for writing a node's body."""
 
     source: str = ""
     """A name for the file, such as its path. The text is compared with the last one
     that came from there."""
     links: Literal["all", "existing"] | None = None
-    """Gives the links and tags of a thought their edges; `all` also makes placeholders.
-    Those of a note always get them. For a program they stay within its scope."""
+    """Derives edges from the body's links and tags, as is always done for a note from a
+    file; `all` also creates placeholders. A program's edges stay within its scope.
+    """
     space: str | None = None
 
 
@@ -125,7 +127,7 @@ class NodesQuery(Request, frozen=True):
     since: str | None = None
     """With an order by time: the earliest time."""
     until: str | None = None
-    """With an order by time: the first time that is too late."""
+    """With an order by time: the end of the time range, exclusive."""
     updated_since: str | None = None
     trash: bool = False
     limit: Limit = DEFAULT_LIMIT
@@ -159,7 +161,7 @@ class NeighboursQuery(Request, frozen=True):
     order: Literal["distance", "energy"] = "distance"
     """The nearest first, or those with the most energy."""
     edges: bool = False
-    """Whether the edges between both are wanted, too."""
+    """Whether to include the edges between the node and each neighbour."""
     network: str | None = None
     space: str | None = None
 
@@ -196,7 +198,7 @@ class SearchQuery(Request, frozen=True):
     since: str | None = None
     """The earliest time of the last change."""
     until: str | None = None
-    """The first time of the last change that is too late."""
+    """Only nodes that were last changed before this time."""
     all_words: bool = False
     """A node that is found by its words must have all of them, in some form."""
     cursor: str | None = None
@@ -229,7 +231,7 @@ class PatternsQuery(Request, frozen=True):
 
 
 class StreamQuery(Request, frozen=True):
-    """The time span and the resolution of a node's history."""
+    """The time span and the resolution of a node's energy history."""
 
     since: str | None = None
     until: str | None = None
@@ -239,7 +241,7 @@ class StreamQuery(Request, frozen=True):
 
 
 class DaysQuery(Request, frozen=True):
-    """The time span of a network's history."""
+    """The time span of a network's energy history."""
 
     since: str | None = None
     until: str | None = None
@@ -255,7 +257,7 @@ class FormatQuery(Request, frozen=True):
 
 
 class ImportQuery(Request, frozen=True):
-    """The format of the file, and where it is."""
+    """The format, the source and the options of an import."""
 
     format: Literal[
         "jsonl",
@@ -275,25 +277,28 @@ class ImportQuery(Request, frozen=True):
     """The name of the file or folder. With it or `source`, only what changed there
     since the last time is written, and what is gone goes to the trash."""
     place: str = ""
-    """Its path, by which it is known again. Only a hash of it is kept."""
+    """The imported path, by which later imports recognise it; stored only as a hash."""
     source: str = ""
-    """The name of the source that it is, if you want to say so yourself."""
+    """The name of the source to import into; by default it is inferred."""
     digest: str = ""
-    """Any text that changes whenever something there does."""
+    """A fingerprint of the imported content: any text that changes with it."""
     dry_run: bool = False
     """Whether to change nothing, and only say what would happen."""
     force_deletions: bool = False
-    """Whether everything that is gone was deleted, however much it is."""
+    """Whether to delete the nodes of missing items, however many they are."""
     encoding: str = ""
-    """That of a table, an outline or JSON which is not Unicode, such as `cp1250`."""
+    """The encoding of a table, outline or JSON that is not Unicode, such
+    as `cp1250`.
+    """
     partial: bool = False
     """Whether these are only some files of the source, so that none counts as gone."""
     as_attachments: bool = False
     """Whether only `.md` files are notes. Then an archive needs none."""
     ask: bool = False
-    """Whether to refuse what resembles a source with another name, so that a person can
-    decide. Otherwise it becomes a source of its own. Likewise for data files without a
-    note, which otherwise become attachments."""
+    """Whether to refuse an ambiguous import, so that the user can decide. Otherwise a
+    folder that resembles another source becomes a new source, and data files without a
+    note become attachments.
+    """
 
 
 class PathDocument(msgspec.Struct, frozen=True):
@@ -321,7 +326,7 @@ class PatternDocument(msgspec.Struct, frozen=True):
     resonance: float | None
     """Resonance with the node closest in meaning; null while that is not known."""
     resonant: str | None
-    """Key of that node."""
+    """The key of the node that is closest in meaning."""
 
 
 class ConsensusMovement(msgspec.Struct, frozen=True):
@@ -374,7 +379,7 @@ class RegionList(msgspec.Struct, frozen=True):
 
 
 class StreamPoint(msgspec.Struct, frozen=True):
-    """One point in a node's history: a moment, or the mean of an hour or a day."""
+    """A node's energy at one moment, or its mean over an hour or a day."""
 
     time: str
     atp: float
@@ -386,7 +391,7 @@ class StreamPoint(msgspec.Struct, frozen=True):
 
 
 class StreamDocument(msgspec.Struct, frozen=True):
-    """A node's history, oldest first."""
+    """An energy history, oldest first."""
 
     points: list[StreamPoint]
 

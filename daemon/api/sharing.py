@@ -23,11 +23,11 @@ class ShareContent(Request, frozen=True):
     """A folder in a personal notes folder, and the space that gets it."""
 
     path: str
-    """Absolute, or beginning with its source."""
+    """The folder's path: absolute, or beginning with the name of its source."""
     to: str | None = None
     """The id of a space. Null is the folder's own; a dry run needs none."""
     with_embedded: bool = False
-    """Whether the attachments in `embedded` are copied into the folder."""
+    """Whether attachments that the notes embed from outside are copied in."""
     dry_run: bool = False
 
 
@@ -35,7 +35,7 @@ class UnshareContent(Request, frozen=True):
     """A shared folder, or a copy or leftover of one."""
 
     path: str
-    """Absolute, or beginning with the source of its vault."""
+    """The folder's path: absolute, or beginning with its vault's source name."""
 
 
 class UnsharedDocument(msgspec.Struct, frozen=True):
@@ -58,15 +58,15 @@ class FileMoveContent(Request, frozen=True):
 
 
 class CrossingDocument(msgspec.Struct, frozen=True):
-    """What goes to another space. Paths are those in the vault."""
+    """The files that move to another space, by their paths in the vault."""
 
     space: str | None
     """The id of the shared space that gets it, if there is one."""
     files: list[str]
     embedded: list[str]
-    """Attachments that its notes embed from outside."""
+    """Attachments outside the moved files that the moved notes embed."""
     embedded_notes: list[str]
-    """Notes that they embed from outside. These stay where they are."""
+    """Other notes that the moved notes embed; they are not moved."""
 
 
 @route("POST /v1/spaces/share", "Share a folder of a vault", {200: CrossingDocument})
@@ -117,7 +117,7 @@ async def post_unshare(call: Call, body: UnshareContent) -> web.Response:
     {200: CrossingDocument},
 )
 async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:
-    """Move files on this computer's disk, and keep their pictures working."""
+    """Move a vault's files on disk, also between spaces; embeds keep working."""
     from daemon.spaces import sharing
 
     person = call.service.coordinator.person

@@ -60,7 +60,7 @@ class SpaceDocument(WithMessages, frozen=True):
 
     id: str
     name: str
-    """That of a closed space is its id: the name is in its store."""
+    """The space's name, or its id if its store could not be opened."""
     personal: bool
     role: str | None
     """Of this device: `admin`, `writer`, `reader` or `removed`; null if it is closed,
@@ -72,9 +72,9 @@ class SpaceDocument(WithMessages, frozen=True):
     nodes: int
     members: list[SpaceMemberDocument]
     notes: int = 0
-    """The nodes other than attachments, tags and placeholders."""
+    """The number of nodes other than attachments, tags and placeholders."""
     files: int = 0
-    """The attachments."""
+    """The number of attachments."""
 
 
 class OtherSpace(msgspec.Struct, frozen=True):
@@ -91,7 +91,7 @@ class SharedVaultFolder(msgspec.Struct, frozen=True):
 
     space: str
     source: str
-    """Its name in the tree of that space."""
+    """The folder's source name in the shared space."""
     path: str
     """Its place in the personal tree; it begins with the source of the vault."""
 
@@ -134,12 +134,12 @@ class RoleContent(Request, frozen=True):
 
 
 class FollowContent(Confidential, Request, frozen=True):
-    """How this device gets into a space of its person."""
+    """The options for adding this device to a shared space that its person is in."""
 
     words: str | None = None
     """The person's recovery phrase, if no other device of theirs is in it any more."""
     force: bool = False
-    """Whether to delete a removed copy first, with its unsent changes."""
+    """Whether to first delete the copy left by a removal, with its unsent changes."""
 
 
 class MemberContent(Request, frozen=True):
@@ -169,17 +169,17 @@ class SpaceOffer(msgspec.Struct, frozen=True):
 
 
 class AcceptContent(Request, frozen=True):
-    """The agreement to an offer."""
+    """The acceptance of an invitation to a shared space."""
 
     device: str | None = None
     """The name by which the others will know this device; by default `computer`."""
 
 
 class LeaveQuery(Request, frozen=True):
-    """Whether to leave at any cost."""
+    """Whether to skip the safety checks when leaving a shared space."""
 
     force: bool = False
-    """Also with changes that nobody else has, or as the only admin."""
+    """Leave even with changes that nobody else has, or as the only admin."""
     space: str | None = None
 
 
@@ -302,7 +302,9 @@ async def patch_space_member(call: Call, body: RoleContent) -> web.Response:
 
 @route("POST /v1/spaces/{id}/follow", "Join a space of the person's", {204: None})
 async def post_follow(call: Call, body: FollowContent) -> web.Response:
-    """Begin to join without a code; `/v1/attention` says what that waits for."""
+    """Start adding this device to one of its person's shared spaces, without a code.
+    `/v1/attention` shows what the joining waits for.
+    """
     async with call.service.coordinator.changing() as person:
         await choose_to_follow(person, call.path["id"], body.words, discards=body.force)
     return web.Response(status=HTTPStatus.NO_CONTENT)
@@ -310,7 +312,9 @@ async def post_follow(call: Call, body: FollowContent) -> web.Response:
 
 @route("DELETE /v1/spaces/{id}", "Leave a space", {204: None})
 async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
-    """Delete this device's copy. It stays out, and the person's others stay in."""
+    """Leave a shared space on this device only, and delete its copy here. It does not
+    rejoin automatically.
+    """
     is_elsewhere = call.path["id"] in call.service.coordinator.person.elsewhere()
     if not is_elsewhere:
         await _named(call)

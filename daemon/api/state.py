@@ -83,7 +83,7 @@ class EmbeddingStatus(WithMessages, frozen=True):
     seconds_left: int | None
     """An estimate; null if nothing is queued or the rate is not known."""
     waits_for: str | None
-    """`power` or `device`, if this device does not compute its queue itself now."""
+    """Why embedding is deferred: it waits for mains `power`, or another `device`."""
 
 
 class RelayStatus(msgspec.Struct, frozen=True):
@@ -97,7 +97,7 @@ class UsedModel(msgspec.Struct, frozen=True):
     """The model that makes new vectors."""
 
     name: str
-    """That of a published model, or a folder."""
+    """The name of a built-in embedding model, or the path of a model's folder."""
 
 
 class Status(msgspec.Struct, frozen=True):
@@ -121,13 +121,13 @@ class Status(msgspec.Struct, frozen=True):
     after_upgrade: list[str]
     """What the person still has to do after an upgrade, in sentences."""
     other_versions: list[str]
-    """The keys of up to 100 nodes that have what could not be merged."""
+    """The keys of up to 100 conflict copies."""
     conflicts: list[str]
     """The paths or keys of the nodes with the first 100 conflicts, copies included."""
     attention: list[AttentionDocument]
     """As in `/v1/attention`; unlike the other fields, it covers shared spaces too."""
     paused: Sequence[PausedPart] = ()
-    """What waits since a restore or a recovery, and sync whenever it is paused."""
+    """The features paused since a restore or recovery, and sync if it is paused."""
 
 
 class Health(msgspec.Struct, frozen=True):

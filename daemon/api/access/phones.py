@@ -49,7 +49,7 @@ _NO_HOST: Final = Message(
 
 
 class PhoneInvitationContent(Request, frozen=True):
-    """Where the app is, unless that is set already."""
+    """The URL of the phone app; optional if one is already set."""
 
     app: Annotated[str, msgspec.Meta(max_length=256)] | None = None
 
@@ -60,22 +60,22 @@ class PhoneCode(Confidential, frozen=True):
     app: str
     """The address from which the phone installs the app."""
     address: str
-    """Of this device; it is typed together with the code."""
+    """This device's address, which the user types on the phone with the code."""
     code: str
     link: str
-    """Has all of these, for a QR code."""
+    """The app's URL with the pairing code and this device's addresses."""
     qr: str
-    """That code, as SVG."""
+    """A QR code of `link`, as SVG."""
     expires_at: str
 
 
 class PhoneInvitationDocument(msgspec.Struct, frozen=True):
-    """What has come of the last code for a phone."""
+    """The status of the latest invitation to pair a phone."""
 
     state: PhoneInvitationState
-    """`asking` waits for the person. Without a code it is `over`."""
+    """`asking` while a phone awaits confirmation; `over` if no code is valid."""
     name: str | None
-    """Of the phone that asks or is paired."""
+    """The name of the phone that asks to pair, or was paired."""
     check: str | None
     """Six digits that this phone shows, too."""
     app: str | None
@@ -95,7 +95,7 @@ class PhoneConfirmation(Request, frozen=True):
 
 
 class OutboxDocument(msgspec.Struct, frozen=True):
-    """How far the outbox of a phone is on this device's disk, for one space."""
+    """The number of a phone's last outbox entry that is stored here, for one space."""
 
     taken: int
 
@@ -109,7 +109,7 @@ class ErasureTagDocument(msgspec.Struct, frozen=True):
 
 @route("POST /v1/phones/invitation", "Get a code for a phone", {201: PhoneCode})
 async def post_invitation(call: Call, body: PhoneInvitationContent) -> web.Response:
-    """Return a new code; the last one ends."""
+    """Return a new code for pairing a phone, and invalidate the previous one."""
     from daemon.sync.pairing.qr_code import svg
 
     phones = call.service.phones
@@ -154,14 +154,14 @@ async def get_hosts(call: Call) -> web.Response:
 
 @route("POST /v1/phones", "Pair the phone that asks", {204: None})
 async def post_phone(call: Call, body: PhoneConfirmation) -> web.Response:
-    """Pair the phone that shows these digits. It is ended like a session."""
+    """Pair the phone that shows these digits. To unpair it, delete its session."""
     await call.service.phones.confirm(body.check)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
 @route("DELETE /v1/phones/invitation", "End the code for a phone", {204: None})
 async def delete_invitation(call: Call) -> web.Response:
-    """End the code, and refuse the phone that asks."""
+    """Invalidate the pairing code, and refuse a phone that awaits confirmation."""
     call.service.phones.cancel()
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
@@ -213,7 +213,7 @@ async def get_outbox(call: Call) -> web.Response:
     phones=True,
 )
 async def post_outbox(call: Call) -> web.Response:
-    """Carry out an entry that the phone has signed, if it is the next one."""
+    """Apply a phone's signed offline change, if it is the next in its outbox."""
     service, phone = call.service, _phone(call)
     signed = await read_limited(call.request, MAX_ENTRY_BYTES)
     service.owner.check_writable()
@@ -256,7 +256,7 @@ async def _rename_file(call: Call, key: str, name: str) -> None:
     phones=True,
 )
 async def get_erasure_tag(call: Call) -> web.Response:
-    """Return what a phone compares with the number that it got last."""
+    """Return a number that changes with each erasure, to invalidate phones' caches."""
     tag = await call.service.owner.run(lambda each: each.read_store(read_erasure_tag))
     return json_response(ErasureTagDocument(tag))
 

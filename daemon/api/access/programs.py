@@ -54,7 +54,7 @@ class ProgramContent(Request, frozen=True):
     all nodes. `Inbox` is in the notes folder for new notes. A path on this disk
     works, too."""
     replace: bool = False
-    """Whether its small edits may replace text. This includes `write`."""
+    """Whether the program's text edits may replace existing text. Implies `write`."""
     matches: bool = False
     """Whether it may read the posts of circles that match its notes."""
 
@@ -80,12 +80,12 @@ class ProgramDocument(msgspec.Struct, frozen=True):
 
 
 class AssistantCommand(msgspec.Struct, frozen=True):
-    """What an assistant starts to use the graph as this program, by MCP."""
+    """The command by which an AI assistant starts the MCP server as this program."""
 
     command: str
     args: list[str]
     install: str | None
-    """The command that installs what is missing for that; null if nothing is."""
+    """The command that installs the MCP server's missing dependencies, or null."""
 
 
 class ProgramToken(Confidential, frozen=True):
@@ -106,7 +106,7 @@ class ProgramList(msgspec.Struct, frozen=True):
 
 
 class UsesQuery(Request, frozen=True):
-    """Which part of the requests of a program to return."""
+    """A page of a program's request log."""
 
     limit: Limit = DEFAULT_LIMIT
     cursor: str | None = None
@@ -122,9 +122,9 @@ class UseDocument(msgspec.Struct, frozen=True):
     refused: bool
     """Whether the answer was an error."""
     keys: list[str]
-    """Nodes that it named or was shown, the first ones."""
+    """The first keys of the nodes in the request and its response."""
     more: int
-    """How many nodes are left out."""
+    """How many further nodes `keys` omits."""
 
 
 class UseList(msgspec.Struct, frozen=True):

@@ -35,7 +35,7 @@ class CodeDocument(Confidential, frozen=True):
 
 
 class CodeContent(Confidential, Request, frozen=True):
-    """The code from the address of the page."""
+    """The one-time sign-in code from the web app's URL."""
 
     code: Annotated[str, msgspec.Meta(max_length=64)]
 
@@ -57,7 +57,7 @@ class SessionDocument(msgspec.Struct, frozen=True):
     used_at: str
     """Time of its last request, exact to an hour."""
     is_this: bool
-    """Whether the request came from it."""
+    """Whether the current request came from this session."""
     is_phone: bool = False
     spaces: tuple[str, ...] = ()
     """Of a phone: the ids of the shared spaces that it may use."""

@@ -62,11 +62,11 @@ class TokenRequestSecret(Confidential, Request, frozen=True):
 
 
 class TokenRequestResult(Confidential, frozen=True):
-    """The person's answer. The other fields are set once `state` is `approved`."""
+    """The outcome of a token request. Only an `approved` one has further fields."""
 
     state: TokenRequestState
     token: str | None = None
-    """It is returned only once."""
+    """The program's new token, which is returned only once."""
     name: str | None = None
     """The program's name, with a number if the requested one was taken."""
     folders: tuple[str, ...] | None = None
@@ -88,7 +88,7 @@ class TokenRequestDocument(Confidential, frozen=True):
     types: tuple[str, ...]
     networks: tuple[str, ...]
     folders: tuple[str, ...]
-    """As they would be granted in this space."""
+    """The requested folders, as they would be granted in this space."""
     expires_at: str
 
 
@@ -267,6 +267,6 @@ async def _announce(service: Service, request: TokenRequest) -> None:
 
 
 def _closing(response: web.Response) -> web.Response:
-    """Close the connection now: one without a token is cut off after ten seconds."""
+    """Close the connection after the response: without a token, it soon times out."""
     response.force_close()
     return response

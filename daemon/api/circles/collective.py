@@ -35,31 +35,33 @@ _OF_A_TEXT: Final = 500
 
 
 class MapChoice(Request, frozen=True):
-    """Which map is asked."""
+    """The relay and the embedding model of the collective map to search."""
 
     relay: str | None = None
-    """Its address; by default that of the first circle which is on a map."""
+    """The relay's address; by default that of the first circle on a collective map."""
     model: MapModel | None = None
-    """By default that of this circle, or else the English one."""
+    """By default the model of the person's first circle on that map, or English."""
 
 
 class MapQuestion(MapChoice, frozen=True):
-    """A question to a map."""
+    """A search of a collective map for topics similar to a note."""
 
     limit: Annotated[int, msgspec.Meta(ge=1, le=50)] = 10
     cells: Annotated[int, msgspec.Meta(ge=0)] | None = None
-    """As the preview said. If much more would be revealed by now, nothing is asked."""
+    """The preview's number of cells. If the map has grown so that the search would
+    reveal much more, it is refused.
+    """
 
 
 class MapPreview(WithMessages, frozen=True):
-    """What a question to a map would reveal."""
+    """How much a search of a collective map would reveal to its relay."""
 
     relay: str
     cells: int
     fetched: int
-    """How many of the cells a question fetches."""
+    """How many of the map's cells a search downloads."""
     notice: str
-    """What the relay learns from that, for people."""
+    """A privacy notice on what the relay learns from a search."""
 
 
 class HolderOfNode(Request, frozen=True):
@@ -67,13 +69,13 @@ class HolderOfNode(Request, frozen=True):
 
     name: str
     label: str
-    """Its own text, which can say the opposite of the node's label."""
+    """This circle's label for the topic, which can contradict the collective label."""
     people: int
-    """Who wrote a similar text in this circle, whether or not they agree."""
+    """How many in this circle wrote a similar text, whether or not they agree."""
     affirm: int
-    """Members of this circle who affirm its own text."""
+    """The number of this circle's members who affirm `label`."""
     dissent: int
-    """Members of this circle who dissent from its own text."""
+    """The number of this circle's members who dissent from `label`."""
 
 
 class FoundOnMap(Request, frozen=True):
@@ -83,16 +85,16 @@ class FoundOnMap(Request, frozen=True):
     relay: str
     label: str
     resonance: float
-    """With the thought, 0 to 1. It does not mean that anybody agrees."""
+    """The similarity to the note, 0 to 1. It does not mean that anybody agrees."""
     score: float
     circles: int
-    """With a text on this subject, for or against."""
+    """The number of circles with a text on this subject, for or against."""
     people: int
-    """Who wrote a similar text, whether or not they agree."""
+    """How many people wrote a similar text, whether or not they agree."""
     affirm: int
     """Votes for exactly `label`, in the circles with this text; 0 without `holders`."""
     dissent: int
-    """Votes against exactly `label`, counted in the same way."""
+    """Votes against exactly `label`, in circles with this text; 0 without `holders`."""
     holders: Annotated[
         tuple[HolderOfNode, ...], msgspec.Meta(max_length=MAX_HOLDERS)
     ] = ()
@@ -113,7 +115,7 @@ class FoundOnMapList(msgspec.Struct, frozen=True):
     {200: MapPreview},
 )
 async def preview_map(call: Call, body: MapChoice) -> web.Response:
-    """Get the cells of a map from its relay; that says nothing of any thought."""
+    """Return a collective map's size and privacy notice; no note is revealed."""
     relay, model = _chosen(call, body)
     cells = await asking_map.count_cells(relay, model)
     notice = asking_map.what_it_reveals(cells)
@@ -128,7 +130,7 @@ async def preview_map(call: Call, body: MapChoice) -> web.Response:
     {200: FoundOnMapList},
 )
 async def ask_map(call: Call, body: MapQuestion) -> web.Response:
-    """Fetch the nearest cells, and compare their nodes with a thought here."""
+    """Download the collective map's cells near a note; rank their nodes locally."""
     service = call.service
     node = service.reader.node(call.path["key"])
     relay, model = _chosen(call, body)
@@ -152,7 +154,7 @@ async def ask_map(call: Call, body: MapQuestion) -> web.Response:
     {200: NodeDocument},
 )
 async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
-    """Add a result as it was answered, linked with the thought; tell nobody."""
+    """Save a collective map search result as a private node linked with the note."""
     service, now_ms = call.service, call.service.wall_ms()
     thought = service.reader.node(call.path["key"]).key
     check_label(body.label)

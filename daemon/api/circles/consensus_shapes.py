@@ -23,7 +23,9 @@ class ContributionsQuery(Request, frozen=True):
     q: Annotated[str, msgspec.Meta(max_length=1000)] | None = None
     """Words that must all occur in the text."""
     order: Literal["newest", "agreement"] = "newest"
-    """By agreement across both sides, or in the tally; texts without votes are last."""
+    """`agreement` sorts by support across opinion groups, or overall if there are none;
+    texts without votes are last.
+    """
     hidden: bool = False
     """True: only hidden texts, of which only a founder gets those of others. Otherwise
     they are listed only with `mine`."""
@@ -42,7 +44,7 @@ class ConsensusQuery(Request, frozen=True):
 
 
 class TreeQuery(Request, frozen=True):
-    """Limits of a walk that begins at the linked nodes."""
+    """Limits of a graph traversal from the nodes that are linked with a topic."""
 
     min_score: Annotated[float, msgspec.Meta(ge=0, le=1)] = 0.8
     """Nodes with less resonance are left out."""
@@ -54,7 +56,7 @@ class TreeQuery(Request, frozen=True):
 
 
 class HistoryQuery(Request, frozen=True):
-    """The start of the history."""
+    """The time from which to return a topic's history."""
 
     since: str | None = None
     space: str | None = None
@@ -178,7 +180,7 @@ class ConsensusDocument(msgspec.Struct, frozen=True):
     """This person's vote."""
     first_epoch: int
     last_epoch: int
-    """Weeks of the oldest and the newest contribution, as their authors say."""
+    """The week number of the topic's newest post, as its author claims."""
     mine: bool
     """Whether a contribution of this person belongs to it."""
     linked: list[str]
@@ -206,7 +208,7 @@ class MemberText(msgspec.Struct, frozen=True):
 
 
 class FacetDocument(msgspec.Struct, frozen=True):
-    """One point inside a large consensus node."""
+    """A subtopic of a large topic."""
 
     label: VotedText
     vote: stances.Stance | None
@@ -251,7 +253,7 @@ class TreeDocument(msgspec.Struct, frozen=True):
 
 
 class HistoryPoint(msgspec.Struct, frozen=True):
-    """The figures of a consensus node since a moment, as this device computed them."""
+    """A topic's score and counts from `time` on, as this device computed them."""
 
     time: str
     resonance_score: float

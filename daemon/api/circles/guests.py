@@ -30,7 +30,7 @@ _ZIP: Final = "application/zip"
 
 
 class GuestSettings(Request, frozen=True):
-    """What to change of the round for guests; the rest stays."""
+    """Changes to a circle's guest voting; null fields stay unchanged."""
 
     access: GuestAccess | None = None
     is_open: bool | None = None
@@ -44,7 +44,7 @@ class CodesContent(Request, frozen=True):
 
 
 class ProposalsContent(Request, frozen=True):
-    """A decision on some proposals."""
+    """Whether to accept or delete texts that guests proposed."""
 
     ids: Annotated[
         list[Annotated[str, msgspec.Meta(pattern=r"^[0-9a-f]{64}\Z")]],
@@ -108,7 +108,9 @@ async def get_guests(call: Call) -> web.Response:
     {200: GuestsDocument},
 )
 async def put_guests(call: Call, body: GuestSettings) -> web.Response:
-    """Change the round, and tell the relay at once if it can be reached."""
+    """Change the guest voting settings, and send them to the relay if it
+    is reachable.
+    """
     circle = circle_of(call)
     given = {k: v for k, v in msgspec.structs.asdict(body).items() if v is not None}
     decision = msgspec.structs.replace(_settings(circle), **given)

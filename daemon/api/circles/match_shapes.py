@@ -60,7 +60,7 @@ class SavedNoteDocument(OwnNoteDocument, frozen=True):
 
 
 class MatchingProgress(WithMessages, frozen=True, kw_only=True):
-    """How complete a comparison is."""
+    """The progress of matching the person's notes with a circle's posts."""
 
     pending: int
     """How many texts are still to be embedded; `matches.changed` follows."""
@@ -117,11 +117,11 @@ class TopicSummary(msgspec.Struct, frozen=True):
 
 
 class CircleTopicDocument(TopicSummary, frozen=True):
-    """A topic with something to read."""
+    """A topic with its posts and their excerpts."""
 
     post_count: int
     posts: list[CirclePost]
-    """One of each member first. A list has only the first few."""
+    """The posts, beginning with one per member; only a few in a list of topics."""
 
 
 class CircleTopicList(MatchingProgress, frozen=True):
@@ -137,7 +137,9 @@ class PlacedTopicDocument(TopicSummary, frozen=True):
 
     parent: str | None
     reason: Literal["parent", "link", "suggested"] | None
-    """Whether people gave it that parent, or link it there. Only 0.8.0 suggested."""
+    """Whether authors chose the parent topic, or only link to it. Only 0.8.0 returned
+    `suggested`.
+    """
     agreeing: int
     """How many people gave that parent or link."""
 
@@ -161,16 +163,16 @@ class CircleMapDocument(msgspec.Struct, frozen=True):
     """The consensus mind map."""
 
     topics: list[PlacedTopicDocument]
-    """Each after its parent."""
+    """All topics, each after its parent."""
     links: list[TopicLinkDocument]
     hash: str
-    """Of the topics, their places and the links: equal for members who are in sync."""
+    """A hash of the topics, their parents and links; equal for members in sync."""
     saved: SavedNoteDocument | None
     groups: list[TopicGroupDocument]
 
 
 class SavingDocument(OwnNoteDocument, frozen=True):
-    """The note that has a topic or the map now."""
+    """The note into which a post, a topic or the mind map was saved."""
 
     added: int
     """How many posts were written into it."""

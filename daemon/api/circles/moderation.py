@@ -14,7 +14,7 @@ from daemon.circles.records.deciding import check_founder
 
 
 class CircleQuestionContent(Request, frozen=True):
-    """What a circle asks. An empty text removes a part, and null leaves it."""
+    """A circle's question and description. Empty removes a field; null keeps it."""
 
     question: str | None = None
     """One line of at most 280 bytes."""
@@ -26,7 +26,7 @@ class HidingContent(Request, frozen=True):
     """A text to hide, or to show again."""
 
     contribution: IdDigits
-    """Its id, or the first digits of that. A consensus node's key names its label."""
+    """The post's id or a prefix of it. A topic's key selects its label post."""
     hidden: bool
 
 

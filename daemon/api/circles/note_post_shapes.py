@@ -23,7 +23,7 @@ class NoteOrHeading(Request, frozen=True):
 
 
 class NoteSelection(Request, frozen=True):
-    """Notes: all that any of the fields names."""
+    """A selection of notes: the union of the given keys, folders and tag."""
 
     keys: Annotated[list[str], _FEW] = msgspec.field(default_factory=list)
     folder: str | None = None
@@ -38,7 +38,7 @@ class NoteSelection(Request, frozen=True):
 
 
 class NotePreviewContent(NoteSelection, frozen=True):
-    """What to preview."""
+    """The notes and options for a preview of posting them to a circle."""
 
     headings: bool = False
     """Offer the headings of the notes, in place of the notes."""
@@ -46,7 +46,9 @@ class NotePreviewContent(NoteSelection, frozen=True):
     """Offer only changed posts: those of the notes, or all if no note is named."""
     ticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
     unticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
-    """These two replace the first ticks. Excerpts and links depend on the ticks."""
+    """Items to deselect, overriding the default selection as `ticked` does. Excerpts
+    and links depend on the selection.
+    """
     whole: bool = False
     """Offer the whole notes, too."""
     with_new: bool = False
@@ -67,14 +69,16 @@ class NotePreviewItem(msgspec.Struct, frozen=True):
     key: str
     heading: str | None
     path: str
-    """Of the note's file, or else its title. It is not sent."""
+    """The note's file path, or its title if it has no file. It is not posted."""
     title: str
     excerpt: str | None
-    """Null only with `changed`, for a title that was posted alone."""
+    """The excerpt to post; null with `changed` if the title was posted alone."""
     parent: RelatedPost | None
     links: list[RelatedPost]
     digest: str
-    """Send it back: it tells an edit of the excerpt from a later change of the note."""
+    """A hash of the excerpt and the note. Send it back when posting, so that a manual
+    edit of the excerpt can be distinguished from a later change of the note.
+    """
     ticked: bool
     reason: UntickedReason | None
     """Why it starts unticked. With `too_long` and `not_one_line` it cannot be posted.
@@ -120,7 +124,7 @@ class NotePostItem(Request, frozen=True):
     """If null, the links and the parent are those that the note has now."""
     digest: _Digest | None = None
     whole: str | None = None
-    """An excerpt without it takes a posted whole note back."""
+    """The note's full text. Posting an excerpt without it withdraws an earlier one."""
 
 
 class NotePostsContent(Request, frozen=True):
@@ -139,7 +143,7 @@ class NotePostsContent(Request, frozen=True):
 
 
 class NotePostsResult(msgspec.Struct, frozen=True):
-    """What was sent."""
+    """The numbers of added, updated and unchanged posts, and a privacy notice."""
 
     added: int
     updated: int

@@ -74,7 +74,7 @@ async def preview_note_posts(
     max_body_bytes=_MAX_BODY_BYTES,
 )
 async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Response:
-    """Send the given texts, or none if one is invalid. It can be repeated."""
+    """Post notes to a circle, or none if one is invalid. Safe to repeat."""
     circle, posting = circle_of(call), call.service.note_posting
     if not (body.items or body.declined):
         raise InvalidError("items", _NOTHING_NAMED)
@@ -176,7 +176,7 @@ async def find_note_posts(call: Call, body: shapes.NoteSelection) -> web.Respons
 
 
 def _with_topics(reader: GraphReader, keys: Sequence[NodeKey]) -> list[NodeKey]:
-    """Add the topics of mind maps, which are deleted with their centre."""
+    """Return `keys` and their mind maps' nodes, which are deleted with the root."""
     found = [*keys]
     for key in keys:
         with suppress(NotFoundError):

@@ -26,7 +26,7 @@ _FULL: Final = (
 
 
 class RoundQuery(Request, frozen=True):
-    """How many contributions of a round to list."""
+    """How many posts to offer for voting."""
 
     limit: Limit = 10
     space: str | None = None
@@ -44,7 +44,7 @@ class StanceContent(Request, frozen=True):
     """The person's vote on a contribution; null takes it back."""
 
     contribution: IdDigits
-    """Its id, or the first digits of that. A consensus node's key names its label."""
+    """The post's id or a prefix of it. A topic's key selects its label post."""
     vote: Stance | None
 
 
@@ -57,13 +57,13 @@ class AskedText(msgspec.Struct, frozen=True):
 
 
 class RoundDocument(msgspec.Struct, frozen=True):
-    """Contributions to vote on, first those on which a vote tells most."""
+    """Posts to vote on, sorted by how informative a vote would be."""
 
     items: list[AskedText]
     left: int
-    """On how many this person has not voted."""
+    """The number of posts on which this person has not voted."""
     notice: str | None
-    """Says so if one more vote replaces the person's oldest one."""
+    """A warning if the person is at the vote limit, so a new vote evicts the oldest."""
     question: str = ""
     """What the circle asks; empty if no founder has set it."""
     description: str = ""
@@ -80,7 +80,7 @@ class StanceDocument(msgspec.Struct, frozen=True):
     vote: Stance | None
     """This person's vote."""
     notice: str | None
-    """Says so if one more vote replaces the person's oldest one."""
+    """A warning if the person is at the vote limit, so a new vote evicts the oldest."""
 
 
 class InvitedDocument(msgspec.Struct, frozen=True):
@@ -100,7 +100,7 @@ class RecordsDocument(msgspec.Struct, frozen=True):
     moderation: list[str] = []
     """The decisions of its present founders."""
     method: int = METHOD
-    """That of the report."""
+    """The version of the vote analysis with which to recompute the report."""
 
 
 @route(

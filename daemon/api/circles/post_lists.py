@@ -24,21 +24,21 @@ MAX_POSTS: Final = 200
 
 
 class PostsContent(Request, frozen=True):
-    """Statements to publish. Each becomes a node, too."""
+    """Texts to post to a circle. Each becomes a node, too."""
 
     texts: Annotated[list[str], msgspec.Meta(min_length=1)]
-    """Up to 200 of them may be new to the circle."""
+    """The texts to post, of which up to 200 may be new to the circle."""
     dry_run: bool = False
-    """Only check them."""
+    """Whether to validate the texts without posting them."""
 
 
 class PostsDocument(msgspec.Struct, frozen=True):
-    """What a list has published, or would publish."""
+    """The result of posting a list of texts, or of a dry run."""
 
     texts: list[str]
-    """Without repeated ones, and those that the circle has already."""
+    """The new texts, without duplicates and those already in the circle."""
     notice: str
-    """Who can read them."""
+    """A notice on who can read the posts."""
 
 
 @route(

@@ -43,7 +43,7 @@ class ArrivedPostList(msgspec.Struct, frozen=True):
     """The number of posts that the query selects, on all pages."""
     next: str | None
     mark: int
-    """As `up_to`, it marks all posts as seen that had arrived before this answer."""
+    """Send this as `up_to` to mark all posts that have arrived so far as seen."""
     members: list[PostingMemberDocument]
     """All members who have posts, whatever the query selects."""
 

@@ -46,7 +46,7 @@ class SavedPart(msgspec.Struct, frozen=True):
 
 
 def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
-    """Return all topics in the order of the map."""
+    """Flatten a circle's mind map into topics and groups of topics, parents first."""
     labels = {each.key: each.label for each in found.topics}
     linked = defaultdict[bytes, list[str]](list)
     for one, two in arranged.cross_links():
@@ -76,6 +76,7 @@ def create(
     """Save a post, a topic or the map as a new note; return its key and post count.
 
     Its name includes the circle's, so that it captures no links in the person's notes.
+    `ending` has the random bytes for its key.
     """
     replica = request.linker.replica
     label = "Mind map" if kind == "map" else parts[0].label

@@ -67,7 +67,7 @@ class JoinCircleContent(Confidential, Request, frozen=True):
     accepts_reader: bool = False
     """Accepts that a relay reads the circle, if its founder has opened it to one."""
     accepts_map: bool = False
-    """Accepts that, and that its consensus is on the relay's public map."""
+    """Accepts that a relay reads the circle and puts its topics on a public map."""
     accepts_guests: bool = False
     """Accepts that a relay reads it, and that founders can let anybody with a link read
     all texts and vote."""
@@ -114,7 +114,7 @@ class CountsDocument(msgspec.Struct, frozen=True):
     hidden: int = 0
     """Number of texts that a founder has hidden; `contributions` includes members'."""
     mine_hidden: int = 0
-    """How many of them are this person's."""
+    """Number of this person's posts that a founder has hidden."""
 
 
 class ChecksDocument(WithMessages, frozen=True):
@@ -136,7 +136,7 @@ class ReaderDocument(WithMessages, frozen=True):
     has_everything: bool
     """Whether it has all records that this device has."""
     cause: str | None
-    """The reason why it has not, if that is known."""
+    """Why the relay lacks some of this device's records, if that is known."""
     on_map: bool = False
     """Whether the circle's consensus is on the public map of this relay."""
 

@@ -53,33 +53,33 @@ class DeviceDocument(WithMessages, frozen=True):
     cause: str | None
     """The reason why it is not in sync, for people."""
     fix: str | None
-    """What a person can do about it."""
+    """Advice on how to get the device in sync."""
     version: str | None
-    """Of its Fractality; null if it has not said it since this device started."""
+    """The device's Fractality version; null if not reported since this one started."""
     through: str | None = None
     """Without a connection: the relay or folder at which it confirmed being in sync."""
     unknown_to: list[str] = msgspec.field(default_factory=list)
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
-    """Of a linked relay: false if it is too old to tell what devices have got."""
+    """For a connected relay: whether it is new enough to store confirmations."""
 
 
 class RevokedInSpace(msgspec.Struct, frozen=True):
-    """How far a removal from the personal space has come in a shared one."""
+    """The progress of removing a revoked personal device from one shared space."""
 
     id: str
     name: str
     pending: list[AttentionDocument]
-    """Empty if no revoked device is left in it."""
+    """The obstacles to the removal; empty if no revoked device is left in the space."""
     invited: list[str]
-    """Devices of others that it has added; they stay."""
+    """Other people's devices that the revoked device added; they stay."""
 
 
 class RevokedDevice(DeviceDocument, frozen=True):
     """A device that has just been removed."""
 
     paired: list[str] = msgspec.field(default_factory=list)
-    """Other devices of the person that it has paired; they stay."""
+    """The person's other devices that the removed device paired; they stay."""
     spaces: list[RevokedInSpace] = msgspec.field(default_factory=list)
 
 
@@ -132,7 +132,7 @@ class SyncWish(Request, frozen=True):
     """Answer when notes folders are read and relays and folders have everything, or
     cannot get it; at the latest after 20 s."""
     rescan: bool = True
-    """With `wait`: false goes on to wait for the last scan of the notes folders."""
+    """With `wait`: whether to scan the notes folders anew, or await the last scan."""
     all_spaces: bool = False
     """With `paused`, in the personal space: the open shared spaces follow. One that was
     paused by itself, or by a restore, stays paused."""
@@ -147,7 +147,7 @@ class SyncPlan(WithMessages, frozen=True):
 
 
 class SyncPlace(WithMessages, frozen=True):
-    """A relay or a transfer folder, after it was given what it lacked."""
+    """The result of sending pending changes to a relay or a transfer folder."""
 
     kind: Literal["relay", "folder"]
     name: str
@@ -155,17 +155,17 @@ class SyncPlace(WithMessages, frozen=True):
     complete: bool
     """Whether it durably has all that this device had when it was asked."""
     busy: bool
-    """Whether it is still getting that: ask again."""
+    """Whether changes are still being sent; if so, repeat the request."""
     cause: str | None
     fix: str | None
 
 
 class SyncNotesFolder(WithMessages, frozen=True):
-    """A notes folder, after all of its files were looked at."""
+    """The result of a full scan of a notes folder."""
 
     path: str
     complete: bool
-    """Whether all that was saved there before the question is in the graph."""
+    """Whether all files saved before the request are in the graph."""
     busy: bool
     """Whether it is still being read: ask again."""
     cause: str | None

@@ -20,5 +20,5 @@ class EnrolmentContent(Confidential, Request, frozen=True):
     {200: DeviceDocument},
 )
 async def put_enrolment(call: Call, body: EnrolmentContent) -> web.Response:
-    """Make this device the first one of its space."""
+    """Enrol an upgraded device with the recovery phrase, as the first in its roster."""
     return json_response(device_document(await call.service.devices.enrol(body.words)))

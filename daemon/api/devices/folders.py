@@ -13,21 +13,20 @@ from fractality_client.shapes import WithMessages
 
 
 class FolderDocument(WithMessages, frozen=True):
-    """A folder that something carries between the person's machines."""
+    """A transfer folder and its sync status."""
 
     path: str
     complete: bool
-    """Whether the folder alone brings everything that this device has."""
+    """Whether the transfer folder has all changes that this device has."""
     last_read: str | None
     devices: list[str]
     """Names of the other devices that use it."""
     cause: str | None
     """The reason why it is not in sync, for people."""
     fix: str | None
-    """What a person can do about it."""
+    """Advice on how to get the transfer folder in sync."""
     paused: bool = False
-    """Whether it came back by a restore or a recovery, and nothing is written there.
-    To add it again resumes it."""
+    """Whether writing is paused after a restore or recovery. Add it again to resume."""
 
 
 class FolderList(msgspec.Struct, frozen=True):

@@ -11,7 +11,7 @@ from transport.port_mapping.causes import OUTER_FIXES
 
 
 class OuterDocument(WithMessages, frozen=True):
-    """What the person has set up, and what has come of it."""
+    """The settings and the status of this device's outer address."""
 
     outer_address: str | None
     """The address that the person has named, `host:port`."""
@@ -24,11 +24,11 @@ class OuterDocument(WithMessages, frozen=True):
     cause: str | None
     """Why no address is announced, or no port is mapped, for people."""
     fix: str | None
-    """What a person can do about it."""
+    """Advice on the problem in `cause`."""
 
 
 class OuterPatch(Request, frozen=True):
-    """What to change. It holds in the network in which the device is now."""
+    """Changes to the outer address settings, for the device's current network."""
 
     outer_address: str | UnsetType | None = UNSET
     """`host:port` of a port that is forwarded by hand; null for none."""

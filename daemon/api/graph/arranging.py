@@ -39,11 +39,11 @@ class MoveContent(shapes.Request, frozen=True):
     """Notes, files and folders, and where they go. A path begins with its source."""
 
     keys: tuple[str, ...] = ()
-    """Notes and files; a thought without a file gets one."""
+    """The keys of notes and files to move; a note without a file gets one."""
     paths: tuple[TreePath, ...] = ()
     """Folders, files, and notes with or without `.md`."""
     to: TreePath | None = None
-    """A folder, which is made if it is missing; null leaves each in its own."""
+    """The target folder, created if missing; null leaves each item where it is."""
     name: str | None = None
     """The new name, if there is one thing to move."""
 
@@ -58,8 +58,9 @@ class MoveDocument(msgspec.Struct, frozen=True):
     empty_folders: dict[str, str]
     """The new path of each empty folder that moved. An undo does not revert this."""
     former_places: dict[str, str]
-    """The former value of each choice in `/v1/places` that followed its folder. An undo
-    does not revert this."""
+    """The previous value of each `/v1/places` setting whose folder moved. An undo does
+    not revert this.
+    """
 
 
 class TreeDeletion(shapes.Request, frozen=True):
@@ -85,7 +86,7 @@ class TreeFolder(shapes.Request, frozen=True):
     """A folder in the tree."""
 
     path: TreePath
-    """It begins with the name of its source."""
+    """The folder's path, beginning with the name of its source."""
 
 
 class TreeFolderList(msgspec.Struct, frozen=True):
@@ -99,7 +100,7 @@ class NewNote(shapes.Request, frozen=True):
     """A note in a folder."""
 
     name: str
-    """Without `.md`; it may begin with further folders."""
+    """The file name without `.md`; it may begin with subfolders."""
     folder: TreePath | None = None
     """By default the folder for new notes, or else the first of a program's scope."""
     body: str = ""
@@ -109,7 +110,7 @@ class NewNote(shapes.Request, frozen=True):
 
 
 class VaultPlaces(msgspec.Struct, frozen=True):
-    """What the settings of a vault say. The top of the vault is the empty path."""
+    """An Obsidian vault's configured folders for new files; empty means its root."""
 
     source: str
     notes: str
@@ -126,7 +127,7 @@ class PlacesDocument(msgspec.Struct, frozen=True):
     daily: str | None
     attachments: str | None
     vaults: list[VaultPlaces]
-    """The defaults."""
+    """Each vault's own folders for new files, which are the defaults."""
 
 
 class PlaceChoice(shapes.Request, frozen=True):
@@ -145,7 +146,7 @@ class PlaceChoice(shapes.Request, frozen=True):
     phones=True,
 )
 async def post_move(call: ScopedCall, body: MoveContent) -> web.Response:
-    """Change paths, and the links that would mean something else; one undo for all."""
+    """Move or rename notes, files and folders, and update links, as one undo step."""
     return json_response(await move_files(call, body))
 
 
@@ -189,7 +190,7 @@ def _canvas_files(files: Attachments | GrantedFiles) -> AttachmentsInThreads:
     phones=True,
 )
 async def post_tree_deletion(call: Call, body: TreeDeletion) -> web.Response:
-    """Delete all of them or none; one undo for all."""
+    """Move notes, files and folders to the trash atomically, as one undo step."""
     call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
 
@@ -296,7 +297,7 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     phones=True,
 )
 async def get_places(call: Call) -> web.Response:
-    """Return the person's choices, and the settings of each vault."""
+    """Return the folders for new files: the person's choices and each vault's own."""
 
     def read(names: "GraphNames") -> PlacesDocument:
         from daemon.notes.moving.places import NewFilePlaces, known_sources
@@ -329,7 +330,7 @@ async def get_places(call: Call) -> web.Response:
     phones=True,
 )
 async def put_place(call: Call, body: PlaceChoice) -> web.Response:
-    """Choose a folder, on all devices."""
+    """Set the folder for new notes, daily notes or attachments, on all devices."""
 
     def change(replica: Replica) -> None:
         from daemon.notes.moving.moving import apply_whole

@@ -153,7 +153,9 @@ def _apply(
     request: bytes,
     replica: Replica,
 ) -> tuple[Applied, bytes]:
-    """Execute lines; return the result, and an answer line for each failure."""
+    """Execute a batch's NDJSON commands, numbered from `first`; return the result and a
+    response line for each failure.
+    """
     applied = apply_lines(replica, lines, first, wall_ms(), request)
     # Encoded in this thread: there may be too many for the event loop.
     problems = b"".join(
@@ -170,7 +172,9 @@ def _linked(
     *,
     placeholders: bool,
 ) -> tuple[Applied, bytes]:
-    """Execute lines, and give their nodes the properties and edges of their texts."""
+    """Run the batch `apply`, then derive properties from the front matter and edges
+    from the links of the nodes that `lines` wrote.
+    """
     replica, keys = request.linker.replica, written_keys(lines)
     former = {
         key: body_text(replica, key) for key, has_front in keys.items() if has_front

@@ -44,7 +44,7 @@ class ConflictAuthor(msgspec.Struct, frozen=True):
     device: str | None
     """The id of a device of this space."""
     name: str | None
-    """Its name. In a shared space, this begins with its member."""
+    """The device's name; in a shared space it begins with its member's name."""
     member: str | None
     """In a shared space, whose device it is."""
     time: str | None
@@ -56,19 +56,19 @@ class ConflictDocument(msgspec.Struct, frozen=True):
     key: str
     """The node with the conflict, or the copy."""
     id: str
-    """Unique within that node."""
+    """The conflict's id, unique within its node."""
     kind: Literal["edits", "stale_save", "copy"]
     label: str
     path: str | None
     """The path of the node's file in its folder."""
     line: int | None
-    """In the body, from 1; null for a property and for a copy."""
+    """The conflict's line in the body, from 1; null for a property or a copy."""
     text: str | None
-    """What the node has in that place now; null for a copy."""
+    """The current text of the conflicting region; null for a conflict copy."""
     first: str | None
-    """What it has there if the first side is kept; null for a copy of a whole file."""
+    """The resulting text if the first side is kept; null for a copy of a whole file."""
     second: str | None
-    """The same for the second side: the stale save, or the copy."""
+    """The resulting text if the second side is kept, such as a stale save or a copy."""
     original: str | None
     """The key of the node that a copy was made of, if that still exists."""
     first_author: ConflictAuthor

@@ -46,14 +46,14 @@ class Whereabouts(shapes.Request, frozen=True, kw_only=True):
 
 
 class DailyNoteContent(Whereabouts, frozen=True):
-    """A day, and what its note has if it is made now."""
+    """The day of a daily note, and its content in case it has to be created."""
 
     day: date
     body: str = ""
     """The text of its file. Without it and `metadata`, it gets the filled template."""
     metadata: dict[str, Any] = msgspec.field(default_factory=dict)
     name: Annotated[str, msgspec.Meta(max_length=1000, pattern=r"\S")] | None = None
-    """By default the day in the vault's format."""
+    """The note's name; by default the day in the vault's date format."""
 
 
 class DayQuery(shapes.Request, frozen=True):
@@ -78,16 +78,18 @@ class DailyTemplate(shapes.Request, frozen=True):
     """The thought whose text and properties a new daily note gets."""
 
     key: str | None
-    """Null for the vault's own; outside a vault, for a note `templates/daily…`."""
+    """The template's key. Null selects the vault's own or, outside a vault, a note
+    `templates/daily…`.
+    """
 
 
 class DailyTemplateDocument(DailyTemplate, frozen=True, omit_defaults=True):
     """The template, and how daily notes are named."""
 
     format: str | None = None
-    """The vault's format of their names, in the notation of Moment.js."""
+    """The vault's date format for daily note names, in the notation of Moment.js."""
     names: list[str] = msgspec.field(default_factory=list)
-    """Some names in their folder, which tell the locale of `format`."""
+    """Sample names from the daily notes folder, to infer the locale of `format`."""
 
 
 class TemplateEntry(msgspec.Struct, frozen=True):
@@ -104,9 +106,9 @@ class TemplateList(msgspec.Struct, frozen=True):
     items: list[TemplateEntry]
     folder: str
     date_format: str
-    """Of `{{date}}`, in the notation of Moment.js; empty if the vault has none."""
+    """The Moment.js format of `{{date}}`; empty if the vault has none."""
     time_format: str
-    """The same for `{{time}}`."""
+    """The Moment.js format of `{{time}}`; empty if the vault has none."""
 
 
 @route(

@@ -42,13 +42,13 @@ class ErasureContent(shapes.Request, frozen=True):
 
 
 class ErasureDocument(msgspec.Struct, frozen=True):
-    """What an erasure concerns, and what remains of it."""
+    """The nodes of an erasure, and the places where their content may remain."""
 
     count: int
     items: list[ErasedNode]
-    """The first 100."""
+    """The first 100 erased nodes."""
     is_scrubbed: bool
-    """Whether this device is done. If not, it goes on by itself."""
+    """Whether the content is gone from this disk. If not, scrubbing continues."""
     remains: list[Remnant]
     posts: list[PostsInCircle]
     """The posts of these nodes. An erasure does not withdraw them."""
@@ -63,10 +63,11 @@ class PendingDocument(msgspec.Struct, frozen=True):
     device: str | None
     """The name of the device that erased, if it is known and not this one."""
     due: str | None
-    """When it is scrubbed here; null if it waits."""
+    """When the content is scrubbed here; null while `waits_for` is set."""
     waits_for: str | None
-    """`edit`: a concurrent edit has brought the node back. `answer`: very much was
-    erased, or a device was removed since."""
+    """Why scrubbing is on hold. `edit`: a concurrent edit restored the node. `answer`:
+    the user must confirm, as very much was erased or a device was removed since.
+    """
     member: str | None
     """In a shared space, whose device erased, if that is known."""
 
@@ -76,7 +77,7 @@ class PendingList(msgspec.Struct, frozen=True):
 
     count: int
     pending: list[PendingDocument]
-    """The first 100."""
+    """The first 100 erasures whose content is still on this device."""
     is_scrubbed: bool
     remains: list[Remnant]
 
@@ -153,7 +154,7 @@ async def get_erasures(call: Call) -> web.Response:
     {204: None},
 )
 async def post_pending(call: Call, body: PendingAnswer) -> web.Response:
-    """End the grace period of erasures, in one way or the other."""
+    """Undo other devices' pending erasures (`keep`), or scrub their content now."""
     service, keys = call.service, body.keys
     if keys is None:
         keys = [each.key for each in await _pending_erasures(service)]

@@ -44,11 +44,11 @@ class DiffQuery(shapes.NoQuery, frozen=True):
 
     old: ChangeId | None = None
     new: ChangeId | None = None
-    """Either is the present version if it is left out."""
+    """The newer version; like `old`, it defaults to the current one."""
 
 
 class DiffDocument(msgspec.Struct, frozen=True):
-    """Two whole versions in one, compared by words."""
+    """A word diff of two versions of a node, including the unchanged parts."""
 
     label: list[DiffPart]
     properties: list[DiffPart]
@@ -132,7 +132,7 @@ class UndoDocument(msgspec.Struct, frozen=True):
     edges: int
     """How many edges it removes."""
     first: list[UndoneNode]
-    """The first of these nodes."""
+    """The first few nodes that the undo affects."""
     redo: int | None = None
     """After an undo: send it as `step` to take that undo back."""
     copies_in: list[str] = msgspec.field(default_factory=list)
@@ -149,26 +149,26 @@ class UndoContent(shapes.Request, frozen=True):
 
 
 class HeldDocument(msgspec.Struct, frozen=True):
-    """Deletions by another device that wait for an answer."""
+    """A mass deletion by another device that awaits the user's confirmation."""
 
     device: str
     name: str
     nodes: int
     """How many nodes it deleted, as far as is known."""
     all_nodes: int
-    """How many there were."""
+    """The number of nodes in the graph before the deletion."""
     member: str | None
     """In a shared space, whose device it is."""
 
 
 class HeldList(msgspec.Struct, frozen=True):
-    """All deletions that wait for an answer."""
+    """All mass deletions that await the user's confirmation."""
 
     items: list[HeldDocument]
 
 
 class DeletionAnswer(shapes.Request, frozen=True):
-    """What is right: the nodes are deleted here, too, or restored everywhere."""
+    """Whether to restore mass-deleted nodes everywhere, or delete them here, too."""
 
     keep: bool
 
@@ -179,7 +179,7 @@ class DeletionAnswer(shapes.Request, frozen=True):
     {200: HeldList},
 )
 async def get_deletions(call: Call) -> web.Response:
-    """Return which devices deleted so much that it waits for an answer."""
+    """List other devices' mass deletions that await the user's confirmation."""
     view = call.service.mesh.view
     items = [
         HeldDocument(

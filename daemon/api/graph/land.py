@@ -41,7 +41,7 @@ _NEAR_SECONDS: Final = 1.5
     phones=True,
 )
 async def get_land(call: Call) -> web.Response:
-    """Return the place and the light of each node as binary columns."""
+    """Return each node's graph view position and brightness as binary columns."""
     land = call.service.land
     land.look()
     # Avoids encoding the layout.
@@ -76,7 +76,7 @@ async def get_land_links(call: Call) -> web.Response:
     phones=True,
 )
 async def get_land_names(call: Call) -> web.Response:
-    """Return the regions of the land, and the types of nodes and edges."""
+    """Return the regions of the graph view, and the types of nodes and edges."""
     land = call.service.land
     is_outgrown = await land.is_outgrown()
     land.look()
@@ -156,7 +156,7 @@ async def get_activity(call: Call, query: shapes.ActivityQuery) -> web.Response:
     phones=True,
 )
 async def read_nodes(call: Call, body: shapes.ReadContent) -> web.Response:
-    """Return what a map shows of some nodes; those that do not exist are left out."""
+    """Return nodes' labels, energy and graph view positions; skip missing nodes."""
     hashes = [int(each, 16) for each in body.hashes]
     nodes = await call.service.read(
         lambda reader: reader.numbered(body.keys, body.numbers, hashes)

@@ -17,21 +17,21 @@ _MOST_HASHES = 100
 
 
 class PlaceDocument(msgspec.Struct, frozen=True):
-    """A point of the land: from 0 to 65535, in the same unit in both directions."""
+    """A position in the graph view: from 0 to 65535, with one scale for both axes."""
 
     x: int
     y: int
 
 
 class LandRegionDocument(msgspec.Struct, frozen=True):
-    """A part of the land."""
+    """A region of the graph view: a cluster of similar nodes."""
 
     id: int
-    """As in the columns of the land; it stays when the land is laid out anew."""
+    """The region's id in the binary data of `/v1/land`; stable across layouts."""
     name: str
     place: PlaceDocument
     size: int
-    """How many thoughts stand there."""
+    """The number of nodes in the region."""
 
 
 class LandNames(msgspec.Struct, frozen=True):
@@ -40,9 +40,9 @@ class LandNames(msgspec.Struct, frozen=True):
     items: list[LandRegionDocument]
     next: str | None
     types: list[str]
-    """The types of nodes, by their numbers in the columns of the land."""
+    """The node types, indexed by their numbers in the binary data of `/v1/land`."""
     edge_types: list[str]
-    """The first types that edges have or had."""
+    """The edge types that are or were in use, up to a limit."""
     by_meaning: int
     """How many notes are placed by meaning; not tags, files or placeholders."""
     by_links: int
@@ -80,7 +80,7 @@ class EnergyList(msgspec.Struct, frozen=True):
 
 
 class ActivityQuery(Request, frozen=True):
-    """A time span, and whether to tell regions of the land apart."""
+    """The time span for daily pulse counts, and whether to split them by region."""
 
     bucket: Literal["day"] = "day"
     by: Literal["region"] | None = None
@@ -115,10 +115,10 @@ class ReadContent(Request, frozen=True):
 
 
 class ShownNode(msgspec.Struct, frozen=True):
-    """What a map or a list shows of a node."""
+    """A summary of a node for the graph view or a list."""
 
     number: int
-    """Its number in the columns of the land. Other devices have other numbers."""
+    """The node's number in the binary data of `/v1/land`; local to this device."""
     key: str
     label: str
     type: str
@@ -142,7 +142,7 @@ class MissingNodes(msgspec.Struct, frozen=True):
 
     items: list[ShownNode]
     complete: bool
-    """Whether these are all."""
+    """Whether `items` has all nodes that the device lacks."""
 
 
 class NearContent(Request, frozen=True):
@@ -172,11 +172,11 @@ class OtherNear(msgspec.Struct, frozen=True):
 
 
 class NearDocument(WithMessages, frozen=True):
-    """What is close to a text in meaning, and where it would stand."""
+    """The notes and posts similar to a text, and its position in the graph view."""
 
     own: list[OwnNear]
     others: list[OtherNear]
     place: PlaceDocument | None
-    """Null if nobody knows: without a model, or on a land of islands."""
+    """The text's position in the graph view; null without a layout by meaning."""
     cause: str | None
     """Why nothing was compared."""

@@ -60,10 +60,10 @@ class NodeElsewhere(msgspec.Struct, frozen=True):
 
 
 class MeantDocument(msgspec.Struct, frozen=True):
-    """What a link means."""
+    """The node to which a link resolves."""
 
     key: str | None
-    """Null if nothing has the name yet, or if several thoughts have it."""
+    """The target's key; null if no node has the linked name, or several have."""
     elsewhere: NodeElsewhere | msgspec.UnsetType = msgspec.UNSET
     """Set if the link means a file of another space in the vault. Then `key` is what
     it means for those who have only this space."""
@@ -77,11 +77,11 @@ class CompletionsQuery(shapes.Request, frozen=True):
 
 
 class LinkCompletion(msgspec.Struct, frozen=True):
-    """A node that a text may name."""
+    """An autocomplete suggestion for a link."""
 
     node: shapes.NodeDocument
     name: str
-    """What means it in `[[…]]`: the name of its file, or its path if it needs that."""
+    """The text to put in `[[…]]`: the file name, or the path if that is needed."""
 
 
 class CompletionList(msgspec.Struct, frozen=True):
@@ -115,11 +115,11 @@ class Mention(msgspec.Struct, frozen=True):
 
 
 class Backlink(msgspec.Struct, frozen=True):
-    """A node that names another one."""
+    """A node that links to another one."""
 
     node: shapes.NodeDocument
     mention: Mention | None
-    """The first one in its text; null if the link stands elsewhere."""
+    """The first sentence with the link; null if the link is not in the text."""
 
 
 class SpaceBacklinks(msgspec.Struct, frozen=True):
@@ -127,7 +127,7 @@ class SpaceBacklinks(msgspec.Struct, frozen=True):
 
     space: str
     items: list[Backlink]
-    """At most `limit`."""
+    """The backlinks from this space, up to the query's `limit`."""
     total: int
 
 
@@ -160,7 +160,7 @@ class RelabelDocument(msgspec.Struct, frozen=True):
 
 
 class UnlinkContent(shapes.Request, frozen=True):
-    """The node that a text is to name no more."""
+    """The node to which a note's links are to be removed."""
 
     to: str
 
@@ -210,7 +210,7 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     phones=True,
 )
 async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
-    """Return nodes with their names for links; without words, the most alive."""
+    """Suggest link targets; for an empty query, the nodes with the most energy."""
     service = call.service
     writer, nodes = (
         service.reader.node(call.path["key"]),
@@ -387,7 +387,7 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
     phones=True,
 )
 async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
-    """Turn the links to a node into their words, and remove the edge that they gave."""
+    """Replace a note's links to a node with plain text, and remove the derived edge."""
     call.service.owner.check_writable()
     writer = call.service.reader.node(call.path["key"])
     target = call.service.reader.node(check_key(body.to, "to")).key

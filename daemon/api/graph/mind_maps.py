@@ -39,7 +39,7 @@ class MapTopicDocument(msgspec.Struct, frozen=True):
     parent: str | None
     """Null for the root."""
     energy: float
-    """In ATP."""
+    """The node's current energy, in ATP."""
     has_body: bool
     is_note: bool
     """Whether it has a file or was attached. Deleting it removes only its edge."""
@@ -80,11 +80,11 @@ class MapEditsDocument(msgspec.Struct, frozen=True):
 
 
 class OwnTopicsDocument(msgspec.Struct, frozen=True):
-    """The topics that are deleted, restored and moved with a node."""
+    """The mind map nodes that are deleted, restored and moved with a node."""
 
     keys: list[str]
     is_subtopic: bool
-    """Whether the node is such a topic itself."""
+    """Whether the node itself belongs to another node's mind map."""
 
 
 class ConversionContent(shapes.Request, frozen=True):
@@ -159,7 +159,7 @@ async def get_map_export(call: Call, query: MapExportQuery) -> web.StreamRespons
     phones=True,
 )
 async def get_own_topics(call: Call) -> web.Response:
-    """Return the keys of all, however many they are."""
+    """Return the keys of all mind map nodes that are deleted and moved with a node."""
 
     def read(reader: GraphReader) -> OwnTopicsDocument:
         node = reader.node(call.path["key"])

@@ -52,7 +52,7 @@ class NamedList(msgspec.Struct, frozen=True):
     phones=True,
 )
 async def post_named(call: Call) -> web.Response:
-    """Return what a text names, perhaps the text of a node, without storing it."""
+    """Resolve the links and tags in a draft text of a node, without storing it."""
     return await _named(call, call.path["key"])
 
 
@@ -64,15 +64,15 @@ async def post_named(call: Call) -> web.Response:
     phones=True,
 )
 async def post_named_by_new(call: Call) -> web.Response:
-    """Return what the text of a new thought names, without storing it."""
+    """Resolve the links and tags in the text of a new note, without storing it."""
     return await _named(call, None)
 
 
 class TitleQuery(Request, frozen=True):
-    """What a person calls a node."""
+    """A title or path by which to look up nodes."""
 
     name: Annotated[str, msgspec.Meta(pattern=r"\S", max_length=4096)]
-    """Its title in any case, or its path: in its source, with it, or on this disk."""
+    """A title in any case, or a path: `item`, `source/item`, or one on this disk."""
     limit: Annotated[int, msgspec.Meta(ge=1, le=_MOST)] = 3
 
 
@@ -81,7 +81,7 @@ class TitleMatches(msgspec.Struct, frozen=True):
 
     keys: list[str]
     similar: list[str]
-    """If there are none: titles that are spelled almost so."""
+    """If no node matches: titles with a similar spelling."""
 
 
 @route(
@@ -113,7 +113,7 @@ class KeysOfNames(msgspec.Struct, frozen=True):
     """The nodes with some titles or paths."""
 
     keys: list[list[str]]
-    """For each name, in their order."""
+    """The keys of the matching nodes for each requested name, in order."""
 
 
 @route(

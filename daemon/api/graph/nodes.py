@@ -358,7 +358,7 @@ async def find_path(call: ScopedCall, query: shapes.PathQuery) -> web.Response:
     phones=True,
 )
 async def get_stream(call: ScopedCall, query: shapes.StreamQuery) -> web.Response:
-    """Return the history of a node."""
+    """Return the energy history of a node."""
     since_ms, until_ms = bounds(query.since, query.until)
     points = await call.service.read(
         lambda reader: reader.stream(

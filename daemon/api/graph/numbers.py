@@ -20,7 +20,7 @@ class ShownList(shapes.Request, frozen=True):
     """The keys of the nodes that a terminal shows, the first by the number 1."""
 
     terminal: Terminal
-    """Any name that the terminal keeps."""
+    """Any name that identifies the terminal from one command to the next."""
     keys: Annotated[
         list[Annotated[str, msgspec.Meta(max_length=MAX_KEY_BYTES)]],
         msgspec.Meta(max_length=MAX_NUMBERED),
@@ -28,7 +28,7 @@ class ShownList(shapes.Request, frozen=True):
 
 
 class NumberQuery(shapes.Request, frozen=True):
-    """A number that a terminal shows."""
+    """A row number in the list of nodes that a terminal printed last."""
 
     terminal: Terminal
     number: Annotated[int, msgspec.Meta(ge=1, le=MAX_NUMBERED)]
@@ -46,7 +46,7 @@ class NumberedKey(msgspec.Struct, frozen=True):
     {204: None},
 )
 async def put_numbers(call: Call, body: ShownList) -> web.Response:
-    """Number the nodes of a list; it replaces the former one of the terminal."""
+    """Store a terminal's latest list of nodes, so that commands accept row numbers."""
     call.service.numbers.show(body.terminal, body.keys)
     # Or an old number would still name a node there.
     for each in call.service.other_spaces():

@@ -41,7 +41,7 @@ class PathsToChoose(FolderPaths, frozen=True):
     """Paths of files in a folder, with its `.fractalityignore`."""
 
     ignore_file: bytes = b""
-    """The bytes of that file, in Base64."""
+    """The content of `.fractalityignore`, in Base64."""
 
 
 @route(
@@ -50,7 +50,9 @@ class PathsToChoose(FolderPaths, frozen=True):
     {200: FolderPaths},
 )
 async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
-    """Return the paths but for hidden and ignored files, and others' copies."""
+    """Filter paths to import: drop hidden and ignored files, and other
+    tools' copies.
+    """
 
     def choose() -> list[str]:
         rules = IgnoreRules(decoded(body.ignore_file))

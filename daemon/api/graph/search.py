@@ -54,11 +54,13 @@ _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""
 _LEAST_RELATED: Final = 0.2
 _LEAST_MATCHING: Final = 0.5
-"""The default thresholds for related nodes, and for the posts of a circle."""
+"""The default minimum similarity of a circle's post to a note."""
 _SPARE_RELATED: Final = 20
 """The number of extra related nodes read, to make up for templates, which rank last."""
 _WEAK_MATCH: Final = 0.5
-"""With a smaller share of the words, a hit by meaning shows its passage instead."""
+"""A hit by meaning with a smaller share of the query's words shows its nearest passage
+instead of a highlight.
+"""
 
 
 @route(

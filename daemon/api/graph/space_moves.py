@@ -79,7 +79,7 @@ class MoveTarget(Request, frozen=True):
     to: str
     """The id of a space."""
     dry_run: bool = False
-    """Only say what would cross."""
+    """Whether to report what would be moved, without moving it."""
 
 
 class MovedNote(msgspec.Struct, frozen=True):
@@ -87,10 +87,10 @@ class MovedNote(msgspec.Struct, frozen=True):
 
     space: str
     key: str
-    """A new one if the former was taken there, or came from a path or an old label."""
+    """The copy's key; new if the original's is taken or reveals a path or old label."""
     attachments: int
     files: list[str]
-    """The names of these attachments."""
+    """The names of the attachments that are copied with the note."""
     topics: list[str] = []
     """The keys that the topics of its mind map have in the original space."""
 

@@ -8,7 +8,7 @@ from daemon.api.shapes import NodeDocument, Request
 
 
 class NotePlacing(Request, frozen=True):
-    """Where the person is who makes a new note."""
+    """The context from which the folder of a new note is chosen."""
 
     beside: str | None = None
     """Key of the note that is open."""

@@ -47,7 +47,7 @@ class Count(msgspec.Struct, frozen=True):
 
     applied: int
     changed: int
-    """How many of them, and of removed links, changed the graph."""
+    """How many imported items and removed links changed the graph."""
 
 
 class ProgressLine(msgspec.Struct, frozen=True):
@@ -65,7 +65,7 @@ class EffectLine(msgspec.Struct, frozen=True):
 
 
 class RemarkLine(WithMessages, frozen=True):
-    """What was guessed or passed over, in a sentence for the person."""
+    """A message about something that the import guessed or skipped."""
 
     remark: str
 
@@ -79,7 +79,7 @@ class ImportDone(Done, frozen=True):
     """How many items had which effect."""
     unchanged: int
     vanished: Vanished | None
-    """If so much is gone that nothing was taken for deleted."""
+    """Set if so many of the source's items are missing that none was deleted."""
     unlinked: int
     """How many of its pictures and other files no thought links to."""
 

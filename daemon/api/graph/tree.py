@@ -20,7 +20,7 @@ from fractality_client.messages import Message
 
 
 class BranchQuery(shapes.Request, frozen=True):
-    """A place in a tree."""
+    """The folder or node of a navigation tree whose children to list."""
 
     tree: TreeKind = "folder"
     """`unfiled` has the newest 1,000 mind maps, and as many nodes without a file."""
@@ -39,7 +39,7 @@ class TreeEntry(msgspec.Struct, frozen=True):
     key: str | None
     """Null for a folder."""
     below: str
-    """By this you ask what is below it."""
+    """The value of the query parameter `below` that lists this entry's children."""
     count: int
     """How many notes a folder has in all; how many nodes are right below a node."""
     is_empty: bool = False
@@ -47,7 +47,7 @@ class TreeEntry(msgspec.Struct, frozen=True):
 
 
 class TreeEntries(msgspec.Struct, frozen=True):
-    """What is right below a place, by name: first what has more below it.
+    """The children of a folder or node, by name; entries with children come first.
 
     The children of a node are in the order of its mind map.
     """
@@ -64,7 +64,7 @@ class TreeEntries(msgspec.Struct, frozen=True):
     phones=True,
 )
 async def list_branches(call: ScopedCall, query: BranchQuery) -> web.Response:
-    """Return a page of what is right below a place in a tree."""
+    """Return a page of the children of a folder or node in a navigation tree."""
     first, place = decode_number(query.cursor), TreePlace(query.tree, query.below)
     branches = await call.service.read(lambda reader: reader.branches(place))
     end = first + query.limit
