@@ -78,7 +78,9 @@ def ask_new_passphrase() -> str:
 
 
 def read_words(what: str = "your recovery phrase") -> str:
-    """Read the 24 words from standard input, also as `init` printed them."""
+    """Read a recovery phrase from stdin, also in `init`'s layout. `what` names it in
+    the prompt; raises `InvalidError` unless it has 24 words.
+    """
     from crdt.keys.phrase import WORD_COUNT, is_all_typed, words_in
 
     if sys.stdin.isatty():

@@ -86,7 +86,7 @@ def hidden_lines(report: Document) -> Iterator[str]:
 
 
 def result_lines(report: Document) -> Iterator[str]:
-    """Yield the groups, the lists and the table of all texts."""
+    """Yield a report's opinion groups, posts by verdict and vote table as Markdown."""
     if "texts" not in report:
         message = "The running daemon is an older version. Restart it for this report."
         raise ConflictError(message)
@@ -165,7 +165,7 @@ def _lead(votes: Document) -> int:
 
 
 def hash_line(report: Document) -> str:
-    """Return the last line of a report."""
+    """Return a report's footer, with its analysis version and hash."""
     digest = safe_line(report["hash"])
     return f"\nMethod {report['method']:d}. Hash of this report: `{digest}`"
 

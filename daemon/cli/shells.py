@@ -109,7 +109,7 @@ def quoted_for_bash(text: str, quote: str) -> str:
 
 
 class _WholeWords(shell_completion.ShellComplete):
-    """Offers whole words, with descriptions that are one harmless line."""
+    """Shell completion that keeps an `--option=` prefix and escapes descriptions."""
 
     def get_completions(
         self, args: list[str], incomplete: str

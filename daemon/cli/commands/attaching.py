@@ -79,7 +79,9 @@ def _attach_one(client: Client, path: Path, to: str | None) -> Any:
 
 
 def _add(client: Client, path: Path, described: Document) -> Any:
-    """Return the node that has this file and this name; add it if there is none."""
+    """Return the node of the uploaded attachment `described` that has the name of
+    `path`; add it if there is none.
+    """
     ends = bytes.fromhex(described["hash"]), secrets.token_bytes(END_BYTES)
     for end in ends:
         command: Document = {

@@ -186,10 +186,10 @@ def several_keys(
     are_whole: bool = False,
     are_piped: bool = True,
 ) -> _Command:
-    """Add the argument `keys`: keys of nodes, or - for keys from standard input.
+    """Add the argument `keys`, a list of node keys, to a command.
 
-    Keys that `are_whole` cannot be shortened: those of nodes in the trash. Unless they
-    `are_piped`, the standard input is for something else.
+    `are_whole` forbids shortened keys, as for nodes in the trash. With `are_piped`, `-`
+    reads the keys from standard input.
     """
     return click.argument(
         "keys",

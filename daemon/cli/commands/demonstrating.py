@@ -63,7 +63,9 @@ def demo(session: Session, *, keep: bool, opens: bool = False) -> None:
 
 
 def _show(address: str, town: "Town") -> None:
-    """Open the web app; unless the daemons are kept, wait for Ctrl-C."""
+    """Open the demo's web app; wait for Ctrl-C unless its daemons outlive
+    the command.
+    """
     from daemon.core.home.home import OPEN_NAME
     from daemon.system.browser import open_address
 

@@ -37,7 +37,7 @@ def manual(session: Session, name: str | None, *, is_printed: bool) -> None:
 
 
 def _written(page: str) -> Path:
-    """Write the manual as HTML beside the models; return the path of `page`."""
+    """Write the HTML manual to the user's data folder; return the path of `page`."""
     from daemon.system.manual.site import file_of, site_files  # slow to load
 
     folder = platform.models_folder(os.environ).with_name("manual")

@@ -84,7 +84,7 @@ def _used_by_daemon(session: Session) -> str | None:
 
 
 def _show(session: Session) -> None:
-    """Print all models that have a name, and how many texts the daemon has to embed."""
+    """Print the built-in embedding models, and how many texts await embedding."""
     from consensus.embedding.model_folder import published_folder
     from consensus.embedding.published_models import ENGLISH, PUBLISHED
     from daemon.core.home.config import load_config

@@ -18,7 +18,7 @@ _NAMES: Final = {
 
 
 def print_paused(parts: Sequence[Document]) -> None:
-    """Print the paused parts of a device, if there are any."""
+    """Print each paused feature, such as sync, with the command that resumes it."""
     if parts:
         click.echo("\nPaused. To resume, with the daemon running:")
         commands = ((e["kind"], pasteable(safe_line(e["command"]))) for e in parts)

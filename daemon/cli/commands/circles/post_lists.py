@@ -1,4 +1,4 @@
-"""The command that publishes a list of statements."""
+"""The command that posts a list of texts to a circle."""
 
 import csv
 import io
@@ -66,7 +66,7 @@ def post(session: Session, file: BinaryIO, *, which: str | None, yes: bool) -> N
 
 
 def statements_in(content: str, *, is_table: bool) -> list[str]:
-    """Return the statements of a list or table, or raise `InvalidError`."""
+    """Return the texts to post from a list or a CSV table, or raise `InvalidError`."""
     column, lines = _cells(content) if is_table else (None, content.splitlines())
     texts = [" ".join(each.split()) for each in lines if each.strip()]
     if not texts:
@@ -79,7 +79,9 @@ def statements_in(content: str, *, is_table: bool) -> list[str]:
 
 
 def _cells(content: str) -> tuple[str, list[str]]:
-    """Return a table's column of statements, without those that Polis rejected."""
+    """Return the name and the cells of a CSV table's text column, without the rows that
+    Polis moderators rejected. Raises `InvalidError`.
+    """
     from consensus.guests.polis_export import text_of_cell  # slow to load
 
     (_, head), *rows = _rows(content) or [(1, [])]

@@ -25,7 +25,9 @@ _SHARED_WORDS: Final = 0.6
 """The minimum share of words that a text and a passage share to be near-duplicates."""
 _QUOTED_WORDS: Final = 8
 _QUOTED_SHARE: Final = 0.9
-"""A text of `_QUOTED_WORDS` or more repeats a passage that has this share of them."""
+"""The share of a text's words that a passage must contain for the text to count as
+quoted from it. Applies from `_QUOTED_WORDS` words on.
+"""
 _COMPARED_HITS: Final = 10
 _HINT_SECONDS: Final = "0.3"
 """The longest wait for the model; then the hint is left out."""

@@ -323,7 +323,7 @@ def _print_found_posts(client: Client, words: str) -> None:
 
 
 def _print_hits(client: Client, hits: list[Document], *, is_worded: bool) -> None:
-    """Print numbered hits; say so if none has any of the words."""
+    """Print numbered hits; with `is_worded`, add a hint if none has a query word."""
     numbers = number_nodes(client, map(node_of, hits))
     if is_worded and all(
         e["found_by"] == "meaning" and not e.get("highlight") for e in hits

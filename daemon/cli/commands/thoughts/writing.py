@@ -124,7 +124,9 @@ def _put_body(
 
 
 def _source(file: IO[bytes] | None) -> Query | None:
-    """Return the query that names a file, so that only its changes are written."""
+    """Return the `source` query with a file's path, so that the daemon applies only the
+    changes since its last upload; None for stdin.
+    """
     name = getattr(file, "name", None)  # a stream in memory has none
     if not isinstance(name, str) or name in {"-", "<stdin>"}:
         return None
