@@ -74,7 +74,7 @@ class _FileRecords(msgspec.Struct):
     invitations: dict[Author, InvitedMember] = {}
     guests: GuestVerification | None = None
     method: int = 1
-    """The report's method. Files of 0.6.0 and earlier do not name it."""
+    """The version of the vote analysis. Files of 0.6.0 and earlier do not name it."""
 
     def check_circle(self, circle: bytes) -> None:
         """Raise `ValueError` unless all records are of this circle."""

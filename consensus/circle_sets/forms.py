@@ -60,8 +60,8 @@ RECORDS_OF_AN_AUTHOR: Final = 1_000
 in consensus.
 """
 _REFILL_MS: Final = 20_000
-"""At this rate, 127 sock puppets that keep replacing their texts cost a device about
-six embeddings per second.
+"""The rate limit's interval per record. At this rate, 127 sock puppets that keep
+replacing their texts cost a device about six embeddings per second.
 """
 
 

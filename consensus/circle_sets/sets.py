@@ -28,9 +28,9 @@ from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import present_founders, present_members
 
 MAX_QUARANTINED: Final = 4_096
-"""How many quarantined records are remembered, the newest."""
+"""How many posts with forged vectors are remembered; the oldest are dropped."""
 MAX_IGNORED: Final = 8_192
-"""How many items to ignore are remembered, the newest."""
+"""How many ids of records not to request are remembered; the oldest are dropped."""
 
 
 class _Visible(msgspec.Struct, frozen=True):
@@ -113,7 +113,7 @@ class RecordSets:
         return self.founders if kind is ItemKind.MODERATION else self.members
 
     def names(self, kind: ItemKind) -> Sequence[ItemName]:
-        """Return an immutable snapshot of the names of a set, sorted."""
+        """Return a sorted, immutable snapshot of the identifiers of a set's records."""
         if kind is ItemKind.STATEMENT:
             return self._statement_names
         return self.maps[kind].names()
@@ -174,7 +174,7 @@ class RecordSets:
         self._drop_hidden_texts()
 
     def ignore(self, identity: bytes) -> None:
-        """Do not ask for an item again, for some time."""
+        """Stop requesting the record with this id, until newer ignored ids evict it."""
         self._ignored[identity] = None
         if len(self._ignored) > MAX_IGNORED:
             del self._ignored[next(iter(self._ignored))]

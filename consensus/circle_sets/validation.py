@@ -62,7 +62,7 @@ class RecordFault(StrEnum):
     STATEMENT = "statement"
     """The roster rejects the statement, or is full."""
     EARLY = "early"
-    """No statement adds its author yet, or a text's post or excerpt is missing."""
+    """The item came before its author's roster statement, or its post or excerpt."""
     HIDDEN = "hidden"
     """It is the excerpt or the whole note of a hidden post."""
     DUPLICATE = "duplicate"

@@ -28,7 +28,7 @@ _LEAST_SHARE: Final = 0.05
 
 
 class CellCentres:
-    """The centres of some cells or branches of one model."""
+    """The centroids of collective map cells or search tree branches, by id."""
 
     def __init__(self, centres: Mapping[int, bytes]) -> None:
         """`centres` has at least one vector, by id."""
@@ -85,7 +85,7 @@ def split_centres(vectors: Sequence[bytes], most: int) -> list[bytes]:
 
 
 def grouped(vectors: Sequence[bytes], most: int) -> list[tuple[bytes, list[int]]]:
-    """Return groups of at most `most` similar vectors: centres, and indices."""
+    """Cluster vectors into groups of at most `most`; return (centroid, indices)."""
     if len(vectors) <= most:
         mean = _units(vectors).sum(axis=0, keepdims=True)
         centre = quantise(mean).tobytes() if mean.any() else vectors[0]

@@ -32,7 +32,7 @@ class BranchCentres:
 
 
 def root_of(model: bytes) -> int:
-    """Return the id of the root of a model's tree; 0 if a map has no such model."""
+    """Return the root id of an embedding model's tree of cells; 0 if it has none."""
     return _ROOTS.get(model, 0)
 
 

@@ -40,7 +40,7 @@ class HoldingCircle(msgspec.Struct, frozen=True, array_like=True):
     people: int
     affirm: int
     dissent: int
-    """`affirm` and `dissent` count the votes on this circle's own `label`."""
+    """The number of votes against this circle's own `label`."""
 
 
 class CollectiveNode(msgspec.Struct, frozen=True):
@@ -61,7 +61,7 @@ class CollectiveNode(msgspec.Struct, frozen=True):
     """The number of authors, summed over one topic of each circle."""
     affirm: int
     dissent: int
-    """The votes on `label`, in the circles that have exactly this text."""
+    """The number of votes against `label`, in the circles with exactly this text."""
     changed_ms: int
     holders: tuple[HoldingCircle, ...]
     """Up to `SHOWN_CIRCLES` of the node's circles, those with most people first."""
@@ -84,7 +84,7 @@ class CollectiveNode(msgspec.Struct, frozen=True):
 
 
 class FoundNode(msgspec.Struct, frozen=True):
-    """A node that was found in one cell, and may belong to another."""
+    """A collective node that was found in one cell, and may be owned by another."""
 
     node: CollectiveNode
     cells: list[int]
@@ -135,7 +135,9 @@ def belonging(
 def _joining(
     voices: Sequence[Voice], centroids: Sequence[bytes], least: int
 ) -> list[list[Voice]]:
-    """Return for each centroid the topics that join its node, the nearest first."""
+    """Assign each voice to its nearest centroid, if their similarity reaches `least`.
+    Return the voices of each centroid, the nearest first.
+    """
     joined: list[list[Voice]] = [[] for _ in centroids]
     if voices and centroids:
         best = best_matches([each.record.vector for each in voices], centroids)

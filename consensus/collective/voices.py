@@ -24,7 +24,7 @@ from consensus.rule.parameters import Preset
 MAP: Final = hashlib.sha256(b"fractality/1 map").digest()
 """The value of the circle id field in all records of the collective map."""
 OPERATOR: Final = bytes(32)
-"""The founder in the map's tree of invitations."""
+"""The dummy founder who invites all sponsors in the collective map's invite tree."""
 MAP_PRESETS: Final = {ENGLISH.tag: Preset.STRICT, MULTILINGUAL.tag: Preset.MULTILINGUAL}
 """The models of which the map takes vectors, and the preset for each."""
 
@@ -42,7 +42,7 @@ class Voice(msgspec.Struct, frozen=True):
     since_ms: int
     """When the topic was added to the map."""
     changed_ms: int
-    """When its text, meaning or people last changed."""
+    """When the topic's label, vector or authors last changed."""
     cells: tuple[int, ...]
     """The cells that store the topic, the nearest first."""
 
@@ -53,8 +53,8 @@ def public_id(circle: bytes) -> Author:
 
 
 def reference_of(circle: bytes, node_key: bytes) -> bytes:
-    """Return a topic's reference on the collective map; it is as stable
-    as `node_key`.
+    """Derive a topic's pseudonymous id on the collective map from its circle
+    and key.
     """
     digest = hashlib.sha256(b"fractality/1 map voice" + circle + node_key).digest()
     return digest[:REFERENCE_BYTES]

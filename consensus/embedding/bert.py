@@ -15,7 +15,7 @@ import numpy as np
 from consensus.embedding.tensor_file import MatrixRows, Tensor
 
 WORDS: Final = "embeddings.word_embeddings.weight"
-"""The matrix with a row for each piece of the vocabulary: most of a model's weights."""
+"""The name of the token embedding matrix, which has most of a model's weights."""
 _BLOCK_ROWS: Final = 32
 _MAX_TOKENS: Final = 1_024
 """How many tokens go through the layers together, if no single text has more."""
@@ -133,9 +133,9 @@ class Bert(msgspec.Struct, frozen=True):
     def from_tensors(
         cls, tensors: Mapping[str, Tensor], words: MatrixRows, config: BertConfig
     ) -> Self:
-        """Return a model with these weights, and vectors of words.
+        """Build a model from its weights and the token embedding matrix `words`.
 
-        Raises `KeyError` if one is missing. If one has another shape, `embed` raises
+        Raises `KeyError` if a tensor is missing. A wrong shape makes `embed` raise
         `ValueError`.
         """
         name = "embeddings"

@@ -126,12 +126,11 @@ class Embedder:
 
     @property
     def pid(self) -> int | None:
-        """The id of the process, None while there is none."""
         return None if self._process is None else self._process.pid
 
     @property
     def state(self) -> WorkerState:
-        """The state of the process; `IDLE` if somebody killed it while it waited."""
+        """The worker process's state; `IDLE` if it was killed between batches."""
         is_gone = self._process is None or self._process.poll() is not None
         if self.life.state is WorkerState.READY and is_gone:
             return WorkerState.IDLE

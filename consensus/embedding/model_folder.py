@@ -90,9 +90,9 @@ def _known_digest(path: Path) -> bytes:
 
 
 def folder_tag(folder: Path) -> bytes | None:
-    """Return the tag of the model in a folder, None if files are missing.
+    """Return the hash that identifies a folder's model; None if files are missing.
 
-    Parts of a model that have weights of their own count, too.
+    It covers the tokenizer and all weights, including those in subfolders.
     """
     try:
         weights = _known_digest(folder / WEIGHTS)

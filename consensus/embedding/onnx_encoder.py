@@ -112,7 +112,9 @@ class _Layers:
         return self._product(rows, name, self._tensor(f"{name}.bias"))
 
     def _product(self, rows: str, name: str, bias: str = "") -> str:
-        """Multiply by a layer's weights, quantised with one scale for each output."""
+        """Add an operation that multiplies `rows` by the weights of layer `name`,
+        quantised with one scale per output. Return the name of its result.
+        """
         weights = self._tensors[f"{name}.weight"]
         scales = np.abs(weights).max(axis=1) / np.float32(_LARGEST_WEIGHT)
         quantised = np.rint(weights / scales[:, None]).astype(np.int8)

@@ -37,7 +37,7 @@ class PublishedModel(msgspec.Struct, frozen=True):
 
     @property
     def tag(self) -> bytes:
-        """The tag of its vectors."""
+        """The hash of the weights and tokenizer, which identifies the model."""
         return model_tag(
             bytes.fromhex(self.files[WEIGHTS].digest),
             bytes.fromhex(self.files[TOKENIZER].digest),
@@ -109,7 +109,7 @@ PUBLISHED: Final = {model.name: model for model in (ENGLISH, MULTILINGUAL)}
 
 
 def is_published(tag: bytes) -> bool:
-    """Whether a tag is that of a published model, whose quality has been measured."""
+    """Whether a model hash is that of a built-in model, whose quality was measured."""
     return any(each.tag == tag for each in PUBLISHED.values())
 
 

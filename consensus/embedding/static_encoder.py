@@ -36,7 +36,7 @@ _PUNCTUATION: Final = re.compile(r"[!-/:-@\[-`{-~«·»\u2010-\u2bff\u3001-\u300
 
 
 class StaticEncoder:
-    """Makes static vectors by a loaded model."""
+    """Embeds a text as a weighted sum of cached word piece vectors."""
 
     def __init__(
         self, tokenizer: Tokenizer, embed_pieces: Callable[[Sequence[int]], Tensor]

@@ -58,7 +58,7 @@ class Tokenizer:
         added: Sequence[_AddedToken],
         limit: int,
     ) -> None:
-        """Split texts by `pieces`, except for the tokens that a model has added."""
+        """`added` has special tokens, which are never split; `limit` is in tokens."""
         self.pieces: Final = pieces
         self._added = {token.content: token.id for token in added}
         names = "|".join(map(re.escape, self._added))

@@ -31,7 +31,7 @@ _IDEOGRAPHS: Final = (
 
 
 class BertNormaliser(msgspec.Struct, frozen=True, tag="BertNormalizer"):
-    """The only normalisation that `WordPieces` does: everything is on."""
+    """The only BERT normaliser settings that are supported: all options on."""
 
     clean_text: Literal[True]
     handle_chinese_chars: Literal[True]

@@ -163,7 +163,9 @@ def _fastest(
 
 
 def _static(exact: Encoder, for_pieces: Encoder) -> Encoder:
-    """Return an encoder of static vectors; `exact` itself if its pieces are unknown."""
+    """Return a `StaticEncoder` that embeds word pieces with `for_pieces`, or `exact`
+    itself unless that is a `NumpyEncoder`.
+    """
     from consensus.embedding.numpy_encoder import NumpyEncoder
     from consensus.embedding.onnx_encoder import OnnxEncoder
     from consensus.embedding.static_encoder import StaticEncoder

@@ -28,7 +28,7 @@ _MOST_DOUBLINGS: Final = 20
 
 
 class WorkerState(StrEnum):
-    """The state of the process."""
+    """The state of the embedding worker process."""
 
     IDLE = "idle"
     LOADING = "loading"
@@ -38,14 +38,14 @@ class WorkerState(StrEnum):
 
 
 class WorkerLife(msgspec.Struct):
-    """The state of the present process, and the failures of those before it."""
+    """The state of the embedding worker process, and its restart backoff."""
 
     idle_ms: int
     state: WorkerState = WorkerState.IDLE
     cause: str | None = None
     """The reason why there are no vectors now, in words for a person."""
     tag: bytes | None = None
-    """The tag of the model that was loaded last."""
+    """The hash that identifies the embedding model that was loaded last."""
     may_start_ms: int = 0
     failures: int = 0
     _used_ms: int = 0

@@ -43,7 +43,7 @@ def new_code(randomness: bytes) -> str:
 
 
 def code_hash(round_: bytes, code: str) -> bytes:
-    """Return the hash of a code, however it was typed."""
+    """Hash a guest's one-time code, ignoring case, separators and look-alikes."""
     digits = re.sub(r"[\W_]", "", code).upper().translate(_MISREAD)
     hashed = b"fractality/1 guest code\0" + round_ + digits.encode()
     return hashlib.sha256(hashed).digest()[:CODE_HASH_BYTES]

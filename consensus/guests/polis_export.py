@@ -44,7 +44,7 @@ class ExportFacts(msgspec.Struct, frozen=True):
 
 
 class PolisTables:
-    """The visible texts of a circle, and the votes that count in its report."""
+    """A circle's visible texts and counted votes, as the tables of a Polis export."""
 
     def __init__(self, opinions: JointOpinions, facts: ExportFacts) -> None:
         self._opinions = opinions

@@ -59,22 +59,22 @@ class GuestVotedText(msgspec.Struct, frozen=True):
     members: StanceCount
     guests: StanceCount
     sides: tuple[StanceCount, ...]
-    """Of the two largest groups; empty without groups."""
+    """The votes of the two largest opinion groups; empty without groups."""
     divided: bool
-    """Whether one group carries it and another one rejects it."""
+    """Whether one opinion group supports the text and another rejects it."""
     members_differ: bool
-    """Whether the members carry it and the guests reject it, or the reverse."""
+    """Whether members support the text and guests reject it, or the reverse."""
 
 
 class SideSize(msgspec.Struct, frozen=True):
-    """How many people a side has."""
+    """The numbers of members and guests in an opinion group."""
 
     members: int
     guests: int
 
 
 class GuestTurnout(msgspec.Struct, frozen=True):
-    """How many took part."""
+    """The numbers of texts, voters and votes in a report with guests."""
 
     texts: int
     hidden: int
@@ -85,12 +85,12 @@ class GuestTurnout(msgspec.Struct, frozen=True):
     codes: int
     """How many one-time codes were made."""
     uncounted_guests: int
-    """Who voted without a code, if codes are required now."""
+    """The number of guests who voted without a code, if codes are required now."""
     sides: tuple[SideSize, ...]
 
 
 class GuestReport(msgspec.Struct, frozen=True):
-    """What the members and the guests of a circle think."""
+    """The results of the votes of a circle's members and guests."""
 
     name: str
     question: str
@@ -103,10 +103,10 @@ class GuestReport(msgspec.Struct, frozen=True):
     divided: tuple[GuestVotedText, ...]
     hash: str = ""
     method: int = 1
-    """The version of the rules. With 1, the fields below are empty."""
+    """The analysis version. With 1, `rejected`, `groups` and `texts` are empty."""
     rejected: tuple[GuestVotedText, ...] = ()
     groups: tuple[OpinionGroup, ...] = ()
-    """The largest first. `sides` has only the first two."""
+    """All opinion groups, the largest first."""
     texts: tuple[TextResult, ...] = ()
     """All texts by verdict, the clearest first; at most 5,000 with too few votes."""
 

@@ -45,7 +45,7 @@ class SparseVoteTable:
         self._text_starts = np.flatnonzero(np.diff(self._columns, prepend=-1))
 
     def split(self) -> Sides | None:
-        """Return the voters on both sides of the main axis; None if all vote alike."""
+        """Split voters along the first principal component; None if all vote alike."""
         lengths = np.array([isqrt(UNIT * each) for each in self._cast], np.int64)
         along = self._by_voter(self._values, self._axis(self._values))
         return cut_in_two(self.voters, divided(along, lengths).tolist())
@@ -62,7 +62,7 @@ class SparseVoteTable:
         return all(real > MARGIN * self._strength(each) for each in shuffles)
 
     def _axis(self, values: Numbers) -> Numbers:
-        """Return the weight of each text on the main axis, by power iteration."""
+        """Return the first principal component over texts, by power iteration."""
         squares = self._by_text(values * values)
         axis = np.zeros(len(squares), np.int64)
         if squares.any():
@@ -82,7 +82,7 @@ class SparseVoteTable:
         return np.bincount(self._rows, products, len(self.voters)).astype(np.int64)
 
     def _strength(self, values: Numbers) -> Fraction:
-        """Return how much of the votes' variance lies along the main axis."""
+        """Return the votes' variance along their first principal component."""
         axis = self._axis(values)
         along: list[int] = self._by_voter(values, axis).tolist()
         return Fraction(sum(each * each for each in along), int(axis @ axis) or 1)

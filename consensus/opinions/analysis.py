@@ -26,7 +26,7 @@ class OpinionGroup(msgspec.Struct, frozen=True):
 
     people: int
     distinctive: tuple[str, ...]
-    """The ids of the five texts, or fewer, that set it apart most."""
+    """The ids of up to five texts on which this group differs most from the others."""
 
 
 class VoteAnalysis:

@@ -28,12 +28,12 @@ LARGE_FROM: Final = 24
 COUNTED_TEXTS: Final = 3
 """The maximum number of texts per author that count for a topic's size and mean."""
 TAKEN_TEXTS: Final = 16
-"""How many texts of an author can be in facets of one node; this bounds the work."""
+"""The most posts per author in the subtopics of one topic; this bounds the work."""
 _THRESHOLDS: Final = Thresholds(byte=0, star=3000, merge=4000, join=2000, rule="facets")
 
 
 class Facet(msgspec.Struct, frozen=True):
-    """Texts of at least three counted authors that make one point."""
+    """A subtopic: similar posts of at least three counted authors within a topic."""
 
     label_id: bytes
     members: tuple[bytes, ...]
@@ -54,7 +54,9 @@ def taken_ids(authors: Mapping[bytes, Author]) -> list[bytes]:
 
 
 def facets_of(members: Iterable[Contribution], tree: InviteTree) -> tuple[Facet, ...]:
-    """Return the facets of a node, those of most people first: none, or two or more."""
+    """Cluster a topic's posts into two or more subtopics, or none; most
+    people first.
+    """
     by_id = {each.id: each for each in members}
     authors = {id_: each.author for id_, each in by_id.items()}
     taken = [by_id[id_] for id_ in taken_ids(authors)]

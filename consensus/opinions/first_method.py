@@ -36,7 +36,7 @@ class FirstAnalysis(VoteAnalysis):
 
     @cached_property
     def groups(self) -> VoterGroups:
-        """The two sides, if there are any."""
+        """The two opinion groups, if the votes show any."""
         return sides_of(self._table(self.voters)) or ()
 
     def listed(self, verdict: TextVerdict) -> list[bytes]:

@@ -31,7 +31,7 @@ _FITTED_VOTERS: Final = 500
 """The minimum number of voters in the sample to which the model is fitted."""
 _FIRST_GAIN: Final = 1
 _FURTHER_GAIN: Final = 3
-"""By how many percent the second group, and each later one, must lower the log loss."""
+"""By how many percent each opinion group after the second must lower the log loss."""
 
 VoterGroups: TypeAlias = tuple[frozenset[Author], ...]
 """The voters of each opinion group, the largest group first."""

@@ -16,7 +16,7 @@ ONE: Final = 1024
 _LOG: Final = np.array(
     [0, *((n**64).bit_length() - 1 for n in range(1, ONE + 1))], np.int64
 )
-"""64 times the binary logarithm, rounded down."""
+"""A table of floor(64 * log2(n)) for n up to `ONE`; 0 for n = 0."""
 _POWER: Final = np.searchsorted(_LOG[1:], np.arange(-1, _LOG[ONE] + 1), side="right")
 """The inverse table of `_LOG`, for the logarithms from -1 on."""
 _PRIOR: Final = 2
@@ -86,7 +86,7 @@ class LatentClasses:
         return shares
 
     def loss(self, held_out: VoteMatrix) -> Numbers:
-        """Return each voter's log loss on other votes of theirs."""
+        """Return each voter's log loss on their held-out votes."""
         parts = self.shares[:, held_out.voters] * self._chances[:, held_out.cells]
         return held_out.by_voter(_LOG[ONE] - _LOG[parts.sum(0) // ONE])
 

@@ -38,13 +38,13 @@ _OF_METHOD_2: Final = ("method", "rejected", "groups", "texts")
 
 
 class ReportBasis(StrEnum):
-    """What the lists of a report rest on."""
+    """Whether a report's verdicts come from opinion groups or from the plain tally."""
 
     SIDES = "sides"
     TOO_FEW = "too_few"
-    """The plain tally, because too few have voted."""
+    """The report uses the plain tally, because there are too few voters."""
     NO_SIDES = "no_sides"
-    """The plain tally, because the votes show no sides."""
+    """The report uses the plain tally, because the votes show no opinion groups."""
 
 
 class ToldText(msgspec.Struct, frozen=True):
@@ -76,11 +76,11 @@ class VotedText(msgspec.Struct, frozen=True):
     id: str
     text: str
     votes: StanceCount
-    """Of all members."""
+    """The votes of all members on the text."""
     sides: tuple[StanceCount, ...]
-    """Of the two largest groups; empty without groups."""
+    """The votes of the two largest opinion groups; empty without groups."""
     divided: bool
-    """Whether one group carries it and another one rejects it."""
+    """Whether one opinion group supports the text and another rejects it."""
     by_guest: bool = False
     """Whether a guest proposed it. Such a text is in no topic."""
 
@@ -99,7 +99,7 @@ class TextResult(msgspec.Struct, frozen=True):
 
 
 class ReportedFacet(msgspec.Struct, frozen=True):
-    """One point inside a topic."""
+    """A subtopic in a report, with the votes on its label."""
 
     label: VotedText
     people: int
@@ -117,14 +117,14 @@ class ReportedTopic(msgspec.Struct, frozen=True):
 
 
 class Turnout(msgspec.Struct, frozen=True):
-    """How many took part."""
+    """The numbers of authors, texts, voters and votes in a report."""
 
     authors: int
     texts: int
     voters: int
     votes: int
     counted_voters: int
-    """Those with at least 7 votes; at most two of one branch of invitations."""
+    """The number of voters with 7 or more votes; at most two per invitation branch."""
     topics: int
     sides: tuple[int, ...]
     """How many counted voters the two largest groups have; empty without groups."""
@@ -133,24 +133,27 @@ class Turnout(msgspec.Struct, frozen=True):
 
 
 class CircleReport(msgspec.Struct, frozen=True):
-    """What a circle thinks. Devices with the same records make the same report."""
+    """The results of a circle's votes; equal on devices with the same records."""
 
     basis: ReportBasis
     turnout: Turnout
     common: tuple[VotedText, ...]
-    """Affirmed by most of each group, and by two thirds of all who decided."""
+    """Texts affirmed by most of each opinion group, and by two thirds of all voters who
+    did not pass.
+    """
     divided: tuple[VotedText, ...]
-    """Carried by one side and rejected by the other; without sides, a third or more of
-    those who decided say the opposite of the rest."""
+    """Texts that one opinion group supports and another rejects. Without groups: texts
+    whose minority has at least a third of the votes for and against.
+    """
     topics: tuple[ReportedTopic, ...]
     hash: str = ""
     question: str = ""
     description: str = ""
     method: int = 1
-    """The version of the rules. With 1, the fields below are empty."""
+    """The analysis version. With 1, `rejected`, `groups` and `texts` are empty."""
     rejected: tuple[VotedText, ...] = ()
     groups: tuple[OpinionGroup, ...] = ()
-    """The largest first. `sides` has only the first two."""
+    """All opinion groups, the largest first."""
     texts: tuple[TextResult, ...] = ()
     """All texts by verdict, the clearest first; at most 5,000 with too few votes."""
 
@@ -206,7 +209,7 @@ class Opinions:
         )
 
     def ranked(self) -> list[bytes]:
-        """Return the contributions that have votes, those of most agreement first."""
+        """Return the ids of voted texts, the most supported across groups first."""
         found = self.analysis
         weights = {
             id_: agreement(found.by_group(id_) or [found.total(id_)])
@@ -233,7 +236,9 @@ class Opinions:
         )
 
     def reported(self, facets: Iterable[Facet]) -> tuple[ReportedFacet, ...]:
-        """Return facets with the votes on their labels."""
+        """Return subtopics with the votes on their labels; skip any whose label is
+        withdrawn or hidden.
+        """
         return tuple(
             ReportedFacet(self.voted(each.label_id), each.people, len(each.members))
             for each in facets

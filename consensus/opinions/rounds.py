@@ -39,7 +39,9 @@ def ranked_texts(
     people: Mapping[bytes, int],
     left_out: Iterable[str] = (),
 ) -> list[bytes]:
-    """Return the ids of texts, sorted by how informative one more vote would be."""
+    """Return the ids of distinct texts, sorted by how informative one more vote would
+    be. `people` has the number of authors behind each topic's label.
+    """
     kinds = {id_: (counts.get(id_, _NONE), people.get(id_, 1)) for id_ in texts}
     worths = {kind: float(worth(*kind)) for kind in {*kinds.values()}}
     met = set(left_out)

@@ -24,7 +24,7 @@ from consensus.rule.exact import Numbers, divided
 from consensus.rule.invitations import InviteTree
 
 MIN_VOTES: Final = 7
-"""With fewer votes a member is on no side."""
+"""The minimum number of votes for a member to be in an opinion group."""
 MIN_VOTERS: Final = 20
 """With fewer counted voters, the plain tally is as informative as opinion groups."""
 MIN_SIDE: Final = 5
@@ -87,7 +87,7 @@ class VoteTable:
         return all(real > MARGIN * _strength(self._gram(each)) for each in shuffles)
 
     def _gram(self, values: Numbers) -> Numbers:
-        """Return the product of each voter's row with that of each other one."""
+        """Return the Gram matrix of the voters' rows, given the value of each vote."""
         count = len(self.voters)
         # 500 products of up to 2 ** 18 stay far below 2 ** 53: floats are exact.
         gram = np.zeros((count, count))
@@ -154,7 +154,7 @@ def shuffled_votes(columns: Numbers, values: Numbers, number: int) -> Numbers:
 
 
 def cut_in_two(voters: Sequence[Author], positions: Sequence[int]) -> Sides | None:
-    """Return the two groups of voters on an axis; None if all have one position."""
+    """Split voters in two by their positions on an axis; None if all are equal."""
     ordered = sorted(zip(positions, voters, strict=True))
     cut = _best_cut([position for position, _ in ordered])
     if cut is None:
@@ -166,7 +166,7 @@ def cut_in_two(voters: Sequence[Author], positions: Sequence[int]) -> Sides | No
 
 
 def _axis(gram: Numbers) -> Numbers:
-    """Return the weight of each voter on the main axis, by power iteration."""
+    """Return the dominant eigenvector of the voters' Gram matrix (power iteration)."""
     axis = np.zeros(len(gram), np.int64)
     if gram.any():
         axis[gram.diagonal().argmax()] = SCALE

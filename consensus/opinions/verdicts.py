@@ -24,7 +24,7 @@ class TextVerdict(StrEnum):
     REJECTED = "rejected"
     DIVIDED = "divided"
     MIXED = "mixed"
-    """It has enough votes, but they support none of the claims above."""
+    """The text has enough votes, but is not common ground, rejected or divisive."""
     TOO_FEW = "too_few"
 
 
@@ -39,7 +39,7 @@ def leaning(count: StanceCount) -> int:
 def verdict_of(
     total: StanceCount, groups: Sequence[StanceCount]
 ) -> tuple[TextVerdict, Fraction]:
-    """Return the verdict on a text, and its weight among those with that verdict."""
+    """Return the verdict on a text, and a score to rank texts with that verdict."""
     fewer, more = sorted((total.affirm, total.dissent))
     leanings, parts = {*map(leaning, groups)}, groups or [total]
     if more > 2 * fewer and more > fewer + total.passed:
@@ -72,7 +72,9 @@ def lead_of(count: StanceCount) -> Fraction:
 
 
 def distinction(own: StanceCount, others: StanceCount) -> Fraction:
-    """Return how much a text sets a group apart; 0 if that may be chance."""
+    """Return how much an opinion group's votes on a text differ from the other voters';
+    0 unless the difference is significant.
+    """
     a, b, c, d = own.affirm, own.dissent, others.affirm, others.dissent
     excess = leaning(own) * (a * d - b * c)
     margins = (a + b) * (c + d) * (a + c) * (b + d)

@@ -47,7 +47,10 @@ def votes_by_node(
     place: Mapping[bytes, ConsensusKey],
     standing: Container[bytes],
 ) -> Mapping[ConsensusKey, NodeVotes]:
-    """Return for each node the votes that count, given those of present members."""
+    """Return each member's newest vote on each topic, given current members' votes.
+
+    `place` maps post ids to topics; `standing` has the ids of the current posts.
+    """
     found: defaultdict[ConsensusKey, dict[Author, Vote]] = defaultdict(dict)
     # Members who vote on one node mostly name the same contributions.
     named: dict[bytes, list[ConsensusKey]] = {}

@@ -104,7 +104,7 @@ def contribute(
     vector: bytes,
     epoch: int,
 ) -> Contribution:
-    """Return the record by which `author` publishes `text`."""
+    """Return the unsigned record of a post; `epoch` is its week number."""
     return _write(
         _Wire(
             version=VERSION,

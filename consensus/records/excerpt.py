@@ -56,7 +56,7 @@ class Excerpt(msgspec.Struct, frozen=True):
     post_sequence: int
     text: str
     parent: Reference | None
-    """Another post of the author. Like a link, it may have been withdrawn since."""
+    """The author's post above this one in a hierarchy; it may be withdrawn by now."""
     links: tuple[Reference, ...]
     encoded: bytes
     id: bytes

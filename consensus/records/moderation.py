@@ -98,9 +98,7 @@ class ModerationRecord(msgspec.Struct, frozen=True):
 
     @property
     def slot(self) -> bytes:
-        """The id of the decision's subject. Of the records in one slot, the newest
-        counts.
-        """
+        """The last-writer-wins key: a hash of the setting or text decided on."""
         return slot_of(self.decision)
 
 
@@ -175,7 +173,7 @@ def guest_text_id(text: str) -> bytes:
 
 
 def slot_of(decision: Decision) -> bytes:
-    """Return the id (32 bytes) of a decision's subject."""
+    """Return a decision's last-writer-wins key: a SHA-256 of its setting or text."""
     match decision:
         case SetQuestion():
             subject = b"\x00"

@@ -21,7 +21,7 @@ from fractality_client.messages import Message
 
 MAX_TEXT_BYTES: Final = 280
 _FIRST_UNKNOWN: Final = 0x378
-"""The lowest unassigned code; all characters below it are known."""
+"""The lowest code point that Unicode 14 leaves unassigned."""
 _DIRECTION_CONTROLS: Final = re.compile("[\u202a-\u202e\u2066-\u2069]")
 """Embeddings, overrides and isolates: they reorder the text that follows. The marks
 (LRM, RLM, ALM) and joiners, which right-to-left scripts need, are not among them."""

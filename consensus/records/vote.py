@@ -55,7 +55,7 @@ class Vote(msgspec.Struct, frozen=True):
     circle: bytes
     author: Author
     key: ConsensusKey
-    """The id of a contribution, or the key that a node had at the first vote on it."""
+    """The id of the post voted on, or the topic's key at the first vote on it."""
     sequence: int
     choice: Choice
     joined_names: bytes
@@ -105,7 +105,7 @@ def cast_vote(
 
 
 def next_vote_sequence(largest: int, now_ms: int) -> int:
-    """Return the sequence of an author's next vote: the time, or more if needed.
+    """Return a new vote's sequence number: `now_ms`, but at least `largest` + 1.
 
     Raises `ConflictError` if the numbers are used up.
     """

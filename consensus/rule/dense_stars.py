@@ -14,7 +14,7 @@ from consensus.rule.densities import densities
 from consensus.rule.field import ROWS_AT_ONCE, Field, Indices
 
 _CANDIDATES: Final = 256
-"""How many contributions are looked at together, to find the next centres."""
+"""The batch size of posts among which the next cluster centres are chosen."""
 
 
 class DenseStars:
@@ -31,14 +31,14 @@ class DenseStars:
         self._closeness = np.zeros(len(field), np.int32)
         self._cover(ranked)
         self.members: defaultdict[int, set[int]] = defaultdict(set)
-        """The members of each star, by the number of its centre."""
+        """The row numbers of each star cluster's posts, by the row of its centre."""
         for number in here.tolist():
             self.members[int(self._star[number])].add(number)
         self.changed: set[int] = set(self.members)
         """Centres of all stars. `Groups` reads and clears this."""
 
     def rank(self, number: int) -> tuple[int, bytes]:
-        """Return the sort key of a contribution's rank: the smaller, the better."""
+        """Return a post's priority as a cluster centre: densest first, then by id."""
         return -self._densities[number], self._field.id(number)
 
     def similarity(self, number: int) -> int:
@@ -46,7 +46,9 @@ class DenseStars:
         return int(self._closeness[number])
 
     def _cover(self, ranked: Indices) -> None:
-        """Choose the centres in the order of rank, and the star of each member."""
+        """Choose cluster centres greedily from `ranked`, and assign each post
+        to one.
+        """
         waiting = ranked
         while len(waiting):
             self._field.check_cancelled()
@@ -69,7 +71,9 @@ class DenseStars:
         return candidates[chosen]
 
     def _join(self, centres: Indices, numbers: Indices) -> None:
-        """Let contributions join the nearest centre; the better rank wins ties."""
+        """Move each post in `numbers` to the nearest of `centres`, if that is similar
+        enough and nearer than its current centre. The earlier centre wins ties.
+        """
         near = self._field.similarities(numbers, centres)
         best = near.argmax(axis=1)  # the first of equal ones has the better rank
         closeness = near[np.arange(len(numbers)), best].astype(np.int32)

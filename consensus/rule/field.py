@@ -57,13 +57,13 @@ class Field:
         base: int = BASE,
     ) -> None:
         self.base: Final = base
-        """Only similarity above this counts for density."""
+        """The similarity, in basis points, above which a post adds to a density."""
         self.check_cancelled: Final = check_cancelled
         self.max_pairs: Final = max_pairs
         """How many pairs of similar vectors may be kept in memory, in each cache."""
         self.contributions: list[Contribution] = []
         self.by_author: list[set[int]] = []
-        """The numbers of each author's contributions, without removed ones."""
+        """The row numbers of each author's current posts."""
         self.gone = 0
         """How many contributions were removed."""
         self._numbers: dict[bytes, int] = {}
@@ -89,7 +89,7 @@ class Field:
 
     @property
     def authors(self) -> Indices:
-        """The author of each contribution, as a number."""
+        """The author index of each row's post."""
         return self._author_of[: len(self)]
 
     @property
@@ -152,10 +152,10 @@ class Field:
         return numbers, similarity
 
     def pairs(self, least: int) -> tuple[Indices, Indices, Indices]:
-        """Return all pairs of neighbours in both directions, and how similar they are.
+        """Return arrays (row, other row, similarity) of all pairs of posts that reach
+        the similarity `least`, in both directions, sorted by row.
 
-        They are in the order of the first number. Only for a field from which nothing
-        was removed. Raises `TooManyPairsError` if there are more than `max_pairs`.
+        No post may have been removed. Raises `TooManyPairsError` beyond `max_pairs`.
         """
         sieve = self.sieve(least, len(self) ** 2 // 2)
         starts = range(0, len(self), ROWS_AT_ONCE)

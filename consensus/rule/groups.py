@@ -39,29 +39,29 @@ _PAIRED_AT_ONCE: Final = 2**12
 """With more pairs to check it is faster to compare the whole block."""
 _ITSELF: Final = 2**31
 _Column: TypeAlias = tuple[Indices, Indices]
-"""Numbers of the contributions that may join a group, and how close each is."""
+"""The row numbers of the posts near a cluster's centroid, and their similarities."""
 
 
 class Seed(msgspec.Struct, frozen=True):
-    """A star with enough authors to begin a group."""
+    """A post and its neighbours, if they have enough authors to begin a topic."""
 
     star: int
     """The row number of the star's centre."""
     representatives: tuple[int, ...]
-    """One contribution of each author."""
+    """The row number of each author's post that is closest to the cluster's centre."""
     centroid: bytes
 
 
 class Group(msgspec.Struct, frozen=True):
-    """One or more seeds, merged because their centroids are close."""
+    """A candidate topic: one or more star clusters whose centroids are close."""
 
     core: tuple[int, ...]
-    """The representatives of all its seeds, by number."""
+    """The row numbers of one post per author from each merged star cluster."""
     centroid: bytes
 
 
 class Groups:
-    """Computes the groups from the stars of a field."""
+    """Merges star clusters of posts into candidate topics, and assigns the posts."""
 
     def __init__(
         self,
@@ -70,14 +70,14 @@ class Groups:
         rank: Callable[[int], tuple[int, bytes]],
         thresholds: Thresholds,
     ) -> None:
-        """`rank` returns the sort key of a contribution's rank."""
+        """`rank` maps a post's row number to its sort key as a cluster centre."""
         self._field = field
         self._rank = rank
         self._stars = stars
         self._thresholds = thresholds
         self._seeds: dict[int, Seed] = {}
         self._crowded: set[int] = set()
-        """The seeds that may be close to another one. No other seed is merged."""
+        """The centres of the star clusters that may be close enough to merge."""
         self._centroids: RoundCache[tuple[int, ...], bytes] = RoundCache()
         self._columns: dict[bytes, _Column] = {}
         self._compared = 0
@@ -193,10 +193,7 @@ class Groups:
             waiting = waiting[is_free]
 
     def _fill_columns(self, groups: Sequence[Group]) -> bool:
-        """Find the contributions close to each group, unless they are cached.
-
-        Return False if they are too many for a cache.
-        """
+        """Cache the posts near each group's centroid; return False if too many."""
         width = len(self._field)
         keys = [group.centroid for group in groups]
         known = [key for key in dict.fromkeys(keys) if key in self._columns]
@@ -221,10 +218,10 @@ class Groups:
         numbers_between: tuple[int, int],
         room: int,
     ) -> int:
-        """Add a range of posts to the cached column of each close centroid in `keys`.
+        """Add the posts in the row range `numbers_between` to `columns`, the cache of
+        posts near each centroid in `keys`.
 
-        Return the cache's remaining capacity; if it is negative, the columns are
-        incomplete.
+        Return the capacity left of `room`; if it is negative, the cache is incomplete.
         """
         start, end = numbers_between
         if not keys or start == end or room < 0:
@@ -293,8 +290,8 @@ class Groups:
 def _add_to_columns(
     columns: dict[bytes, _Column], keys: Sequence[bytes], pairs: Indices
 ) -> None:
-    """Append posts to the centroids' columns. The rows of `pairs` are the index into
-    `keys`, the post's number, and the similarity.
+    """Extend `columns`, the cache of posts near each centroid. The rows of `pairs` are
+    the index into `keys`, the post's row number, and the similarity.
     """
     which, numbers, values = pairs[:, np.argsort(pairs[0], kind="stable")]
     bounds = np.searchsorted(which, np.arange(len(keys) + 1))

@@ -18,14 +18,14 @@ _FIRST_ROOM: Final = 4
 
 
 class Neighbours:
-    """The similarity graph of a field's contributions, with the density of each."""
+    """The similarity graph of one model's posts, with the local density of each."""
 
     def __init__(self, field: Field, star: int) -> None:
-        """Find all neighbours. Raises `TooManyPairsError`."""
+        """Link posts whose similarity reaches `star`. Raises `TooManyPairsError`."""
         self._field = field
         self._star = star
         self._rows: list[Indices] = []
-        """For each number an array of two rows: neighbours and their similarities."""
+        """For each post, a 2 x n array of its neighbours and their similarities."""
         self._counts: list[int] = []
         first, second, similarities = field.pairs(star)
         self.pairs = len(first)
@@ -47,16 +47,16 @@ class Neighbours:
         return neighbours
 
     def similarities(self, number: int) -> Indices:
-        """Return the similarities of a contribution's neighbours, in the same order."""
+        """Return a post's similarity to each neighbour, in the order of `of`."""
         similarities: Indices = self._rows[number][1, : self._counts[number]]
         return similarities
 
     def rank(self, number: int) -> tuple[int, bytes]:
-        """Return the sort key of a contribution's rank: the smaller, the better."""
+        """Return a post's priority as a cluster centre: densest first, then by id."""
         return -self.densities[number], self._field.id(number)
 
     def add(self, number: int) -> None:
-        """Add a contribution that was just added to the field."""
+        """Link the new post in row `number` to its neighbours, and update densities."""
         near, similarities = self._field.near(number, self._star)
         self._append(near, similarities)
         shares = self._shares(number)
@@ -67,7 +67,7 @@ class Neighbours:
             self._link(other, number, similarity)
 
     def remove(self, number: int) -> None:
-        """Remove a post that was just removed from the field.
+        """Unlink the removed post in row `number`, and update densities.
 
         Its own list of neighbours stays, because `Stars.remove` still needs it.
         """

@@ -30,7 +30,7 @@ _Bytes: TypeAlias = bytes
 
 
 class Nodes:
-    """Makes the consensus nodes of a field's groups."""
+    """Turns clusters of one model's posts into topics, with key, label and score."""
 
     def __init__(self, field: Field, circle: bytes, preset: Preset) -> None:
         self._field = field
@@ -48,9 +48,10 @@ class Nodes:
         invitations: InviteTree,
         present_epoch: int,
     ) -> Iterator[ConsensusNode]:
-        """Yield the node of each group with at least `MIN_AUTHORS` counted authors.
+        """Yield the topic of each group with at least `MIN_AUTHORS` counted authors.
 
-        `present_epoch` is the present week; only the shown scores depend on it.
+        `joined` has each post's index into `groups`. `present_epoch` is the current
+        week; only the displayed scores depend on it.
         """
         for cache in (self._authors, self._labels, self._representatives, self._nodes):
             cache.begin_round()

@@ -12,9 +12,9 @@ from typing import Final
 import msgspec
 
 BASE: Final = 5000
-"""Only similarity above this counts for density. All similarities are basis points."""
+"""The similarity, in basis points, above which a neighbour adds to a post's density."""
 MIN_AUTHORS: Final = 3
-"""How many counted authors a node needs, and how many authors a star."""
+"""The minimum of counted authors in a topic, and of authors in its seed cluster."""
 MAX_PER_BRANCH: Final = 2
 """How many authors of one branch of invitations count at most."""
 CONSENSUS_FROM: Final = 4
@@ -32,7 +32,7 @@ class Thresholds(msgspec.Struct, frozen=True):
     """The least similarities that the steps of the rule ask for, in basis points."""
 
     byte: int
-    """The number of the preset in keys and statements."""
+    """The preset's number in topic keys and roster statements."""
     star: int
     """The minimum similarity of a post to a neighbour, and so to its star's centre."""
     merge: int
@@ -40,9 +40,9 @@ class Thresholds(msgspec.Struct, frozen=True):
     join: int
     """The minimum similarity of a post to the group that it joins."""
     rule: str = "rc1"
-    """The name of the rule, in keys and between devices."""
+    """The consensus rule's name, which is hashed into topic keys and sent to peers."""
     dimension: int = 384
-    """How many numbers the vectors of its model have; at most 520, for `exact`."""
+    """The length of the model's vectors; exact arithmetic allows at most 520."""
 
 
 class Preset(Enum):

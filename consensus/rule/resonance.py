@@ -202,10 +202,9 @@ class _OneModel:
         self._begin(Field(contributions, self._check_cancelled, max_pairs))
 
     def _begin(self, field: Field) -> None:
-        """Compute everything from the contributions of a new field.
+        """Restart the clustering with the posts in `field`.
 
-        If there are too many pairs of neighbours to keep them, the stars are computed
-        when somebody asks for the result.
+        With too many similar pairs to store, it is deferred until the result is needed.
         """
         self._field = field
         self._neighbours, self._stars, self._groups = None, None, None

@@ -14,7 +14,7 @@ from consensus.rule.parameters import CONSENSUS_FROM, Preset
 
 
 class Status(StrEnum):
-    """Whether few or enough authors count for a node."""
+    """Whether a topic has at least `CONSENSUS_FROM` counted authors, or is emerging."""
 
     EMERGING = "emerging"
     CONSENSUS = "consensus"
@@ -40,9 +40,9 @@ class ConsensusNode(msgspec.Struct, frozen=True):
     score: int
     """Resonance by the rule, in basis points: a part of the result's hash."""
     shown_score: int
-    """Resonance for people, in basis points: dates in the future have no influence."""
+    """The displayed score in basis points, on which future dates have no influence."""
     centroid: bytes
-    """Little-endian numbers of two bytes; not a part of the result's hash."""
+    """The mean vector as little-endian int16; not a part of the result's hash."""
 
     @property
     def status(self) -> Status:
@@ -74,7 +74,7 @@ def result_of(nodes: Iterable[ConsensusNode]) -> Result:
 
 
 def node_key(circle: bytes, preset: Preset, core: Iterable[Contribution]) -> bytes:
-    """Return a node's key, which depends on the earliest contribution of its core."""
+    """Derive a topic's key from the earliest of the posts that seeded it (`core`)."""
     first = min(core, key=lambda each: (each.epoch, each.id))
     return _key(circle, preset, first.model, first.id)
 

@@ -8,7 +8,7 @@ Value = TypeVar("Value")
 
 
 class RoundCache(Generic[Key, Value]):
-    """A cache that drops every value that a whole round did not ask for."""
+    """A cache that evicts the values unused between two calls of `begin_round`."""
 
     def __init__(self) -> None:
         self._former: dict[Key, Value] = {}

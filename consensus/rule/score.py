@@ -53,7 +53,7 @@ HALF: Final = (
 # fmt: on
 """HALF[k] is 2 ** 30 * 2 ** (-k / 13) to the nearest whole number."""
 _UNIT_BITS: Final = 28
-"""The squared length of a unit is about 2 to this power."""
+"""The squared length of a fixed-point unit vector is about 2 to this power."""
 
 
 def own_clock(newest_epochs: Numbers) -> int:

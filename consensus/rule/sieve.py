@@ -23,10 +23,11 @@ Places: TypeAlias = npt.NDArray[np.intp]
 SAMPLE: Final = 2048
 """The number of vectors sampled to choose the projection for sketches."""
 SKETCHED_FROM: Final = 2**25
-"""With fewer pairs, making sketches takes longer than it saves."""
+"""The number of pairs from which reducing the vectors' dimensions saves time."""
 _MARGIN: Final = 30
-"""Basis points. A unit of `exact` differs from its direction by less than 20: by 14 for
-520 numbers that are cut off, and by 5 for its length. Floats add less than 2."""
+"""The prefilter's allowance for rounding, in basis points. Fixed-point unit vectors err
+by less than 20 (14 by truncation, 5 by length), and floats by less than 2.
+"""
 _WIDTH_STEP: Final = 32
 _CHECK_COST: Final = 30_000
 """The cost of checking one pair exactly, in multiplications of a block product."""

@@ -29,9 +29,9 @@ class Stars:
         self._is_centre = np.zeros(0, np.bool_)
         self._star: list[int] = []
         self._centres: list[dict[int, int]] = []
-        """For each number the neighbours that are centres, and their similarities."""
+        """For each post, its similarity to each neighbour that is a cluster centre."""
         self.members: defaultdict[int, set[int]] = defaultdict(set)
-        """The members of each star, by the number of its centre."""
+        """The row numbers of each star cluster's posts, by the row of its centre."""
         self.changed: set[int] = set()
         """Centres of the stars that changed. `Groups` reads and clears this."""
         self._compute_cover(len(field))
@@ -41,7 +41,7 @@ class Stars:
         return self._centres[number][self._star[number]]
 
     def add(self, number: int) -> None:
-        """Add a contribution that was just added to the neighbours."""
+        """Update the clusters for a new post; call `Neighbours.add` first."""
         if number == len(self._is_centre):
             self._is_centre = np.pad(self._is_centre, (0, number // 2 + 64))
         self._star.append(NO_STAR)
@@ -54,7 +54,7 @@ class Stars:
         self._update({number, *near.tolist()})
 
     def remove(self, number: int) -> None:
-        """Remove a contribution that was just removed from the neighbours."""
+        """Update the clusters for a removed post; call `Neighbours.remove` first."""
         if self._is_centre[number]:
             self._set_centre(number, is_centre=False)
         self._set_star(number, NO_STAR)
@@ -62,7 +62,7 @@ class Stars:
         self._update(set(self._neighbours.of(number).tolist()))
 
     def _compute_cover(self, count: int) -> None:
-        """Compute the whole cover, for a field from which nothing was removed."""
+        """Cluster all `count` posts from scratch; none may have been removed."""
         self._is_centre = np.zeros(count, np.bool_)
         self._star = [NO_STAR] * count
         self._centres = [{} for _ in range(count)]

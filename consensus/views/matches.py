@@ -80,7 +80,7 @@ def compared_texts(
 
 
 def numbered(authors: Iterable[bytes]) -> NDArray[np.intp]:
-    """Return a number for the author of each post."""
+    """Replace each author with an index; equal authors get equal indices."""
     numbers: dict[bytes, int] = {}
     return np.array(
         [numbers.setdefault(each, len(numbers)) for each in authors], np.intp
@@ -142,7 +142,9 @@ def all_matches(
 def relevance(
     notes: ComparedTexts, posts: ComparedTexts, topics: Sequence[Sequence[int]]
 ) -> list[float]:
-    """Return how close each group of posts is to the few closest notes."""
+    """Return the mean similarity of each topic's centroid to its few closest notes.
+    `topics` has row numbers of `posts`.
+    """
     if not len(notes) or not topics:
         return [0.0] * len(topics)
     centres = np.array([_fullest(posts, each).mean(0) for each in topics])

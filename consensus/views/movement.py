@@ -24,7 +24,7 @@ PIECES: Final = 24
 
 
 class Moment(msgspec.Struct, frozen=True):
-    """The figures of a consensus node since a time, until the next moment."""
+    """A topic's score and counts, valid from `time_ms` until its next history entry."""
 
     time_ms: int
     score: int
@@ -67,7 +67,9 @@ def movement(history: Sequence[Moment], window_ms: int, now_ms: int) -> Movement
 
 
 def _burst(history: Sequence[Moment], piece_ms: int) -> Movement | None:
-    """Return the part of the window in which most people joined, if it is a burst."""
+    """Return the span of `piece_ms` in which most people joined a topic; None if fewer
+    than `BURST` did.
+    """
     best: Movement | None = None
     for at, before in enumerate(history[:-1]):
         # The state before the first change lasted until that change.

@@ -23,7 +23,7 @@ LEAST_PEOPLE: Final = 2
 GROUPED_FROM: Final = 0.45
 """The least similarity of any two topics in a group."""
 MIN_HUB_LINKS: Final = 4
-"""The minimum number of topics that `LEAST_PEOPLE` link with a hub."""
+"""How many topics must be linked with a topic for it to be a hub in the mind map."""
 HUB_RATIO: Final = 2
 """The minimum ratio of a hub's backlinks to the backlinks of a topic below it."""
 
@@ -57,7 +57,7 @@ class TopicMap(msgspec.Struct, frozen=True):
     places: Mapping[bytes, TopicPlace]
     """The parent of each topic; top-level topics have no entry."""
     links: Mapping[_Pair, int]
-    """All pairs that enough people link, with their number; the lower key is first."""
+    """The number of people who link each sorted pair of topics, if at least two do."""
     groups: Sequence[Sequence[bytes]]
     """Similar topics that have neither a parent nor subtopics."""
 

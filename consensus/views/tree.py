@@ -15,12 +15,14 @@ TreeStep: TypeAlias = tuple[NodeKey, str]
 
 
 class WalkLimits(msgspec.Struct, frozen=True):
-    """The limits of a walk."""
+    """The limits of a breadth-first search from a topic through a person's graph."""
 
     depth: int
-    """How many steps it goes at most."""
+    """The maximum number of edges from a root."""
     decay: float
-    """The factor of the resonance for each step, 0 to 1."""
+    """The factor, 0 to 1, by which a node's score shrinks with each edge from
+    a root.
+    """
     min_score: float
     """Nodes with less resonance are left out."""
     limit: int
@@ -33,7 +35,7 @@ class Branch(msgspec.Struct, frozen=True):
     key: NodeKey
     parent: NodeKey | None
     edge_type: str | None
-    """The type of the edge from the parent. Both are None where the walk begins."""
+    """The type of the edge from the parent; None for a root."""
     depth: int
     resonance: float
 
