@@ -8,7 +8,7 @@ from fractality_client.shapes import NodeDocument
 
 
 class ChangedNode(msgspec.Struct, frozen=True):
-    """What has become of a node since a position."""
+    """An entry in the feed of changes: a node that was changed, deleted or erased."""
 
     key: str
     """The key of the node."""
@@ -26,6 +26,8 @@ class ChangeList(msgspec.Struct, frozen=True):
     items: list[ChangedNode]
     """The oldest change first."""
     position: str
-    """Store it once the items are handled, and send it as `since`."""
+    """The feed's cursor. Store it once the items are handled, and send it
+    as `since`.
+    """
     more: bool
     """Whether more changes are waiting."""

@@ -285,7 +285,8 @@ class Client(Confidential, frozen=True):
     ) -> list[Document]:
         """Carry out `operations` in order; return the failures (`line`, `problem`).
 
-        With `links`, `all` or `existing`, the texts that they write get their edges.
+        `links="existing"` derives edges from the written texts' links; `"all"` also
+        creates placeholders.
         """
         lines = b"\n".join(json.dumps(each).encode() for each in operations)
         answer = self.send(

@@ -28,7 +28,7 @@ class WithMessages(msgspec.Struct, frozen=True, kw_only=True):
     """Base of answers with texts for people: it adds the code of each `Message`."""
 
     messages: dict[str, CodedMessage] | msgspec.UnsetType = msgspec.UNSET
-    """By the name of the field; `FIELD/KEY` for a text in a map."""
+    """The code and values of each message, by field name or, in a map, `FIELD/KEY`."""
 
     def __post_init__(self) -> None:
         texts = {}
@@ -77,7 +77,7 @@ class Replication(msgspec.Struct, frozen=True):
     safe_on: int = 1
     pending: bool = False
     at_relays: int | msgspec.UnsetType = msgspec.UNSET
-    """How many of `safe_on` are relays, which only say so; absent if none is."""
+    """How many of `safe_on` are relays, whose claim is unverified; absent if none."""
 
 
 class NodeSource(msgspec.Struct, frozen=True):
@@ -85,7 +85,7 @@ class NodeSource(msgspec.Struct, frozen=True):
 
     name: str
     item: str
-    """A note: its path. Else the id in its file."""
+    """A note's path within the source folder, or an item's id in the source file."""
 
 
 class NodeDocument(msgspec.Struct, frozen=True):
@@ -153,7 +153,9 @@ class Neighbour(msgspec.Struct, frozen=True):
     score: float | msgspec.UnsetType = msgspec.UNSET
     """Set if sorted by energy: the node's ATP times the strength of its link."""
     edges: list["EdgeDocument"] | msgspec.UnsetType = msgspec.UNSET
-    """Set if asked for: those that link the two nodes, in either direction."""
+    """If requested: the edges between the start node and this one, in
+    both directions.
+    """
 
 
 class NeighbourList(msgspec.Struct, frozen=True):
@@ -182,9 +184,9 @@ class MatchLocation(msgspec.Struct, frozen=True):
     text: str
     """The first words that matched, as they stand there."""
     line: int | None
-    """In the body of a note, from 1."""
+    """The line number in a note's body, from 1."""
     page: int | None = None
-    """In a PDF, from 1."""
+    """The page number in a PDF, from 1."""
 
 
 class SearchHit(msgspec.Struct, frozen=True):
@@ -199,9 +201,9 @@ class SearchHit(msgspec.Struct, frozen=True):
     highlight: str | None
     """HTML in which `mark` elements enclose the found words."""
     passage: PassageDocument | None
-    """Null if the label, or all of a short body, is nearer in meaning."""
+    """The passage closest to the query; null if the label or a short body is closer."""
     found_in: Literal["label", "text", "properties"] | None = None
-    """What `highlight` is an excerpt of. That of a text has no signs of Markdown."""
+    """The field that `highlight` is taken from; Markdown in a text is stripped."""
     location: MatchLocation | None = None
     """Where `highlight` stands in the text of a note or an attachment."""
     has_all_words: bool = False
@@ -224,7 +226,7 @@ class Resonance(msgspec.Struct, frozen=True):
 
     node: NodeDocument
     resonance: float
-    """0 to 1."""
+    """The similarity to the queried node, 0 to 1."""
 
 
 class CirclePost(msgspec.Struct, frozen=True):
@@ -253,7 +255,7 @@ class PostMatch(msgspec.Struct, frozen=True):
 
     post: CirclePost
     score: float
-    """The similarity of both, 0 to 1."""
+    """The similarity of the post and the note, 0 to 1."""
 
 
 class ResonanceList(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -272,7 +274,7 @@ class FoundNames(msgspec.Struct, frozen=True):
 
     keys: list[str]
     similar: list[str]
-    """If there are none: titles that are spelled almost so."""
+    """If no node matches: titles with a similar spelling."""
 
 
 class FolderItem(msgspec.Struct, frozen=True):

@@ -19,7 +19,9 @@ class AppendText(_TextEdit, frozen=True, tag="append"):
     text: Annotated[str, msgspec.Meta(pattern=r"\S")]
     """Markdown. List items and table rows join a list or table that ends there."""
     heading: _Heading | msgspec.UnsetType | None = msgspec.UNSET
-    """`Tasks`; if several headings have that name, `## Tasks` or `Monday#Tasks`."""
+    """The heading to append below: `Tasks` or, if that is ambiguous, `## Tasks` or
+    `Monday#Tasks`.
+    """
 
 
 class ReplaceText(_TextEdit, frozen=True, tag="replace"):

@@ -172,7 +172,7 @@ def lower_priority() -> None:
 
 
 def is_reserved(connection: "socket.socket", part: int) -> bool:
-    """Whether a connection takes one of the last `1 / part` of the descriptors."""
+    """Whether a socket's descriptor is in the top `1 / part` of the open file limit."""
     import resource
 
     limit, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
