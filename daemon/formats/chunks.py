@@ -22,7 +22,7 @@ _ENCODINGS: Final = {
 
 
 def as_utf8(chunks: Iterable[bytes]) -> Iterator[bytes]:
-    """Yield text as UTF-8 if it begins with the mark of UTF-16 or UTF-32.
+    """Transcode text to UTF-8 if it has a UTF-16 or UTF-32 byte order mark.
 
     Other bytes are yielded as they are.
     """

@@ -23,7 +23,7 @@ _RUN: Final = re.compile(rb"[\x80-\xff]{3,}|(?:[\x80-\xff]{1,2}[@-~]){3,}")
 
 
 def checked(encoding: str) -> str:
-    """Return the name of an encoding of text, or raise `InvalidError`."""
+    """Return `encoding` if it names a supported text codec, or raise `InvalidError`."""
     try:
         if encoding.lower() not in ("punycode", "idna"):  # these take quadratic time
             b"text".decode(encoding, "replace")

@@ -107,7 +107,7 @@ class _Tally:
 
     def __init__(self) -> None:
         self._parts = [array("q") for _ in range(_PARTS)]
-        """Sorting a part at a time needs little more memory."""
+        """The hashes, in buckets: sorting one at a time needs little extra memory."""
 
     def add(self, value: Hashable) -> None:
         """Add a value; `sort` must follow before the next `count`."""
@@ -115,7 +115,7 @@ class _Tally:
         self._parts[found % _PARTS].append(found)
 
     def sort(self) -> None:
-        """Make the values countable."""
+        """Sort the added hashes, as `count` requires."""
         for number, part in enumerate(self._parts):
             self._parts[number] = array("q", sorted(part))
 

@@ -25,7 +25,7 @@ _FILE_FIELDS: Final = ("private", "executable", "time", "former", "replaced")
 
 
 class _OriginFields(msgspec.Struct, frozen=True, omit_defaults=True):
-    """An `Origin`, and what else is known of its file."""
+    """A node's `Origin` and file attributes, as written in a JSON Lines export."""
 
     source: _Name
     item: _Name
@@ -81,7 +81,8 @@ def _is_valid(name: str, value: object) -> bool:
 
 
 def read(key: str, line: dict[str, Any]) -> NodeExtras | None:
-    """Return the extras in the line of a node, None if it has none.
+    """Parse origin, pin, template flag and removed links from a node's export line;
+    None if it has none.
 
     Raises `InvalidError` if they are damaged.
     """

@@ -148,7 +148,9 @@ def _mended_edge(edge: EdgeCommand) -> tuple[EdgeCommand, list[str]]:
 def _mended_name(
     name: str, field: str, otherwise: str, metadata: dict[str, Any]
 ) -> str:
-    """Return a type or network as one short line; keep a longer one in `metadata`."""
+    """Cut a type or network name to one short line, or return `otherwise` if that is
+    empty. If the name changed, the original goes to `metadata[field]`.
+    """
     short = clipped(label_of(name), MAX_TYPE_BYTES).rstrip()
     if short != name:
         metadata.setdefault(field, name)
@@ -171,7 +173,7 @@ def _mended_metadata(metadata: dict[str, Any]) -> dict[str, Any]:
 
 
 def _shortened(metadata: dict[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Split metadata into the fields that fit the limit, and the longest remainder."""
+    """Split metadata into the shortest fields that fit the size limit, and the rest."""
     sizes = {name: len(_encode({name: value})) for name, value in metadata.items()}
     room = MAX_METADATA_BYTES
     too_long: dict[str, Any] = {}

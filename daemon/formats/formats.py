@@ -151,7 +151,9 @@ def reader_of(
 def _with_files(
     read: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]],
 ) -> FormatReader:
-    """Return the reader of a format with attachments; `read` leaves those out."""
+    """Return a `FormatReader` whose `read_again` is the given function, and whose
+    `read` is that function without storing attachments.
+    """
     return FormatReader(
         lambda chunks: read(chunks, KnownNotes(is_source=False), lambda *_: {}), read
     )

@@ -29,7 +29,7 @@ _PLAIN: Final = str.maketrans("", "", " _-\xa0")
 
 
 def taken_label(element: Element) -> str | None:
-    """Return the name of a node, letter for letter, or None if it has none."""
+    """Remove a GraphML node's label from its values, and return it; None if missing."""
     values = element.values
     drawn = element.labels or element.hidden_labels[:1]
     name = found_name(values, _LABELS) or (
@@ -46,7 +46,7 @@ def taken_label(element: Element) -> str | None:
 
 
 def taken_node_type(element: Element) -> str | None:
-    """Return the type of a node; of several labels of Neo4j, the first."""
+    """Remove and return a GraphML node's type; of several Neo4j labels, the first."""
     values = element.values
     labels = values.get("labels", element.attributes.get("labels"))
     if not isinstance(labels, str) or not labels.startswith(":"):
@@ -59,7 +59,7 @@ def taken_node_type(element: Element) -> str | None:
 
 
 def taken_edge_type(element: Element) -> str | None:
-    """Return the type of an edge, or its label if that can be a type."""
+    """Remove and return a GraphML edge's type, or its label if that can be a type."""
     values = element.values
     tag_label = element.attributes.get("label")
     if tag_label is None and (kind := taken_text(values, _EDGE_TYPES)):
@@ -75,7 +75,7 @@ def taken_edge_type(element: Element) -> str | None:
 
 
 def taken_weight(values: Values) -> float:
-    """Return the weight of an edge, or 1 if it has none that is a number."""
+    """Remove and return an edge's weight; return 1 if it has no numeric one."""
     name = found_name(values, WEIGHTS)
     try:
         weight = float(values[name]) if name else math.nan

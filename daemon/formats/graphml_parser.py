@@ -212,7 +212,7 @@ class Parser(XmlParser):
             self._text_room = MAX_TEXT_CHARACTERS
 
     def _keep_port(self) -> None:
-        """Keep the values of a port; its name alone says nothing."""
+        """End a GraphML port, and add any values of it to its parent's `ports`."""
         port = self._open.pop()
         if port.values and self._open:
             ports = self._open[-1].values.setdefault("ports", {})
@@ -227,7 +227,7 @@ class Parser(XmlParser):
         self._text = None
 
     def _keep_text(self, name: str) -> None:
-        """Keep the text of an element that is no `data`, unless it is empty."""
+        """Store a non-`data` element's text, if any, as its parent's value `name`."""
         text = "".join(self._text or ()).strip()
         if text and self._open and self._declared is None:
             self._open[-1].values.setdefault(name, text)

@@ -39,7 +39,7 @@ class IgnorePattern(NamedTuple):
 
 
 def pattern_of(line: str, flags: re.RegexFlag = re.NOFLAG) -> IgnorePattern | None:
-    """Return None for a comment and, as git does, for a malformed pattern.
+    """Compile a gitignore line; None for a comment or, as in git, a malformed pattern.
 
     Raises `KeyError` with the name of an unknown class of characters.
     """

@@ -101,7 +101,7 @@ class IgnoreRules:
         self._outer.append((prefix, outer))
 
     def note_marked(self, folder: str) -> None:
-        """Ignore a folder that has got a marker since it was last asked about."""
+        """Start ignoring a folder that has just got a shared space's marker file."""
         self.marked.add(folder)
         self._folders = {"": False}
 

@@ -72,7 +72,7 @@ class JsonlHeader(msgspec.Struct, frozen=True):
 
 
 class NodeLine(msgspec.Struct, frozen=True):
-    """A node. With `created_at` it keeps its times; without it, it is a new node."""
+    """A node in JSON Lines. Its times are imported only if it has `created_at`."""
 
     key: str
     label: str | None = None
@@ -471,7 +471,7 @@ def _text_command(fields: dict[str, Any]) -> tuple[NodeCommand, str]:
 
 
 def dated(node: PutNode) -> NodeCommand:
-    """Return a node with the times from its metadata, read as for a note."""
+    """Give a node the creation and modification times found in its metadata, if any."""
     metadata = node.metadata
     if not metadata:
         return node

@@ -33,13 +33,13 @@ class MapConversion(msgspec.Struct, frozen=True):
     """A mind map as a note, and what the note cannot hold."""
 
     key: str
-    """Of the note. It is new unless the centre of the map was a note already."""
+    """The note's key. It is new unless the centre of the map was a note already."""
     topics: int
-    """These go to the trash, with their energy and history."""
+    """How many of the map's topics go to the trash, with their energy and history."""
     notes: int
-    """These stay, and become links."""
+    """How many notes in the map stay, and become links."""
     lost_properties: list[str]
-    """The names in the metadata of the topics."""
+    """The names of the topics' metadata fields, which the note cannot hold."""
     lost_links: int
     """Edges from elsewhere to single topics, and to nodes that no link can name."""
     structured_texts: int

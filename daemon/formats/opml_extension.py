@@ -17,7 +17,7 @@ LINKS: Final = "fractality:links"
 LABEL: Final = "fractality:label"
 NOTE: Final = "fractality:note"
 _MAX_CHARACTERS: Final = 100_000
-"""With escapes, an attribute stays below the limit of a tag."""
+"""Maximum characters per attribute: even escaped, they fit the parser's tag limit."""
 _NOT_XML: Final = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
 

@@ -35,7 +35,7 @@ class ExportedNode(msgspec.Struct, frozen=True):
 
     node: Node
     accumulators: dict[str, float] = {}
-    """Landmark energy by device id (text form)."""
+    """Energy by device id, as stored: log2 of its value at a fixed reference time."""
     body: str | None = None
     origin: Origin | None = None
     """The folder or file that it comes from."""
@@ -89,11 +89,11 @@ class GoneEdge(msgspec.Struct, frozen=True):
 
 
 class WrittenNode(msgspec.Struct, frozen=True):
-    """The state of the next node's note at the time of its export."""
+    """Precedes a node in an import, with its state when exported, to detect edits."""
 
     node: ImportNode
     text: str
-    """The tag of the node's text, see `crdt.graph.commands.text_tag`."""
+    """The hash of the node's text, see `crdt.graph.commands.text_tag`."""
     path: str = ""
     """The path of its note or attachment in the export, if it has one."""
     digest: str = ""
@@ -118,13 +118,15 @@ class NotePlace(msgspec.Struct, frozen=True):
     front: str
     """Its front matter with the lines of `---`, letter for letter."""
     form: str
-    """As `crdt.graph.origin.Origin.form`."""
+    """The file's byte order mark and line ends, or `ROW_FORM` or `END_FORM`."""
     digest: bytes = b""
     """The digest of its bytes."""
 
 
 class WithoutId(msgspec.Struct, frozen=True):
-    """The next node has no id in its file: its key follows from its text."""
+    """Precedes an imported node that had no id, so its key was derived from
+    its text.
+    """
 
     text_digest: str
 
@@ -148,9 +150,9 @@ class KnownNotes(msgspec.Struct):
     """The digest of each note's bytes, by path."""
     notes: Sequence[KnownNote] = ()
     files: Sequence[str] = ()
-    """The paths of pictures and other files that are read elsewhere."""
+    """The paths of attachments that are imported separately, but can be linked to."""
     hashes: dict[str, str] = {}
-    """The hashes of the other attachments, by path."""
+    """The hash of each attachment at the last import, by path."""
     unchanged: set[str] = set()
     """The paths of notes that are as they were; the reader adds them."""
     ignored: str = ""
@@ -188,5 +190,6 @@ Imported: TypeAlias = (
     | WithoutId
     | RecordFailure
 )
-"""An import yields a node before the first edge that needs it, and the body of a node
-right after it."""
+"""One record that a format's reader yields. A node comes before the first edge that
+needs it, and its body right after it.
+"""

@@ -18,7 +18,9 @@ class Unconverted:
         self._counts = Counter[str]()
 
     def add(self, name: str, count: int = 1) -> None:
-        """Count a part. Past a limit, new names are counted together."""
+        """Count an unconverted element or field. Past a limit, new names share
+        a count.
+        """
         name = "".join(filter(str.isprintable, name[:_MAX_NAME_CHARACTERS]))
         if name not in self._counts and len(self._counts) >= _MAX_NAMES:
             name = _OTHERS

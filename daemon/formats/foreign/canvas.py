@@ -19,7 +19,7 @@ from daemon.formats.records import Imported, RecordFailure
 from fractality_client.messages import Message
 
 MAX_COMPARISONS: Final = 10_000_000
-"""Each card is compared with each group."""
+"""Limit on cards times groups in a canvas: each pair is tested for containment."""
 _GROUP: Final = "group"
 _BOX: Final = ("x", "y", "width", "height")
 _DRAWN: Final = (*_BOX, "fromSide", "toSide", "backgroundStyle", "styleAttributes")

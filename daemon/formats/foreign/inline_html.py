@@ -29,7 +29,7 @@ _ADDRESS: Final = re.compile(r"""\s(href|src)=(?:"([^"]*)"|'([^']*)')""", re.IGN
 _DESCRIPTION: Final = re.compile(r"""\salt=(?:"([^"]*)"|'([^']*)')""", re.IGNORECASE)
 _ENTITY: Final = re.compile(r"&#?\w{1,32};")
 _BREAK: Final = "\0"
-"""Stands for a block's edge. XML cannot contain it."""
+"""Placeholder for the boundary of an HTML block. XML cannot contain it."""
 
 
 class PlainText(msgspec.Struct):

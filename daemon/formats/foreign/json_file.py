@@ -173,7 +173,7 @@ def _is_line(fields: dict[str, Any], *, is_in_graph: bool) -> bool:
 
 
 def _has_own_id(rows: FileGraph, fields: dict[str, Any]) -> bool:
-    """Whether an object is a text with an id that no earlier one has."""
+    """Whether a JSON object is a `text` record with an id that is not yet in `rows`."""
     name = found_name(fields, IDS)
     is_text = "text" in fields and fields.keys().isdisjoint(
         ("key", "from", "fractality")

@@ -81,7 +81,7 @@ class _Topic(msgspec.Struct):
     arrows: list[dict[str, str]] = []
     tags: list[str] = []
     written: str = ""
-    """Its text with markup. Keys follow from that, as they did in earlier releases."""
+    """The text with its markup, from which a key is derived as in earlier releases."""
     original: str = ""
     """The id of the topic that it is a clone of."""
     is_in_cloned_branch: bool = False
@@ -117,7 +117,7 @@ class _Parser(XmlParser):
     """Makes commands of the topics of one document."""
 
     def __init__(self, cloned: set[str]) -> None:
-        """`cloned` has the ids of the topics whose content is needed again."""
+        """`cloned` has the ids of the topics that Freeplane clones refer to."""
         super().__init__("utf-8", MAX_DEPTH, namespace_separator=None)
         self._rows = FileGraph()
         self.unconverted = Unconverted()

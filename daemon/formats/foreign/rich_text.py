@@ -40,7 +40,9 @@ _WRITTEN: Final = str.maketrans({_RAISED: "^(", _LOWERED: "_(", _END: ")"})
 
 
 def start_of(tag: str, style: str, unconverted: Unconverted) -> str:
-    """Return the text for the start of an element; count it if its meaning is lost."""
+    """Return the plain-text replacement of an HTML start tag; count formatting that is
+    lost in `unconverted`.
+    """
     if tag not in _PLAIN and tag not in _EDGES:
         unconverted.add(f"<{tag}>")
     unconverted.add("line-through", "line-through" in style)
@@ -48,11 +50,11 @@ def start_of(tag: str, style: str, unconverted: Unconverted) -> str:
 
 
 def end_of(tag: str) -> str:
-    """Return the text for the end of an element."""
+    """Return the plain-text replacement of an HTML end tag."""
     return _EDGES[tag][1] if tag in _EDGES else ""
 
 
 def finished(text: str) -> str:
-    """Return a text in which raised parts are written as `10⁶` or `x^(n)`."""
+    """Render the superscripts and subscripts `start_of` marked, as `10⁶` or `x^(n)`."""
     text = _SCRIPT.sub(lambda found: found[2].translate(_SMALL_DIGITS[found[1]]), text)
     return text.translate(_WRITTEN)

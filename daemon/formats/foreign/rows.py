@@ -53,7 +53,7 @@ class FileGraph:
         self._tags: set[str] = set()
         self._made: Counter[str] = Counter()
         self._without_id = "", ""
-        """The last key that follows from a text, and the digest of that text."""
+        """The key last derived for an item without an id, and its text's hash."""
 
     def made_key(self, text: str) -> str:
         """Derive a key from the text of an item without an id; repeats are numbered."""

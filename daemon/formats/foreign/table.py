@@ -68,7 +68,7 @@ class _Header(msgspec.Struct, frozen=True):
 
 
 class _TooManyCellsError(Exception):
-    """A row would take many times its size in memory."""
+    """A CSV row has too many cells to be parsed in bounded memory."""
 
 
 class _Lines:
@@ -159,7 +159,9 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
 
 
 def _is_total(names: list[str], values: dict[str, Any]) -> bool:
-    """Whether a row is called a sum, and has only numbers where others have names."""
+    """Whether a row is a totals row: its first cell says so, and no other has text,
+    although the header `names` has several text columns.
+    """
     first, *others = values.values()
     if str(first).lower().rstrip(":") not in _TOTALS:
         return False
@@ -319,7 +321,9 @@ def _decimal_marks(
 
 
 def _value(cell: str, mark: str | None) -> Any:
-    """Parse a cell. `mark` is the decimal mark: None for names, empty for text."""
+    """Parse a cell as a number with the decimal `mark`, or as a boolean if `mark` is
+    empty. Return it unchanged if that fails, or if `mark` is None.
+    """
     if mark is None:
         return cell
     found = number(cell, mark) if mark else _TRUTH.get(cell.lower())

@@ -22,9 +22,9 @@ class Addition:
         self._first = self._own.roles[0]
 
     def add_to(self, note: NoteLines, heading: int | None) -> bool:
-        """Insert the lines below a heading, or at the end of a note.
+        """Insert the lines at the end of the section at line `heading`, or of the note.
 
-        Return whether the roles of all lines are still known, without a new parse.
+        Returns False if the note must be parsed again before the next insertion.
         """
         last = self._last_line(note, heading)
         annotated = last

@@ -44,7 +44,7 @@ def media_type_of(path: str) -> str:
 
 
 def told_by(node: Node | ImportNode | PutNode) -> str:
-    """Return the identity of a node without a text: its file's hash, or its label."""
+    """Return an attachment node's file hash, or any other node's label."""
     described = node.metadata.get("file") if node.type == FILE_TYPE else None
     digest = described.get("hash") if isinstance(described, dict) else None
     return digest if isinstance(digest, str) else node.label

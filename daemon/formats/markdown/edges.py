@@ -50,9 +50,10 @@ class EdgeFinder:
         """Keys of added placeholders and tags, by their names in lower case."""
 
     def edges_of(self, pointers: Pointers) -> Iterator[IfAbsent | PutEdge | ImportEdge]:
-        """Yield missing nodes, then the edges of a note, with nothing between these.
+        """Yield the missing target nodes of a note's links and tags, then its edges.
 
-        `daemon.notes.imports.read_lines` puts neighbours together.
+        The edges come consecutively, so `daemon.notes.imports.read_lines` can group
+        them.
         """
         exported = {(edge.type, edge.target) for edge in pointers.edges}
         found: Counter[tuple[str, NodeKey]] = Counter()

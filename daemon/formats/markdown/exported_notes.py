@@ -72,7 +72,7 @@ class ExportedNotes:
         """Notes missing from their exported paths, by the digests of file and text."""
 
     def begin(self, content: bytes) -> Iterator[Imported]:
-        """Read the hidden file, and yield the nodes that have no note."""
+        """Parse an export's hidden graph file; yield the nodes that have no note."""
         try:
             self._file = GraphFile(content)
         except InvalidError as error:
@@ -165,7 +165,9 @@ class ExportedNotes:
         return notes.parse(file, is_legacy=self._known.is_legacy)
 
     def pointers(self, index: NoteIndex) -> Iterator[Pointers]:
-        """Yield the links of all notes that are there; `index` has these notes."""
+        """Yield the edges and edited links of each exported node that was found.
+        `index` must already have all notes.
+        """
         for key, edited in self._found.items():
             edges = [e for e in self._file.edges[key] if e.target in self._found]
             if edited is None:

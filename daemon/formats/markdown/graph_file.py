@@ -45,7 +45,7 @@ class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
     digest: str
     """The `digest_of` its bytes."""
     text: str
-    """The tag of its text, see `crdt.read_model.past.node_past.text_tag`."""
+    """The hash of the note's text, see `crdt.graph.commands.text_tag`."""
     shows_label: bool = False
     """Whether its text is the label, because the node has none."""
     is_raw: bool = False
@@ -53,7 +53,7 @@ class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
     properties: dict[str, Any] | None = None
     """Its exported front matter, if that differs from the node's metadata."""
     left_out: list[EdgeId] = []
-    """Edges that it does not show."""
+    """The node's edges that were not written into the note as links."""
 
 
 class FileLine(msgspec.Struct, frozen=True):
@@ -100,7 +100,7 @@ class GraphFile:
         self.files: dict[str, NodeKey] = {}
         """The nodes of other files by their paths, as `folded` returns them."""
         self.paths: dict[str, str] = {}
-        """The paths of these files as they were written, by their nodes."""
+        """The exported path of each attachment, by node key."""
         self.failures: list[RecordFailure] = []
         lines = content.splitlines(keepends=True)
         decoder = msgspec.json.Decoder(NoteLine)
@@ -152,5 +152,4 @@ class _WithoutTexts(msgspec.Struct, frozen=True):
         return self.graph.edges_from(key)
 
     def attachment(self, node: Node) -> tuple[int, Iterator[bytes]] | None:
-        """Return the bytes of a node's file."""
         return self.graph.attachment(node)

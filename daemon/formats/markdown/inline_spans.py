@@ -30,7 +30,9 @@ def split_at_spans(text: str) -> list[str]:
 
 
 class InlineSpans:
-    """The spans of a passage in which Markdown's other signs mean nothing."""
+    """Finds the ends of inline code, formulas and HTML, in which no
+    Markdown applies.
+    """
 
     def __init__(self, text: str) -> None:
         self._text = text

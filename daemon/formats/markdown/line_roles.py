@@ -46,7 +46,7 @@ class LineRole(msgspec.Struct, frozen=True, gc=False):
     kind: LineKind
     begins_block: bool = False
     level: int = 0
-    """Set in the first line of a heading, like `name`."""
+    """The heading level on the first line of a heading, else 0."""
     name: str = ""
     comment_marks: int = 0
     """How often it has `%%` outside of code."""

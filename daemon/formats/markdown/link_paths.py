@@ -19,12 +19,12 @@ _ENDS_BRACKETED: Final = re.compile(r"[%#<>:|\\]")
 
 
 def is_dotted(target: str) -> bool:
-    """Whether a target begins at the folder of its note, in each kind of link."""
+    """Whether a link target is explicitly relative: it begins with `./` or `../`."""
     return target.startswith(("./", "../"))
 
 
 def joined(target: str, note: str) -> str:
-    """Return the path that a relative target names; it may lead out of the vault."""
+    """Resolve a link target against the folder of `note`; it may leave the vault."""
     return posixpath.normpath(posixpath.join(posixpath.dirname(note), target))
 
 

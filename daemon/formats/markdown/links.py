@@ -34,8 +34,9 @@ WIKI_LINK: Final = (
 """The name may have brackets in it. Obsidian also takes the third bracket of `[[[a]]]`
 for a part of the name: this is a link to `[a`."""
 _SIGN: Final = re.compile(rf"\\[!-/:-@\[-`{{-~]|{WIKI_LINK}|``*+|\$\$?|<|\[|\]|#")
-"""An escaped sign, a link, or the begin of something else that may matter. Each branch
-begins with one letter, because the search is three times as fast then."""
+"""Matches an escape, a wiki link, or a delimiter of code, formula, HTML, link or tag.
+Each branch begins with a literal character, which makes the search three times as fast.
+"""
 _LINK_OR_TAG: Final = re.compile(r"\[\[|\]\((?!https?:)|#(?<![A-Za-z0-9]#)\S")
 """A passage without it has no tag, and only web links and reference links."""
 _WIKI_LINKS: Final = re.compile(WIKI_LINK)
@@ -67,7 +68,7 @@ _REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
 """The rest of a Markdown link after the target's name."""
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256
-"""Characters before a tag that are looked at, against quadratic time."""
+"""Maximum characters of context examined around a tag or link, for linear time."""
 _DENDRON_VAULT: Final = re.compile(r"\s*dendron://[^/]*/")
 _OUTLINE: Final = re.compile(r"^[ \t]+- ", re.MULTILINE)
 
@@ -79,7 +80,7 @@ class Dialect(Enum):
     LOGSEQ = auto()
     """What is indented is a block, not code. `[words]([[page]])` is a link."""
     DENDRON = auto()
-    """The words of a link come first: `[[words|note]]`."""
+    """A link's display text comes first: `[[text|note]]`."""
 
 
 class MarkdownLink(msgspec.Struct, frozen=True):
@@ -417,7 +418,7 @@ class _Search:
 
 
 def _has_signs(text: str) -> bool:
-    """Whether anything but `[[links]]` may matter in a passage."""
+    """Whether a text may have tags, Markdown links, code, formulas, HTML or escapes."""
     return (
         "#" in text or "](" in text or "`" in text or "$" in text or "<" in text
     ) or "\\" in text

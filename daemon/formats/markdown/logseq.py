@@ -68,7 +68,9 @@ def block_references(body: str) -> list[str]:
 
 
 def adapted(found: FoundLinks, body: str) -> FoundLinks:
-    """Return the links and tags of a page as Logseq means them."""
+    """Apply Logseq's rules to `found`: `#[[name]]` is a tag, and tags and block
+    references are also links if their target exists.
+    """
     links, tags = Counter(found.links), [*found.tags]
     for tag in _LONG_TAG.findall(body) if "#[[" in body else ():
         link = MarkdownLink(tag, is_relative=False)

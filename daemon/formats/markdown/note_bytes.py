@@ -63,7 +63,7 @@ class WrittenNote(msgspec.Struct, frozen=True):
     text: str
     properties: dict[str, Any]
     left_out: list[EdgeId]
-    """Edges that it does not show: too many, or to nodes that no link can mean."""
+    """Edges that the note omits: too many, or to nodes that no link can name."""
 
     @property
     def content(self) -> bytes:
@@ -100,7 +100,7 @@ def written_note(
     if is_own:
         fields = _without_tags(fields, tags, removed_tags)
         tags = {tag: edge for tag, edge in tags.items() if not is_derived(edge)}
-    # Without edges to show, it does not matter what the text says.
+    # Parse the text only if there are edges that it may lack links for.
     said = (
         notes.read(path, parts).pointers if tags or others else Pointers(path, node.key)
     )
@@ -142,7 +142,7 @@ def shown_text(exported: ExportedNode, path: str) -> str:
 
 
 def _stored_parts(exported: ExportedNode) -> NoteText:
-    """Return the body of a node, with the form and the front matter of its origin."""
+    """Return a node's body with the front matter and line ends of its original file."""
     origin, body = note_origin(exported), exported.body or ""
     form = form_of(origin)
     if origin and (text := notes.stored_text({}, body, form.front)).fault:
@@ -163,7 +163,7 @@ def _form_with(stored: NoteText, fields: Metadata) -> NoteForm:
 
 
 def _parts(stored: NoteText, fields: Metadata, text: str) -> NoteText:
-    """Return the front matter and the body that a reader finds in a note."""
+    """Render the note `stored` with new `fields` and `text`, and parse the result."""
     return notes.text_of(content_of(_form_with(stored, fields), text), stored)
 
 

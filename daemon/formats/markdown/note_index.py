@@ -118,7 +118,7 @@ class NoteIndex:
             _remove(self._by_name, posixpath.basename(name), name)
 
     def has_namesakes(self, path: str) -> bool:
-        """Whether several files have the name of the one at a whole path."""
+        """Whether several indexed files have the file name of `path`, with suffix."""
         name = posixpath.basename(_folded(path))
         return len(self._by_name.get(name, ())) + (name in self._by_path) > 1
 

@@ -16,7 +16,7 @@ _DRAWING_DATA: Final = ("Excalidraw Data", "Text Elements")
 
 
 class NoteLines:
-    """Lines with their roles. Unlike for the parser, `%%` comments are no text here."""
+    """A note's lines with their `LineRole`s, in which `%%` comments count as hidden."""
 
     def __init__(self, lines: list[str], roles: list[LineRole]) -> None:
         """Take ownership of both lists, without copying."""

@@ -176,7 +176,7 @@ class _Names:
 
 
 def _is_name(key: NodeKey, label: str) -> bool:
-    """Whether a person can read the key, and may have linked to it."""
+    """Whether a key suits as a file name: it is readable, and was not generated."""
     is_made = is_made_key(key, label) or _HASH.search(key) is not None
     return not is_made and (key == label or _READABLE.search(key) is not None)
 

@@ -161,7 +161,7 @@ def fitting(body: str) -> tuple[str, list[str]]:
 
 
 def form_of(origin: Origin | None) -> NoteForm:
-    """Return the form that a note had when it was read."""
+    """Return the front matter, byte order mark and line end that an origin records."""
     if origin is None:
         return NoteForm()
     words = origin.form.split()

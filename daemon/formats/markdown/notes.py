@@ -57,7 +57,7 @@ class Pointers(msgspec.Struct, frozen=True):
     named: list[tuple[str, MarkdownLink]] = []
     """The links in the front matter, with the names of their fields."""
     types: list[str] = []
-    """Types of edges that the node has: a field of this name gives such edges, too."""
+    """The node's edge types. Links in a property named after one get that type."""
     tags: list[str] = []
     edges: list[ImportEdge] = []
     gone: list[ImportEdge] = []
@@ -123,7 +123,7 @@ def is_note(path: str) -> bool:
 
 
 def key_of(path: str) -> NodeKey:
-    """Return the key for a path or name: the same, or a shorter one with a hash."""
+    """Return a path as a node key, shortened with a hash if it is no valid key."""
     return fitting_key(path)
 
 
@@ -195,7 +195,7 @@ def labels_in(file: ArchivedFile) -> NoteLabels:
 
 
 def stored_text(metadata: Metadata, body: str, front: str = "") -> NoteText:
-    """Return the parts of the note of a node; `front` is that of its origin."""
+    """Build a `NoteText` from a stored node; `front` is its origin's front matter."""
     if not metadata and not front and body.startswith("---"):
         text = text_of(body.encode())
         if text.fault:
@@ -274,7 +274,9 @@ def _page(path: str, text: NoteText) -> logseq.LogseqPage | None:
 
 
 def text_of(content: bytes, known: NoteText | None = None) -> NoteText:
-    """Return the parts of a file; a front matter that is too large stays text."""
+    """Split a note file into front matter and body; oversized front matter stays in the
+    body. Front matter equal to that of `known` is not parsed again.
+    """
     text = note_text.part(content, known)
     if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
         limit = Message(

@@ -29,7 +29,9 @@ class ParseCache(Generic[Parsed]):
             self._generation += 1
 
     def get(self, text: str, rules: Hashable, parse: Callable[[], Parsed]) -> Parsed:
-        """Return the result for a text under some rules. Callers must not change it."""
+        """Return the cached result for `text` and the parser options `rules`, calling
+        `parse` on a miss. Callers must not mutate it.
+        """
         key = hashlib.sha256(text.encode(errors="surrogatepass")).digest(), rules
         with self._lock:
             if key in self._results:

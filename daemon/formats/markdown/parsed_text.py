@@ -36,7 +36,9 @@ _MEAN_LINES: Final = 8
 _MAX_LINES: Final = 100
 _GROWTH: Final = 8
 _END: Final = "\n\n***\n"
-"""Follows the last chunk. If it is no block of its own, the block before it is open."""
+"""Sentinel appended to a text. If the last block swallows it, that block
+is unclosed.
+"""
 _KINDS: Final = {
     "paragraph_open": LineKind.TEXT,
     "heading_open": LineKind.TEXT,

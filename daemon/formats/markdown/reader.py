@@ -139,7 +139,9 @@ def _digest(file: ArchivedFile) -> bytes:
 
 
 def place_of(file: ArchivedFile, note: Note) -> NotePlace | None:
-    """Return where the node of a note comes from, None if a graph exported it."""
+    """Return a note file's path, front matter and hash, for its node's origin. None if
+    the note restores a node of a Fractality export.
+    """
     is_own = any(
         isinstance(each, PutNode) or (isinstance(each, ImportNode) and each.is_item)
         for each in note.commands

@@ -39,7 +39,7 @@ _SIGN: Final = re.compile(
 _NAME_IN_CODE: Final = re.compile(
     r"(?<![\w\])])\[\[(?![\s\"':\\\[]|[\d\s.,]++\])(?:[^\[\]\n]|\[[^\[\]\n]*\])++\]\]"
 )
-"""Arrays, indexes and the tests of a shell have double brackets too."""
+"""Matches `[[note name]]` in code, but not arrays, indexes or shell tests."""
 _MARKUP: Final = re.compile(
     r"%%|<!--|<%|`|~~~|!\[|\[\[(?![\d\s.,]++\])|\w::|</\w|<\w++\s++(?:[\w-]++=[\"']|hidden)"
     r"|\]\(<|\.md\b|%20|://|\[\^\w++\]|\s#[^\W\d]"
@@ -52,7 +52,7 @@ _HIDING_TAG: Final = re.compile(
     r"|visibility|opacity|font-size\s*:\s*0(?![.\d]*[1-9])|transparent)))(?=[\s>])",
     re.IGNORECASE,
 )
-"""A class may hide an element too, by a style sheet of the vault."""
+"""Matches a tag whose content may be hidden, if only by a class and the vault's CSS."""
 _VOID_TAGS: Final = frozenset({"br", "hr", "img", "input", "link", "meta", "source"})
 _TAG_NAME: Final = re.compile(r"[\s>]|(?<=\w)/")
 _TAG_SIGNS: Final = {
@@ -74,7 +74,9 @@ _UNSAFE_IN_LINK: Final = re.compile(r"[\[\]|\x00-\x04\x08-\x1f]")
 
 
 def restored(text: str) -> str:
-    """Return the result of `InlineReader` as Markdown with `VISIBLE_LINK`."""
+    """Turn the placeholders in `InlineReader` output back into Markdown. Links stay in
+    the form of `VISIBLE_LINK`.
+    """
     return text.translate(_RESTORED)
 
 

@@ -49,7 +49,7 @@ _DEFINITION: Final = re.compile(
 _FIELD_LINE: Final = re.compile(
     rf"{_MARKERS}(?:[^\s:`$\[(][^:`$\[(\n]{{0,60}}::(?:\s|$)|(?P<tight>[\w-]++::))"
 )
-"""Without a space after the colons, it may also be prose about `std::vector`."""
+"""Matches a `name:: value` line. If `tight`, it may be prose about `std::vector`."""
 _FIELD: Final = re.compile(r"\([\w *-]{1,60}::[^()\n]{0,999}\)|(?<!\S)\^[\w-]++[ \t]*$")
 _ADDRESS: Final = re.compile(r"\b\w++://[^\s|\x01-\x03]*[^\s|\x01-\x03.,;:)*]")
 _APP_ADDRESS: Final = re.compile(rf"(?!https?:){_ADDRESS.pattern}")

@@ -52,7 +52,7 @@ _OF_TASKS: Final = (
     *("sortWeight", "noteLevelID", "taskGroupNoteLevelID", "inNote", "reminderStatus"),
     *("created", "updated", "statusUpdated", "creator", "lastEditor"),
 )
-"""Like `_OF_NOTES`: the fields that are converted, and those that serve Evernote."""
+"""The known fields of an Evernote task, which are not reported as unconverted."""
 
 
 def convert_notebooks(
@@ -101,7 +101,7 @@ def _described(folder: str, raw: EnexNote) -> ConvertedNote:
 
 
 def _count_fields(raw: EnexNote, conversion: Conversion) -> None:
-    """Count unknown fields, and times that cannot be read."""
+    """Record a note's unknown fields and unreadable times as unconverted."""
     conversion.unconverted.add_fields(raw.fields, _OF_NOTES)
     for name in raw.fields.keys() & _TIMES:
         is_unset = raw.fields[name].startswith("19700101T000000")

@@ -103,7 +103,7 @@ def keep_note(content: bytes) -> KeepNote | None:
 
 
 def convert_keep(conversion: Conversion) -> Iterator[ArchivedFile | RecordFailure]:
-    """Yield the notes among the held files; drop the other copies of them.
+    """Convert the buffered Google Keep notes to Markdown; drop their HTML copies.
 
     The folders of a Takeout have names in the user's language, and are not kept.
     """
@@ -142,7 +142,7 @@ def convert_keep(conversion: Conversion) -> Iterator[ArchivedFile | RecordFailur
 
 
 def _count_fields(file: WaitingFile, conversion: Conversion) -> None:
-    """Count unknown fields, and times that cannot be read."""
+    """Record a note's unknown fields and unreadable times as unconverted."""
     unconverted = conversion.unconverted
     try:
         fields: dict[str, Any] = msgspec.json.decode(_decoded(file.content.read()))

@@ -21,7 +21,9 @@ _ENDS_FORMULA: Final = re.compile(
     r"(\\(?:text[a-z]*|[mh]box)\{(?:[^{}$]|\$(?:[^{}$]|\{[^{}$]*+\})++\$)*+\}|\\.)"
     r"|\$|\\$"
 )
-"""A dollar, or a last backslash. The group passes escapes, and formulas within text."""
+"""Matches a dollar or final backslash, which would break a Markdown formula. The group
+matches escapes and text commands, which must stay unchanged.
+"""
 
 
 def fit_formulas(

@@ -127,7 +127,7 @@ def convert_joplin(
 
 
 def _count_fields(item: JoplinItem, conversion: Conversion) -> None:
-    """Count an unknown kind of item, or the unknown fields of a known one."""
+    """Record a Joplin item's unknown type, or its unknown fields, as unconverted."""
     kind = item.get("type_")
     if kind in (_NOTE, _NOTEBOOK, _RESOURCE, _TAG, _NOTE_TAG):
         given = {name: item.get(name) for name in item.fields}

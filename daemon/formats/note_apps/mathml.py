@@ -10,7 +10,7 @@ from daemon.formats.unconverted import Unconverted
 
 _MAX_DEPTH: Final = 60
 _MAX_FENCE: Final = 8
-"""A separator is repeated, so a long one could multiply a formula."""
+"""Maximum characters of an `mfenced` bracket or separator, since separators repeat."""
 _STRUCK: Final = {
     chr(code): rf"\not {parts[0]}"
     for code in range(0x2190, 0x2300)
@@ -91,7 +91,9 @@ def _signs(text: str) -> str:
 
 
 def _words(text: str) -> str:
-    """Return words in a formula; signs stay outside, where all renderers agree."""
+    """Wrap words in TeX's text command; symbols stay outside, for
+    portable rendering.
+    """
     parts = _SIGN_IN_TEXT.split(text)
     parts[::2] = [each and rf"\text{{{each}}}" for each in parts[::2]]
     parts[1::2] = map(_signs, parts[1::2])

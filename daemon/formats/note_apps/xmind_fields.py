@@ -30,7 +30,9 @@ ELEMENTS: Final = frozenset(_ELEMENT_NAMES.split())
 
 
 def count_extension(provider: str, unconverted: Unconverted) -> None:
-    """Count an extension, unless it is converted or only places topics."""
+    """Record an XMind extension as unconverted, unless it is a formula, task
+    or layout.
+    """
     if provider not in (FORMULA, *TASKS) and not provider.startswith(_LAYOUTS):
         unconverted.add(provider or "extensions")
 
