@@ -32,9 +32,9 @@ from transport.streams.tcp import TcpSocket
 from transport.waiting import first_answer
 
 SIGNAL: Final = "signal"
-"""The name of the endpoint's handler for offers."""
+"""The name of the peer port's handler for connection offers."""
 ENROL: Final = "enrol"
-"""The name of the endpoint's handler for introductions."""
+"""The name of the peer port's handler for introductions (roster exchanges)."""
 TCP_SECONDS: Final = 0.5
 """TCP timeout for addresses that did not answer the offer, if a relay could help."""
 ForwardOffer: TypeAlias = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
@@ -105,7 +105,9 @@ class Dialler(msgspec.Struct, frozen=True):
 
 
 class _Routes:
-    """The routes of one dial."""
+    """One attempt to reach a peer: directly, through relays, or through
+    other devices.
+    """
 
     def __init__(
         self, dialler: Dialler, peer: DeviceId, steps: Sequence[DialStep]
@@ -168,7 +170,9 @@ class _Routes:
         return answer
 
     async def _open_tcp(self, seconds: float | None, offer: bytes) -> TcpSocket | None:
-        """Return the first stream; a device accepts an offer only once."""
+        """Send `offer` to the peer's addresses over TCP; return the first socket to
+        open within `seconds`, else None. A device accepts an offer only once.
+        """
 
         async def open_at(address: Address) -> TcpSocket | None:
             with suppress(PostError):

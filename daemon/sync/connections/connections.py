@@ -129,7 +129,7 @@ class Connections(RunningPart):
         self._perform(self._policy.set_at_relay(present, arrived, self._now_ms()))
 
     def answering(self, peer: DeviceId) -> None:
-        """Note that an offer of a device is being answered."""
+        """Notify the dial policy that a peer's incoming offer is being answered."""
         self._perform(self._policy.answering_offer(peer, self._now_ms()))
 
     def network_changed(self) -> None:

@@ -72,7 +72,9 @@ class Connector(RunningPart):
             await parts.enter_async_context(part)
 
     def note_present(self, arrived: frozenset[DeviceId] = frozenset()) -> None:
-        """Tell the dial policy who is at a relay now, and who has just arrived."""
+        """Update the dial policy with the peers now at a relay, and the
+        new arrivals.
+        """
         self.connections.set_at_relay(self.meetings.present, arrived)
 
     def sync_now(self) -> None:

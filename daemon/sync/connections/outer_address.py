@@ -37,7 +37,7 @@ from transport.waiting import wait_at_most
 RENEW_SECONDS: Final = 120.0
 """Interval between renewals; also the delay in noticing an unannounced new address."""
 _RETRY_SECONDS: Final = 2.0
-"""Doubles with each failure, up to `RENEW_SECONDS`."""
+"""First retry delay for the outer address; it doubles up to `RENEW_SECONDS`."""
 _LEAST_SECONDS: Final = 0.5
 _REMOVE_SECONDS: Final = 2.0
 

@@ -26,7 +26,7 @@ class PeerPort:
         self._shared: list[PortHandlers] = []
 
     def with_shared(self, personal: PortHandlers) -> PortHandlers:
-        """Return the handlers for the endpoint."""
+        """Return handlers that try the personal space first, then each shared space."""
         return PortHandlers(
             {name: partial(self._answer, personal, name) for name in personal.handlers},
             {name: partial(self._stream, personal, name) for name in personal.streams},

@@ -39,7 +39,7 @@ StatementsShown: TypeAlias = Annotated[
 class Answered(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """The statements that the asking device may lack."""
+    """The reply to an introduction: roster statements that the requester may lack."""
 
     version: Annotated[int, msgspec.Meta(ge=1, le=1)]
     statements: StatementsShown

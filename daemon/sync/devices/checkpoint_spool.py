@@ -69,7 +69,7 @@ class CheckpointSpool:
     """Keeps the newest checkpoints of this device. Only one thread may use it."""
 
     def __init__(self, folder: Path) -> None:
-        """Keep files in `folder`."""
+        """`folder` is the directory for the temporary files."""
         self._folder = folder
         self._kept: OrderedDict[bytes, _Spooled] = OrderedDict()
 

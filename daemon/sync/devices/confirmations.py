@@ -136,11 +136,13 @@ class Confirmations:
             record.through = record.confirmed_at if is_equal else None
 
     def greeted(self, relay: DeviceId) -> None:
-        """Note a new session with a relay."""
+        """Reset a relay's confirmation state, because a new session has begun."""
         self._relays[relay] = _AtRelay()
 
     def agreed(self, relay: DeviceId) -> None:
-        """Note that a relay has the statements of this device, and so knows it."""
+        """Trigger any due confirmation, now that the relay has our
+        roster statements.
+        """
         if relay in self._relays:
             self._visits.wake()
 

@@ -19,7 +19,7 @@ _LOOK_SECONDS: Final = 5.0
 """How often to check whether this machine has slept."""
 _SLEPT_MS: Final = 5_000
 _ANNOUNCE_MS: Final = 24 * 60 * 60 * 1000
-"""Peers forget addresses after a month, and a link may last longer."""
+"""Interval for resending addresses to connected peers, which forget them in a month."""
 
 
 class DeviceAddresses:

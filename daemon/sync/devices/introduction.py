@@ -53,7 +53,9 @@ _ANSWERED: Final = b"fractality/1 introduction answer\0"
 class IntroductionRequest(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """The asking device, its own statements, and the newest ones that it knows."""
+    """A device's request to a peer that may not know it: its id, the roster statements
+    that it wrote, and the hashes of the newest ones that it has.
+    """
 
     version: Annotated[int, msgspec.Meta(ge=1, le=1)]
     device: Bytes16

@@ -83,7 +83,7 @@ class MeshDeps(msgspec.Struct, frozen=True):
     identity: Identity
     envelopes: EnvelopeReader
     threads: ThreadPoolExecutor
-    """One thread, for `envelopes` and `spool`."""
+    """The single thread that reads envelopes and spools checkpoints."""
     spool: CheckpointSpool
     clocks: Clocks
     servers: IceServers
@@ -221,7 +221,7 @@ class Mesh(RunningPart):
 
     @property
     def handlers(self) -> dict[str, Handler]:
-        """The handlers of requests to the endpoint, by name."""
+        """The peer port's handlers for offers and introductions, by request name."""
         return {
             SIGNAL: self.switchboard.answer,
             ENROL: self._introductions.answer,
@@ -401,7 +401,7 @@ class Mesh(RunningPart):
         )
 
     def _device(self, device: DeviceId, /) -> Member | None:
-        """Return a device of the space; relays make and answer no offers."""
+        """Return a device's roster entry; None for a relay, which has no signalling."""
         return None if self.view.is_relay(device) else self.view.member(device)
 
     async def _call(

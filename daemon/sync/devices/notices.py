@@ -39,7 +39,7 @@ class Notices:
         self._some = asyncio.Event()
 
     def tell(self, kind: str, peer: DeviceId) -> None:
-        """Add an event of type `kind` about a device."""
+        """Queue an event about a peer; drop `sync.*` events if no client subscribes."""
         if kind.startswith("sync.") and not self._is_watched():
             self._told.pop(format_id(peer), None)  # its state may have changed
             return

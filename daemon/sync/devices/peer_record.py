@@ -136,9 +136,9 @@ class PeerRecord(msgspec.Struct, eq=False):
     through: str | None = None
     """The relay or folder whose confirmation established `in_step_at`, if any."""
     unknown_relays: dict[DeviceId, int] = {}
-    """See `PeerNotes`."""
+    """Relays added here that the peer may not know, with its envelope count then."""
     held_back: int = 0
-    """See `PeerNotes`."""
+    """The number of our last envelope that the peer refused without a real gap."""
 
     @property
     def notes(self) -> PeerNotes:
@@ -193,7 +193,9 @@ class PeerRecord(msgspec.Struct, eq=False):
         self.note_unknown(early, roster)
 
     def note(self, news: News, here: VersionVector) -> None:
-        """Record a session's news; `here` is our version vector."""
+        """Update the record from a sync session's event; `here` is our
+        version vector.
+        """
         match news:
             case Greeted(condition=condition):
                 self.condition = condition

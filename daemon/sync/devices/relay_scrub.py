@@ -34,7 +34,7 @@ _LOOK_SECONDS: Final = 5.0
 
 
 class RelayScrub:
-    """Follows the erased range of this device, and passes it on to the relays."""
+    """Sends relays new checkpoints until they no longer store erased content."""
 
     def __init__(
         self, view: SpaceView, owner: Owner, offer: Callable[[DeviceId], bool]
@@ -57,8 +57,8 @@ class RelayScrub:
 
     @property
     def erased(self) -> ErasedRange | None:
-        """The range that this device has scrubbed, minus envelopes that no longer
-        count.
+        """The version vectors up to which copies may have content scrubbed here,
+        without envelopes that no longer count. None if there was no scrub.
         """
         erased = self._progress.erased
         if erased is None:
@@ -68,7 +68,7 @@ class RelayScrub:
 
     @property
     def withheld(self) -> VersionVector:
-        """The envelopes from before the newest member of a shared space."""
+        """The version vector of the envelopes that predate a space's newest member."""
         return self._held(self._withheld.vector)
 
     def unscrubbed(self) -> list[DeviceId]:
@@ -77,7 +77,7 @@ class RelayScrub:
         return [] if is_clean else self._due()
 
     def roster_changed(self) -> None:
-        """Note new statements, which may have added a member."""
+        """Start replacing the relays' data if this device has invited a new member."""
         before, self._withheld = self._withheld, self._owner.replica.withheld
         if before.invited != self._withheld.invited:
             self.scrubbed()
@@ -93,13 +93,15 @@ class RelayScrub:
         return [each for each in relays if given.get(each, 0) < CHECKPOINTS]
 
     def scrubbed(self) -> None:
-        """Note that the store has a new erased range."""
+        """Restart sending checkpoints to the relays, because the store was scrubbed."""
         self._scrubs += 1
         self._offered.clear()
         self._wake.set()
 
     def given(self, peer: DeviceId) -> None:
-        """Note that a peer has stored a whole checkpoint of this device."""
+        """Count a checkpoint that a relay has stored, if it was offered for
+        the scrub.
+        """
         if peer in self._offered:
             self._offered.remove(peer)
             given = self._progress.checkpoints
@@ -113,12 +115,14 @@ class RelayScrub:
         self.wake()
 
     def wake(self) -> None:
-        """Note that a relay may take a checkpoint now."""
+        """Retry offering checkpoints, if any relay still needs one."""
         if self._due():
             self._wake.set()
 
     async def read(self) -> None:
-        """Read the erased range, if it is new. Raises `StoreError`."""
+        """Reload `erased` and the relays' progress after a scrub;
+        raises `StoreError`.
+        """
         while not self.is_current:
             scrubs = self._scrubs
             self._progress = self._saved = await self._owner.run(_read)
@@ -142,7 +146,7 @@ class RelayScrub:
                 await self._wake.wait()
 
     async def save(self) -> None:
-        """Store the progress, if it is new. Raises `StoreError`."""
+        """Store each relay's count of checkpoints, if changed. Raises `StoreError`."""
         progress = self._progress
         if progress is not self._saved:
             write = partial(write_relay_progress, progress=progress)

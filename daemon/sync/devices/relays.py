@@ -119,7 +119,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
     def meetings(self) -> dict[Hashable, Callable[..., Awaitable[EnteredMeeting]]]:
         """Return, for each relay, a function that joins the space's rendezvous.
 
-        If it is given a nameplate, it waits there for a new device instead.
+        Given a pairing code's number, the function waits for a new device instead.
         """
         keys, members = self.owner.replica.keys, self.owner.replica.roster.members
         return {
@@ -217,7 +217,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
     def _moved(
         self, replica: Replica, relay: DeviceId, address: str
     ) -> Sequence[RosterChange]:
-        """Give a relay of the roster its new address, if it has one."""
+        """Update a relay's address in the roster; `ConflictError` if it was removed."""
         known = replica.roster.members[relay]
         if known.is_removed:
             raise ConflictError(_REMOVED_BEFORE)

@@ -31,8 +31,9 @@ from daemon.core.home.upgrade import check_enrolled
 from fractality_client.messages import Message
 
 MAX_GRANTS: Final = 32
-"""Grants of this device to one that reports that it lacks keys. If a hostile device
-begins more epochs, a person has to remove it."""
+"""Maximum key grants from this device to one peer that reports missing keys. If a
+hostile device begins more epochs, a person has to remove it.
+"""
 
 
 def provide_keys(

@@ -206,7 +206,7 @@ class Sessions:
         return roster.member(peer) is None or roster.may_still_state(peer)
 
     def roster_state(self, peer: DeviceId) -> RosterState:
-        """Return the roster as a session with a peer needs it."""
+        """Return the roster's hashes, and this device's and the peer's membership."""
         return self._view.roster_state(peer)
 
     def roster_changed(self, change: RosterChange) -> None:

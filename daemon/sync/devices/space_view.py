@@ -224,7 +224,7 @@ class SpaceView(msgspec.Struct, eq=False):
         ]
 
     def roster_state(self, peer: DeviceId) -> RosterState:
-        """Return the roster as a session with a peer needs it."""
+        """Return the roster's hashes, and this device's and the peer's membership."""
         roster = self.holding.roster
         return RosterState(
             fingerprint=roster.fingerprint,

@@ -267,7 +267,7 @@ def space_state(peers: Iterable[PeerStatus]) -> SpaceState:
 
 
 def _is_alarming(trouble: Trouble | None) -> bool:
-    """Whether the trouble stays although there is or could be a link."""
+    """Whether a trouble is a lasting sync fault that connecting would not fix."""
     if trouble in _PASSING:
         return False
     return isinstance(

@@ -68,7 +68,7 @@ class ReplicaOfPeerDeps(Protocol):
         """Return the version vector and digest of what is durable here."""
 
     def roster_state(self, peer: DeviceId) -> RosterState:
-        """Return the roster as a session with a peer needs it."""
+        """Return the roster's hashes, and this device's and the peer's membership."""
 
     def roster_changed(self, change: RosterChange) -> None:
         """Notify the daemon of new roster statements."""
@@ -94,7 +94,7 @@ class ReplicaOfPeerDeps(Protocol):
         """Whether this peer may send a checkpoint: one device at a time does."""
 
     def checkpoint_taken(self) -> None:
-        """Note that a checkpoint is complete."""
+        """End a peer's turn to send a checkpoint, so that another may send one."""
 
     def receive_side_frame(self, peer: DeviceId, frame: SideFrame) -> None:
         """Receive a frame of a peer that is not part of the graph."""
@@ -108,11 +108,11 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
     owner: Owner
     envelopes: EnvelopeReader
     threads: ThreadPoolExecutor
-    """One thread, for `envelopes` and `spool`."""
+    """The single thread that reads envelopes and spools checkpoints."""
     spool: CheckpointSpool
     wall_ms: Callable[[], int]
     is_relay: bool = False
-    """An older relay needs a checkpoint's number of parts in advance."""
+    """Whether the peer is a relay. Older ones need a checkpoint's part count first."""
     greetings: list[VersionVector] = []
     """The peer's version vector at the session's start; none for a transfer folder."""
 

@@ -33,7 +33,7 @@ class OwnIds:
         self.add(clients)
 
     def add(self, clients: Iterable[int]) -> None:
-        """Let the editor know these ids instead of their aliases."""
+        """Start translating between these Yjs client ids and their stored aliases."""
         for client in clients:
             self.aliases[client] = alias(client)
             self.originals[alias(client)] = client
@@ -48,9 +48,10 @@ class OwnIds:
         return True
 
     def can_get(self, update: bytes) -> bool:
-        """Whether it is known under which ids the editor needs this update.
+        """Whether an update's client ids can be translated for this editor yet.
 
-        If not, the editor has not asked for the body yet; the answer will hold it.
+        If not, the editor has not requested the body; the reply will include the
+        update.
         """
         return self._has_asked or all(
             each >= FIRST_DERIVED_CLIENT or each in self.originals
@@ -69,7 +70,7 @@ class OwnIds:
 
 
 def clients_in(message: SyncMessage) -> set[int]:
-    """Return the reserved ids and the aliases that a message names."""
+    """Return the Yjs client ids in a message that are reserved, or are aliases."""
     if isinstance(message, StateVector):
         return large_clients(message.encoded)
     return large_clients(message.update)

@@ -98,7 +98,7 @@ class _Edit(msgspec.Struct, frozen=True):
     editor: Editor
     update: bytes
     is_answer: bool = False
-    """Whether the client sent all that the body lacks."""
+    """Whether the update is the client's reply to our state vector (sync step 2)."""
 
 
 class _Half(msgspec.Struct):
@@ -270,7 +270,9 @@ class Room:
         return True
 
     async def _compare_orders(self) -> None:
-        """Disconnect clients that show other text than is stored, when it is time."""
+        """If the check is due, disconnect editors whose text is ordered differently
+        from the stored one because of client id aliases.
+        """
         if self._compare_at_ms is None or self.monotonic_ms() < self._compare_at_ms:
             return
         self._compare_at_ms = None
@@ -341,7 +343,9 @@ class Room:
             await self._ask(editor)
 
     async def _ask(self, editor: Editor) -> None:
-        """Ask a client for all that the body lacks."""
+        """Send a client the body's state vector, so that it resends
+        unstored changes.
+        """
         if (found := await self._missing(editor, _NOTHING)) is not None:
             self._tell(editor, StateVector(found[1]))
 

@@ -28,11 +28,11 @@ LINGER_SECONDS: Final = 15.0
 """After an invitation has ended, its last answers may still be asked for."""
 
 OfferAtRelay: TypeAlias = Callable[[int], Awaitable[EnteredMeeting]]
-"""Begins to wait at one relay under a nameplate, or raises `RelayError`."""
+"""Waits for joiners at a relay under a pairing code's number. Raises `RelayError`."""
 
 
 class InviterAtRelay(msgspec.Struct, frozen=True):
-    """A device that may wait at a relay under the number of its code."""
+    """An inviter's possible location: a relay, and the number in its pairing code."""
 
     relay: RelayAddress
     nameplate: int
@@ -82,9 +82,10 @@ class WaitingAtRelays(RunningPart):
     async def offer(
         self, nameplate: int, inviter: Callable[[bytes, str], Awaitable[bytes | None]]
     ) -> Sequence[RelayAddress] | None:
-        """Register `inviter` under a nameplate; return the relays that were reached.
+        """Have `inviter` answer joiners at relays, under a pairing code's number.
 
-        Returns None if another inviter has this nameplate.
+        Returns the relays that were reached, or None if another inviter has that
+        number.
         """
         self._keep_waiting()
         self._inviter = inviter

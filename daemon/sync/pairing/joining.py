@@ -59,7 +59,7 @@ MAX_REPEATS: Final = 5
 FIND_SECONDS: Final = 20.0
 
 PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
-"""`daemon.sync.pairing.afar.post_to_inviter`."""
+"""Sends a message to an inviter's named handler, and returns the reply."""
 _Expected = TypeVar("_Expected", Consent, CheckProvisioning, Finished)
 
 
@@ -67,7 +67,7 @@ class Finder(Protocol):
     """Finds inviters on the local network."""
 
     def find_inviters(self, nameplate: int) -> AsyncIterator[Address]:
-        """Yield addresses of devices that invite under a nameplate, as they appear."""
+        """Yield addresses of inviters whose code has this number, as they appear."""
 
 
 class NoInviterError(NotFoundError):
@@ -221,10 +221,10 @@ class _Attempt(msgspec.Struct, frozen=True):
     async def _provisioning(
         self, introduction: AskInviter, proposal: Proposal
     ) -> CheckProvisioning:
-        """Return the answer to the introduction.
+        """Send the inviter this device's introduction; return the keys and statements.
 
-        Release 0.1.0a names no version, and drops an introduction of today. It
-        still answers a refusal, which a device that is gone does not.
+        Release 0.1.0a sends no version and ignores the introduction, but unlike a
+        vanished device it answers a refusal. That case raises `ConflictError`.
         """
         try:
             answer = await self._answer(introduction.message)

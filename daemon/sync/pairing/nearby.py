@@ -21,7 +21,7 @@ def endpoints(port: int) -> list[str]:
 
 
 def nearby_deps() -> JoinDeps:
-    """Return the means to reach inviters from this machine."""
+    """Return `JoinDeps` that find inviters on the local network by mDNS."""
     return JoinDeps(finder=NearbyInviters())
 
 
@@ -29,7 +29,7 @@ class NearbyInviters:
     """Finds inviters by mDNS."""
 
     async def find_inviters(self, nameplate: int) -> AsyncIterator[Address]:
-        """Yield addresses of devices that invite under a nameplate, as they appear.
+        """Yield addresses of inviters whose code has this number, as they appear.
 
         Ends at once if the network does not allow multicast.
         """

@@ -56,9 +56,9 @@ from transport.waiting import wait_at_most
 logger = logging.getLogger(__name__)
 
 _NAMEPLATE_TRIES: Final = 5
-"""Attempts to find a nameplate that no other inviter uses at the same relay."""
+"""Attempts to find a pairing code number that no other inviter uses at a relay."""
 Offering: TypeAlias = Callable[[int], AbstractContextManager[None]]
-"""Announces a nameplate on the local network while the context is open."""
+"""Announces a pairing code's number on the local network during the context."""
 
 
 class DeviceAdmission(Protocol):
@@ -201,7 +201,7 @@ class Pairing:
         self.leave_port()
 
     def leave_port(self) -> None:
-        """Answer no more joiners at the port."""
+        """Stop receiving pairing messages from the peer port that all spaces share."""
         if self._port.inviting is self:
             self._port.inviting = None
 
@@ -216,7 +216,7 @@ class Pairing:
             raise ConflictError(message)
 
     async def _new_code(self) -> tuple[PairingCode, Sequence[str]]:
-        """Return a code, and the relays at which this device waits under its number."""
+        """Generate a pairing code; return it and the relays where it is registered."""
         for _ in range(_NAMEPLATE_TRIES):
             code = new_code(self._randomness(CODE_RANDOMNESS_BYTES))
             if self._at_relays is None:

@@ -177,7 +177,7 @@ class BoxClient:
             self._changed.set()
 
     async def list(self, view: BoxView) -> set[bytes]:
-        """Update `view` with the new names, or with all if the digest then differs.
+        """Update the cached listing `view`; reload it fully if its checksum is wrong.
 
         Returns the names of the items added or replaced since the last call.
         """

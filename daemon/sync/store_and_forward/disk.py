@@ -67,9 +67,9 @@ class FolderFiles:
     def __init__(
         self, path: Path, mount: Path | None, inner: str = "", *, may_write: bool = True
     ) -> None:
-        """Use `path`. If it is on a disk that is mounted at `mount`, only then.
+        """Access `path`, or its subfolder `inner`, which is created if needed.
 
-        With `inner`, use the folder of this name in it, which is made if need be.
+        With `mount`, the folder counts as absent unless a disk is mounted there.
         """
         self._path = Path(platform.long_path(path), inner)
         self._mount = mount

@@ -35,7 +35,7 @@ _NOT_DOWNLOADED: Final = "A file of the folder is only in the cloud."
 
 
 class Files(Protocol):
-    """The files of a folder, as `FolderFiles` has them. All methods block."""
+    """The interface for blocking access to the files of one folder."""
 
     def sizes(self) -> dict[str, int]:
         """Return the size of each file in bytes."""
@@ -80,7 +80,7 @@ class SealedFolder:
     def __init__(
         self, files: Files, in_thread: InThread, keys: FolderKeys, dice: Randomness
     ) -> None:
-        """`dice` makes names and salts."""
+        """`dice` supplies the random bytes for file names and salts."""
         self._files = files
         self._in_thread = in_thread
         self.keys = keys
@@ -102,18 +102,22 @@ class SealedFolder:
 
     @property
     def placeholders(self) -> frozenset[bytes]:
-        """The names of the files that have a placeholder, which hides their size."""
+        """The names of files that a cloud service replaced with a stub of
+        another size.
+        """
         entries = self._entries.items()
         return frozenset(e.name.name for text, e in entries if original_name(text))
 
     @property
     def sizes(self) -> frozenset[tuple[bytes, int]]:
-        """Name and size of each file that is there."""
+        """The name and size of each known file in the folder."""
         return frozenset((each.name.name, each.size) for each in self._entries.values())
 
     @property
     def manifests(self) -> frozenset[bytes]:
-        """The names of all manifests that are there."""
+        """The names of the manifests, in which devices list their files in
+        the folder.
+        """
         names = (each.name for each in self._entries.values())
         return frozenset(each.name for each in names if each.is_manifest)
 
@@ -179,7 +183,6 @@ class SealedFolder:
 
     @property
     def names(self) -> frozenset[bytes]:
-        """The names of all files that are there."""
         return frozenset(each.name.name for each in self._entries.values())
 
     @property

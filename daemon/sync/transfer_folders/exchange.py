@@ -56,7 +56,7 @@ SETTLING_MS: Final = 60_000
 LATE_MS: Final = 600_000
 """A file that another device lists counts as lost if it is missing for this long."""
 RETRY_MS: Final = 60_000
-"""A file that could not be used is read again after this time; so is a full disk."""
+"""Delay before an unusable file is reread, or a write to a full disk is retried."""
 SPARE_MS: Final = 300_000
 """Files stay for this time after they were replaced."""
 WRITE_MS: Final = 15_000
@@ -77,7 +77,7 @@ class LocalState(msgspec.Struct, frozen=True):
     epoch: bytes
     """Id of the present epoch."""
     may_write: bool
-    """Whether it is a member, and nobody else writes in its name."""
+    """Whether this device is a member, and no copy of it writes in its name."""
     may_give_checkpoint: bool
     chainless: frozenset[DeviceId] = frozenset()
     """Removed devices of which envelopes do not count any more."""
@@ -96,7 +96,7 @@ class FolderPort(Protocol):
         """Return this device's current state."""
 
     def digest(self, epoch: bytes) -> bytes | None:
-        """Return the `digest_tag` of the graph by the key of an epoch.
+        """Return the graph's digest, hashed with the key of the epoch with this id.
 
         Returns None without that key, or if some changes are not sealed yet.
         """
@@ -164,7 +164,7 @@ class _Memory(msgspec.Struct):
     """State kept between steps, to save work and to detect late files."""
 
     tried: set[bytes] = set()
-    """Files that were read lately."""
+    """Names of recently read files, skipped until they grow or `RETRY_MS` passes."""
     tried_ms: int = 0
     missing_ms: dict[bytes, int] = {}
     """Since when each listed file is missing."""
@@ -180,7 +180,7 @@ class _Memory(msgspec.Struct):
     erased: ErasedFiles | None = None
     """The erased files as of the present step."""
     deleted: ErasedFiles | None = None
-    """The erased files of which this device has deleted its own."""
+    """The value of `erased` when this device last deleted its own affected files."""
 
 
 class FolderExchange:

@@ -64,7 +64,7 @@ class MeshPort(msgspec.Struct, frozen=True):
         )
 
     def digest(self, epoch: bytes) -> bytes | None:
-        """Return the `digest_tag` of the graph by the key of an epoch, if known."""
+        """Return the graph's digest hashed with an epoch's key, if both are known."""
         key, digest = (
             self.owner.replica.keys.epoch(epoch),
             self.mesh.view.holding.digest,

@@ -93,7 +93,7 @@ class FolderProgress(msgspec.Struct, frozen=True):
 
     report: FolderReport
     given: tuple[VersionVector, bytes] | None
-    """See `FolderStanding`."""
+    """The version vector and roster that this device has confirmed in the folder."""
     is_served: bool
     """Whether a complete exchange has run since the last request for one."""
     has_files: bool

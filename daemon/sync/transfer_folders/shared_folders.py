@@ -68,19 +68,19 @@ class _Steps(msgspec.Struct):
         return self.served < self.asked
 
     def ask(self) -> None:
-        """Let a step begin now, or right after the present one."""
+        """Request a sync of the folder now, or right after the running one."""
         self.asked += 1
         self.visits.hurry()
 
 
 class _Used(msgspec.Struct, eq=False):
-    """A folder in use."""
+    """An active transfer folder, with its polling tasks and last status."""
 
     folder: SharedFolder
     thread: FolderThread
     exchange: FolderExchange
     inner: SealedFolder
-    """The folder of the attachments."""
+    """The transfer folder's subfolder for attachments."""
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
     steps: _Steps = msgspec.field(
