@@ -107,7 +107,7 @@ async def files_key(owner: Owner, randomness: Randomness) -> bytes:
 
 
 class Attachments(RunningPart):
-    """Holds the files that the graph describes, while its context is open."""
+    """Stores, fetches and deletes a space's attachments, while its context is open."""
 
     def __init__(
         self, local_files: LocalFiles, peers: FilePeers, deps: AttachmentDeps
@@ -290,7 +290,8 @@ class Attachments(RunningPart):
         ]
 
     async def lacking(self, files: Iterable[FileHash]) -> list[FileHash]:
-        """Return the `files` that are missing here, unless `tidy` would delete them.
+        """Return the `files` that are missing here. With a size limit, omit files that
+        another device stores permanently.
 
         Raises a `StoreError` while attachments cannot be used.
         """
@@ -455,7 +456,7 @@ class Attachments(RunningPart):
         )
 
     def _fetch(self, files: Iterable[FileHash]) -> None:
-        """Fetch described files, unless this device stores only opened files."""
+        """Start fetching the missing `files`, unless this device has a size limit."""
         if self._deps.limit is not None:
             return
         for file in files:
@@ -499,7 +500,9 @@ class Attachments(RunningPart):
             raise
 
     async def tidy(self) -> None:
-        """Delete files that no node describes, and those above the limit."""
+        """Delete erased and long unreferenced attachments, and enforce the
+        size limit.
+        """
         await self._wait_begun()
         run = self._deps.owner.run
         carried = await run(lambda r: r.read_store(read_carried))

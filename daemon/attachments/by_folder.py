@@ -40,7 +40,7 @@ _RETRY_MS: Final = 60_000
 
 
 class CarriedAttachments(Protocol):
-    """The attachments of this device, as the exchange with a folder uses them."""
+    """The interface to local attachments that syncing by transfer folder needs."""
 
     def unreachable(self) -> list[WantedFile]:
         """Return the missing files that no connected device can supply."""
@@ -75,7 +75,7 @@ class FilesByFolder:
         self._tried: dict[FileHash, int] = {}
         """When reading each file last failed, in milliseconds since 1970."""
         self._left: Collection[FileHash] = ()
-        """The files that were to be in the folder at the last step."""
+        """The attachments that the last plan wanted in the transfer folder."""
 
     async def step(self) -> None:
         """Read the files that this device lacks, then write the files others lack."""

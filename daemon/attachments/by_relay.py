@@ -58,7 +58,7 @@ class FilesByRelays(MeshListener):
         self._note(is_urgent=False)
 
     def check_now(self) -> None:
-        """React to a change of the roster's relays, devices or keys."""
+        """Wake the polling tasks after the roster's relays, devices or keys changed."""
         self._has_other_relays.set()
         self._note(is_urgent=False)
 

@@ -30,7 +30,9 @@ _Hex32 = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
 
 
 class BaseFile(msgspec.Struct, frozen=True, omit_defaults=True):
-    """A merged file that has the first side of each conflict."""
+    """The result of a file merge that took the first side of each conflict. It is
+    recorded on the conflict copy, which took the second.
+    """
 
     hash: _Hex32
     size: Annotated[int, msgspec.Meta(ge=0, le=MAX_FILE_BYTES)]
@@ -40,7 +42,7 @@ class BaseFile(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class DescribedFile(msgspec.Struct, frozen=True, omit_defaults=True):
-    """What a node says about its file, as JSON."""
+    """An attachment's description, as stored in its node's metadata."""
 
     hash: _Hex32
     size: Annotated[int, msgspec.Meta(ge=0, le=MAX_FILE_BYTES)]
@@ -51,7 +53,7 @@ class DescribedFile(msgspec.Struct, frozen=True, omit_defaults=True):
     version: dict[str, _Counter] = {}
     """A version vector, if a notes folder has replaced the file."""
     base: BaseFile | None = None
-    """Set if the file is a merge that has the second side of each conflict."""
+    """In a merge's conflict copy: the same merge, resolved to the other side."""
 
     @property
     def wanted(self) -> WantedFile | None:

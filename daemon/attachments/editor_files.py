@@ -76,7 +76,9 @@ def decode_editor_files(state: Metadata) -> list[EditorFile]:
 
 
 def editor_fields(state: Metadata) -> dict[NodeKey, object]:
-    """Return the fields of all files by their keys, unchecked."""
+    """Return each editor settings file's unvalidated (description, mode) fields from
+    the shared state node, by `EditorFile.key`.
+    """
     return {
         NodeKey(_KEY + name.removeprefix(EDITOR_FIELD)): (
             value,

@@ -66,7 +66,7 @@ _RETRY_TICKS: Final = 30
 _TELL_SECONDS: Final = 0.05
 """Attachments that are completed within this time are announced in one frame."""
 _PIPE_REST_SECONDS: Final = 60.0
-"""After a pipe has ended, another one is tried after this time."""
+"""Delay before another TCP connection for file pieces is tried, after one ended."""
 PATIENCE_SECONDS: Final = 60.0
 """How long a reader of a file that is being fetched waits for each piece."""
 _NOWHERE: Final = Message(
@@ -94,7 +94,7 @@ class FilePeers(Protocol):
         """Return when nothing else is to be sent; raises `LinkClosedError`."""
 
     def addresses(self, peer: DeviceId, /) -> Sequence[Address]:
-        """Return where the endpoint of a device may be reached directly."""
+        """Return the addresses at which a device may be reached directly."""
 
     def break_off(self, peer: DeviceId, /) -> None:
         """End the session with a device that breaks the rules."""
@@ -131,7 +131,7 @@ class FileExchange(RunningPart, MeshListener):
         self._agreed: set[DeviceId] = set()
         """Connected devices that are ready for file announcements."""
         self._giving_pipes: dict[DeviceId, tuple[bytes, GivingPipe]] = {}
-        """By device, the pipe that it opened to get pieces, with its name."""
+        """By device: the name and sending end of its TCP connection for file pieces."""
         self._relays: dict[DeviceId, Callable[[PiecesWanted], None]] = {}
         """Connected relays with files, each with a function that requests pieces."""
         self._taking_pipes: dict[DeviceId, asyncio.Task[None]] = {}
@@ -275,7 +275,7 @@ class FileExchange(RunningPart, MeshListener):
         self._perform(self._fetching.receive(relay, piece, self._now()))
 
     def begin(self) -> None:
-        """Note that the list of local files has been read."""
+        """Start announcing the local files to peers; call it once they are listed."""
         self._has_begun = True
         for peer in list(self._agreed):
             self.agreed(peer)

@@ -73,7 +73,7 @@ class _Partial(msgspec.Struct):
     """The number of leading pieces that were fed to the running hash `whole`."""
 
     def note(self, index: int, content: bytes, hashed: bytes) -> None:
-        """Note a piece that is written, and its hash."""
+        """Record a written piece's hash; add it to the file's running hash if next."""
         self.pieces[index] = hashed
         if index == self.hashed:
             self.whole.update(content)
@@ -144,7 +144,7 @@ class NewFile:
 
 
 class FileStore:
-    """Holds files by their hash, encrypted under keys that follow from one key."""
+    """Stores attachments by hash, each encrypted with keys derived from one key."""
 
     def __init__(self, home: Path, key: bytes, randomness: Randomness) -> None:
         """Use the directory `files` in `home`."""

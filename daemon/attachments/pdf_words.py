@@ -31,7 +31,9 @@ _ACCENT: Final = re.compile(f"[{''.join(_COMBINING)}]")
 _ACCENT_BEFORE_VOWEL: Final = re.compile(
     "([\xb4\u02c6\u02dc\xa8])([aeiounAEIOUN\u0131])|\xb8c|c\xb8"
 )
-"""For fonts whose metrics do not show which letter an accent is on."""
+"""Matches a separate accent beside its letter: the fallback for fonts whose metrics do
+not show which letter an accent is on.
+"""
 _DOTLESS: Final = {"\u0131": "i", "\u0237": "j"}
 _GAP: Final = re.compile(f"[ {''.join(_COMBINING)}]+")
 _REACH: Final = 120
@@ -114,7 +116,9 @@ def _on_vowel(found: re.Match[str]) -> str:
 
 
 def with_both_readings(text: str) -> str:
-    """Join hyphenated words, and append each with its hyphen and its neighbours."""
+    """Join words that are hyphenated at a line's end. Each is also appended with its
+    hyphen and nearby words, so that search finds both spellings.
+    """
     readings = [text]
     for hyphen in re.finditer(_LINE_END_HYPHEN, text):
         at = hyphen.start()
@@ -130,5 +134,5 @@ def with_both_readings(text: str) -> str:
 
 
 def with_additions(text: str, *additions: str) -> str:
-    """Append texts that do not continue the page's sentences."""
+    """Join non-blank texts with a separator that no phrase search matches across."""
     return _SEPARATOR.join(each for each in (text, *additions) if each.strip())

@@ -20,7 +20,7 @@ _CHECK_SECONDS: Final = 0.02
 
 
 class PdfExit(IntEnum):
-    """The exit statuses that say something about the file."""
+    """The exit statuses by which the PDF text extractor reports its result."""
 
     DONE = 0
     DAMAGED = 10
@@ -29,7 +29,7 @@ class PdfExit(IntEnum):
 
 
 def main() -> PdfExit:
-    """Print the pages."""
+    """Read a PDF from standard input, and print each page's text as a line of JSON."""
     seconds, memory, characters = map(float, sys.argv[1:])
     platform.lower_priority()
     platform.forbid_core_files()

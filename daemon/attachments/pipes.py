@@ -85,9 +85,9 @@ class GivingPipe:
 async def open_pipe(
     addresses: Sequence[Address], name: bytes, key: bytes
 ) -> AsyncGenerator[bytes, None] | None:
-    """Connect to the first address that answers; return the frames that come there.
+    """Open a TCP connection for file pieces to the first address that answers.
 
-    They end with the pipe. Returns None if no address answers.
+    Returns its frames, decrypted with `key`, or None if no address answers.
     """
     for address in addresses[:_MAX_ADDRESSES]:
         with suppress(PostError):

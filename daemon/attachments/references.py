@@ -23,7 +23,9 @@ _BASE: Final = "\tbase"
 def read_files(
     reader: GraphReader, deleted_since_ms: int | None = None
 ) -> Iterator[tuple[NodeKey, DescribedFile]]:
-    """Yield all described files with their keys: present ones, or deleted ones."""
+    """Yield each attachment's node key and description, including editor settings and
+    merge bases. With `deleted_since_ms`, yield the ones deleted since then instead.
+    """
     for each in decode_editor_files(reader.shared_state()):
         if deleted_since_ms is None:
             is_wanted = each.deleted_ms is None
@@ -47,7 +49,9 @@ def read_files(
 def read_changed(
     reader: GraphReader, keys: Collection[str]
 ) -> tuple[dict[NodeKey, DescribedFile | None], bool]:
-    """Return the files of changed nodes, and whether all nodes were read instead."""
+    """Return the attachment descriptions of the nodes `keys`, and False. If there are
+    too many keys, return the descriptions of all nodes, and True.
+    """
     if len(keys) > _MANY:
         return dict(read_files(reader)), True
     found: dict[NodeKey, DescribedFile | None] = {}
@@ -121,7 +125,9 @@ class References:
     def described_otherwise(
         self, files: Iterable[DescribedFile | None]
     ) -> set[FileHash]:
-        """Return the hashes of `files` whose known size or tree is different."""
+        """Return the hashes of `files` that are already known with another size or
+        Merkle root.
+        """
         known = ((e, self.described(hash_of(e.hash))) for e in files if e is not None)
         return {
             hash_of(new.hash) for new, old in known if old and old.wanted != new.wanted

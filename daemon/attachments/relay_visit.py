@@ -197,7 +197,7 @@ class RelayVisit:
         client: BoxClient,
         wake: asyncio.Event,
     ) -> None:
-        """`wake` is set when something has changed."""
+        """The caller sets `wake` when there may be new work."""
         self._relay = relay
         self._known = known
         self._exchange = known.files.exchange
@@ -216,7 +216,7 @@ class RelayVisit:
         """Whether the relay had no space for this device's announcement."""
         self._to_give: Iterator[tuple[FileHash, int]] = iter(())
         self._chosen_s = -LOOK_SECONDS
-        """When `_to_give` was chosen."""
+        """When the files to upload were last chosen, in event loop seconds."""
         self._names: dict[tuple[FileHash, int], Sequence[bytes]] = {}
 
     def ask(self, wanted: PiecesWanted) -> None:

@@ -128,7 +128,7 @@ class SealedFile:
         return seal_once(self._key_of(index), plain)
 
     def opened(self, index: int, sealed: bytes) -> bytes:
-        """Return the content of a sealed part, or raise `DamagedError`."""
+        """Decrypt the part of the file numbered `index`, or raise `DamagedError`."""
         try:
             return open_once(self._key_of(index), sealed)
         except (ForgedError, ValueError):  # the latter if it is shorter than a tag

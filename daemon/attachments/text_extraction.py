@@ -65,7 +65,7 @@ class _Canvas(msgspec.Struct, frozen=True):
 
 
 def kind_of(name: str, media_type: object) -> TextFormat | None:
-    """Return how a file is read, None if it has no text to search."""
+    """Return the format for extracting a file's text, None if it is not searchable."""
     name = name.lower()
     if name.endswith(".pdf") or media_type == "application/pdf":
         return "pdf"

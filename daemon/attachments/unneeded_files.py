@@ -13,7 +13,7 @@ GRACE_MS: Final = 7 * 24 * 3600 * 1000
 def unneeded(
     held: Iterable[HeldFile], described: Collection[FileHash], now_ms: int
 ) -> list[FileHash]:
-    """Return the files that no node describes, visible or in the trash."""
+    """Return the stored files not in `described` and unused for over `GRACE_MS`."""
     return [
         file.hash
         for file in held
