@@ -43,7 +43,7 @@ class DateLocale(msgspec.Struct, frozen=True):
     era: tuple[str, str, str, int]
     """Three forms of the present era's name, and the year before its first."""
     signs: str
-    """The ten digits and the comma."""
+    """The locale's characters for the ten digits and the comma."""
 
 
 class _LocaleFile(msgspec.Struct, frozen=True):
@@ -60,10 +60,10 @@ def formatted(form: str, time: datetime, locale: DateLocale) -> str:
 def date_locale(
     languages: Sequence[str], form: str = ISO_DAY, names: Sequence[str] = ()
 ) -> DateLocale:
-    """Return the locale in which most of `names` are dates in a format.
+    """Return the locale in which most of `names` are dates in the format `form`.
 
-    Obsidian does not record it in a vault. Of equals, the first of `languages` wins,
-    and then a widely used language without a region.
+    Obsidian does not record it in a vault. In a tie, the first of `languages` wins, and
+    then a widely used language without a region.
     """
     best, most = _locale("en"), -1
     for locale in map(_locale, dict.fromkeys(_candidates(languages))):

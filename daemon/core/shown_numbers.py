@@ -20,7 +20,7 @@ class ShownNumbers:
         self._lists: OrderedDict[str, Sequence[str]] = OrderedDict()
 
     def show(self, terminal: str, keys: Sequence[str]) -> None:
-        """Number these keys from 1; the former list of the terminal is forgotten."""
+        """Replace a terminal's numbered list of nodes with `keys`, numbered from 1."""
         self._lists[terminal] = keys
         self._lists.move_to_end(terminal)
         if len(self._lists) > MAX_TERMINALS:

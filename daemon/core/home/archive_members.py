@@ -74,7 +74,9 @@ class ArchiveMembers:
 
 
 def _size(header: bytes, filled: int) -> int:
-    """Return the size of a member that has only zeros after `filled` bytes."""
+    """Infer a tar member's size from its damaged `header` and from `filled`, the length
+    of its data without trailing zeros.
+    """
     fields = {b"%011o\0" % n: n for n in range(filled, filled + _MOST_FINAL_ZEROS + 1)}
     for field, size in fields.items():
         with suppress(tarfile.HeaderError):

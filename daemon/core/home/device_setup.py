@@ -61,7 +61,7 @@ class DeviceSetup(Confidential, frozen=True):
 
     notes_folders: Sequence[NotesFolder]
     waiting: Mapping[str, WaitingFolder]
-    """The notes folders that still need a baseline, by their marks."""
+    """The notes folders that still need a baseline, by `NotesFolder.mark`."""
     transfer_folders: Sequence[SharedFolder]
     programs: Sequence[Program]
     uses: Sequence[ProgramUse]

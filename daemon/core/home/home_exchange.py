@@ -53,11 +53,11 @@ class FormerStore(Confidential, frozen=True):
 
     device: DeviceId
     shard_secret: bytes
-    """Equal for all stores of one graph, also for those that were upgraded apart."""
+    """Identifies the graph: equal in all its stores, even separately upgraded ones."""
     files_key: bytes | None
     """The key of the attachments in the home, None if there are none."""
     carried: Mapping[DeviceId, int]
-    """For each earlier device of the home, how far its changes are carried over."""
+    """The number of the next document to copy from each earlier device of the home."""
     setup: DeviceSetup
 
 
@@ -78,7 +78,7 @@ class NewDevice(Confidential, frozen=True):
     sponsor: Identity | None = None
     """In a shared space: the lost device whose key admits the new one."""
     recovery_seed: bytes | None = None
-    """In a personal space: opens the escrows of shared spaces when they arrive."""
+    """In a personal space: decrypts the escrowed keys of shared spaces."""
     is_invited: bool = False
     """In a shared space: whether it joins with a code."""
 

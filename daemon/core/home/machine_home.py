@@ -17,7 +17,7 @@ _RUNNING_SYSTEMD: Final = Path("/run/systemd/system")
 
 
 def give_back(home: Path) -> None:
-    """Make the service's account the owner of root's files in the machine's home."""
+    """If run as root in the system service's home, chown its files to the service."""
     if home == SYSTEM_HOME and platform.user_id() == 0 and home.exists():
         platform.give_to_owner(home.resolve())
 

@@ -20,7 +20,9 @@ _COMMANDS: Final[Mapping[PartKind, str]] = {
 
 
 class PausedPart(msgspec.Struct, frozen=True):
-    """Something that would act outside the home, and waits for the person."""
+    """Sync, a folder or a backup schedule that stays paused after a restore or recovery
+    until the person resumes it, because it would act outside the home.
+    """
 
     kind: PartKind
     path: str | None

@@ -239,7 +239,7 @@ def paused_parts(restored: Connection) -> list[PausedPart]:
 def write_converted(
     legacy: "LegacyStore", folder: Path, key: bytes, identity: Identity
 ) -> None:
-    """Write the store of a device with all that a legacy store holds."""
+    """Convert a legacy store into a store of the current format in `folder`."""
     from crdt.replica.upgrading import convert_legacy
 
     now_ms = time.time_ns() // 1_000_000

@@ -47,7 +47,9 @@ def with_space(text: str, space: str | None) -> str:
 
 
 def _given(text: object) -> Iterator[str]:
-    """Yield patterns for the values of a message that only look like commands."""
+    """Yield a regex for each value in a `Message` that contains "fractality " but is no
+    command, and so must not get `--space`.
+    """
     for name, value in text.values.items() if isinstance(text, Message) else ():
         if isinstance(value, Message):
             yield from _given(value)

@@ -107,7 +107,7 @@ def steps_left(left: LeftBehind, *, is_enrolled: bool) -> list[str]:
 
 
 def announcement(home: Path, left: LeftBehind, separator: str) -> str:
-    """Return what the upgrade of a home will do, and what is to do after it."""
+    """Return the notice before a home's upgrade, with the manual steps to follow it."""
     first = (
         "This home is of an older Fractality, and will be upgraded with all your"
         f" notes. Its old store stays in {home / BEFORE_UPGRADE_NAME}."

@@ -21,9 +21,9 @@ from daemon.core.memory import uncollected
 
 MAX_LINE_BYTES: Final = 1024 * 1024
 GROUP_BYTES: Final = 256 * 1024
-"""Size of a commit while others write too: they wait for it."""
+"""Bytes of a bulk request per commit while other clients write, since they wait."""
 LONE_GROUP_BYTES: Final = 2 * 1024 * 1024
-"""Size of a commit while nobody else writes; larger ones cost less per line."""
+"""Bytes of a bulk request per commit without other writers; more cost less per line."""
 MAX_GROUP_LINES: Final = 10_000
 """Lines per commit: a short line costs as much as a long one, and a commit cannot be
 interrupted.
@@ -35,14 +35,14 @@ _decoder = msgspec.json.Decoder(AnyCommand)
 
 
 class FailedCommand(msgspec.Struct, frozen=True):
-    """A line that was refused."""
+    """A refused line of a bulk request: its number and the error."""
 
     line: int
     error: RefusedError
 
 
 class Applied(msgspec.Struct, frozen=True):
-    """The result of a group of lines."""
+    """The result of applying a group of a bulk request's lines in one commit."""
 
     count: int
     refusals: Sequence[FailedCommand]

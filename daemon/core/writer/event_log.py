@@ -25,7 +25,9 @@ class EventsLost(msgspec.Struct, frozen=True, omit_defaults=True):
     first: int
     """Number of the first event that is missing."""
     nodes_follow: bool = False
-    """Whether the last `node.changed` or `node.deleted` of each node still comes."""
+    """Whether each node's latest `node.changed` or `node.deleted` is
+    still delivered.
+    """
 
 
 class RestartGap(msgspec.Struct, frozen=True):
@@ -36,7 +38,7 @@ class RestartGap(msgspec.Struct, frozen=True):
 
 
 class Numbered(msgspec.Struct, frozen=True):
-    """An event and its number, or how many are lost before the next one."""
+    """An event with its sequence number, or a notice of lost events."""
 
     number: int
     event: Event | EventsLost

@@ -171,7 +171,7 @@ class Owner:
         self.replica.check_writable()
 
     def is_shared(self) -> bool:
-        """Whether there was a recent write, so that long work should leave it room."""
+        """Whether there was a recent write, so long work should yield to writers."""
         return self._monotonic_ms() - self._last_write_ms < _LATELY_MS
 
     async def run(self, task: Callable[[Replica], Result]) -> Result:

@@ -21,18 +21,18 @@ _AFTER_FAULT_SECONDS: Final = 2.0
 _SAME_FAULT_MS: Final = 60_000
 """A fault that recurs within this time is not logged again."""
 _PAUSE_MS: Final = 10_000
-"""How long to wait before tidying up again after few changes: it costs commits."""
+"""Pause between maintenance runs if little has changed: each run costs commits."""
 _REST_MS: Final = 3_000
 """Time without changes before tidying up: editors save every two seconds."""
 _OVERDUE_MS: Final = 60_000
 """The longest time for which continual changes can postpone maintenance."""
 _RELEASE_MS: Final = 2_000
-"""Time between two releases of memory during many steps: each stops all threads."""
+"""Minimum time between memory releases during maintenance: each stops all threads."""
 _FEW_EVENTS: Final = 200
 _RECEIPT_MS: Final = 24 * 3600 * 1000
 """How long receipts of requests are kept."""
 _EVERY_MS: Final = 3600 * 1000
-"""Time between two searches for old receipts and histories."""
+"""Interval for deleting old request receipts and archiving old histories."""
 _REMAINS_MS: Final = 60_000
 """Time between two clearings of deleted excerpts: any member of a circle can cause one,
 and it blocks writes."""
@@ -67,10 +67,10 @@ class Upkeep:
         self._tidied_ms: int | None = None
         """When tidying up last ended, None before."""
         self._tidied_events = 0
-        """Number of the last event at that time."""
+        """The number of the last event when maintenance last ended."""
         self._seen_events = replica.totals.events
         self._rested_ms = monotonic_ms()
-        """When the graph will have been unchanged for long enough."""
+        """The monotonic time until which recent changes postpone maintenance."""
         self._overdue_ms: int | None = None
         self._faults_ms: dict[type[Exception], int] = {}
         """When each kind of fault occurred last."""
@@ -182,14 +182,14 @@ class Upkeep:
         return False
 
     def _pause_ms(self) -> int:
-        """Return how long to wait until it is worth while to tidy up again."""
+        """Return the remaining pause between maintenance runs; 0 after many changes."""
         has_few = self._replica.totals.events - self._tidied_events < _FEW_EVENTS
         if self._tidied_ms is None or not has_few:
             return 0
         return self._tidied_ms + _PAUSE_MS - self._monotonic_ms()
 
     def _archive(self, replica: Replica) -> bool:
-        """Archive some of the old histories; return whether more wait.
+        """Archive or thin out a batch of old history, if due; return if more remains.
 
         A failure is logged and tried again later; other maintenance goes on.
         """
