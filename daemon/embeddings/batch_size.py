@@ -9,9 +9,9 @@ BATCH_SECONDS: Final = 0.1
 MIN_BYTES: Final = 384
 """About 100 tokens. Smaller batches cost much more for each token."""
 MAX_BYTES: Final = 16_384
-"""Only static vectors are made so fast."""
+"""Maximum bytes of text per batch; only static embeddings are fast enough for it."""
 _READ_BYTES: Final = 1024
-"""The built-in models read no further."""
+"""Bytes of a text that count toward a batch: the built-in models read no further."""
 _OVERHEAD_BYTES: Final = 8
 """Stands for the two tokens that begin and end each text."""
 

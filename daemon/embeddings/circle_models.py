@@ -27,14 +27,16 @@ from transport.lifetime import RunningPart
 
 
 class OwnSearch(Protocol):
-    """The search of the person's own texts. Its model may change at any time."""
+    """The person's search by meaning, whose embedder circles can share. Its model may
+    change at any time.
+    """
 
     @property
     def embedder(self) -> Embedder:
         """The embedder of new texts. Raises `NoModelError` if embeddings are off."""
 
     async def present_tag(self) -> bytes | None:
-        """Return the tag of its model, None without one."""
+        """Return the hash that identifies the search's model, None without a model."""
 
 
 def serves(own_tag: bytes | None, model: PublishedModel) -> bool:
@@ -53,7 +55,7 @@ class CircleModel(RunningPart):
         *,
         is_on: bool,
     ) -> None:
-        """Without `is_on` there is no model."""
+        """`own` lends its embedder if it has `model`. `is_on` enables embeddings."""
         self._model = model
         self._own = own
         self._make_embedder = make_embedder
@@ -65,7 +67,7 @@ class CircleModel(RunningPart):
         parts.push_async_callback(self._process.aclose)
 
     async def present_tag(self) -> bytes | None:
-        """Return the tag of the model, None if it is not installed."""
+        """Return the model's identifying hash; None if it is missing or turned off."""
         if not self._is_on:
             return None
         is_own = serves(await self._own.present_tag(), self._model)
@@ -74,7 +76,7 @@ class CircleModel(RunningPart):
 
     @property
     def tag(self) -> bytes:
-        """The tag that the model has, installed or not."""
+        """The hash that identifies the model, whether or not it is installed."""
         return self._model.tag
 
     async def why_missing(self) -> str | None:
@@ -144,7 +146,7 @@ class CircleModels(RunningPart):
         *,
         is_on: bool,
     ) -> None:
-        """Without `is_on` there are no models."""
+        """`own` lends its embedder if its model fits. `is_on` enables embeddings."""
         self._english, self._multilingual = (
             CircleModel(model, own, make_embedder, is_on=is_on)
             for model in (ENGLISH, MULTILINGUAL)

@@ -65,9 +65,9 @@ PATIENCE_SECONDS: Final = 5.0
 TEXTS_BESIDE_WRITES: Final = 16
 """Texts to embed if writes still continue after `PATIENCE_SECONDS`."""
 LONG_BACKLOG: Final = 200
-"""With more queued nodes, a machine on battery waits."""
+"""With more queued nodes than this, embedding pauses on battery power."""
 POLL_SECONDS: Final = 2.0
-"""How often a device that computes is asked for its new vectors."""
+"""How often to request new vectors while another device embeds the backlog."""
 _STEP_SECONDS: Final = 3.0
 """Vectors are committed after this time at the latest."""
 _PROGRESS_SECONDS: Final = 1.0
@@ -127,7 +127,7 @@ class EmbeddingQueue(RunningPart):
         self._counted_at = 0.0
         self._progress_at = 0.0
         self._polled_up_to = 0
-        """The last node of the first stage that other devices were asked for."""
+        """The number of the last queued node whose vector was requested from peers."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Embed until the context closes; the remaining texts stay queued."""
@@ -149,7 +149,7 @@ class EmbeddingQueue(RunningPart):
         self._wake.set()
 
     async def tag(self) -> bytes | None:
-        """Return the tag of the model in the folder, None if files are missing."""
+        """Return the hash that identifies the model, None if its files are missing."""
         if self._tag is None:
             self._tag = await asyncio.to_thread(folder_tag, self.folder)
         return self.embedder.life.tag or self._tag
@@ -190,7 +190,9 @@ class EmbeddingQueue(RunningPart):
         await asyncio.sleep(seconds)
 
     async def _step(self, *, has_news: bool) -> float | None:
-        """Work on one page; return the seconds until the next, None if none waits."""
+        """Embed one batch of queued nodes, the newest if `has_news`. Return the seconds
+        until the next batch, None if there is nothing to do.
+        """
         model = await self._present_model()
         if model is None:
             if not await self._read(VectorSearch.queue_length):
@@ -294,7 +296,9 @@ class EmbeddingQueue(RunningPart):
             await self._owner.run(lambda replica: replica.note_events([event]))
 
     async def _poll(self, model: StoredModel) -> float:
-        """Fetch digest vectors from other devices; return the seconds to pause."""
+        """Fetch a batch of queued nodes' vectors from peers; return seconds
+        to pause.
+        """
         is_behind = False
         if self._sharing.has_sources:
             after, number = self._polled_up_to, model.number
@@ -370,7 +374,9 @@ class EmbeddingQueue(RunningPart):
     async def _store(
         self, model: StoredModel, page: QueuePage, vectors: Mapping[bytes, bytes]
     ) -> None:
-        """Commit the vectors of a page, with a progress event if one is due."""
+        """Commit the vectors for a batch of queued nodes, and a progress event
+        if due.
+        """
         if self.embedder.life.tag not in (None, model.tag):
             self._model = None
             return

@@ -44,14 +44,14 @@ _AND: Final = ", "
 _PAUSE_SECONDS: Final = 1.0
 """Requests within this time cause one check of the plan."""
 _FADES_MS: Final = 600_000
-"""How long an unchanged graph view keeps its tag, although energy decays."""
+"""How long an unchanged graph view may be cached, although energy decays."""
 
 
 class LandPicture(msgspec.Struct, frozen=True):
     """A snapshot of the graph view, as the API sends it."""
 
     tag: str
-    """Equal tags mean equal pictures."""
+    """A cache validator: snapshots with equal tags have equal content."""
     content: bytes
 
 
@@ -87,12 +87,14 @@ class Land(RunningPart):
             self._revision += 1
 
     def look(self) -> None:
-        """Start a new layout in the background, if the graph has outgrown its plan."""
+        """Recompute the layout in the background, if the graph has outgrown it."""
         self._was_looked_at = True
         self._was_asked.set()
 
     async def is_outgrown(self) -> bool:
-        """Whether `look` would start a new layout; `land.changed` signals its end."""
+        """Whether the graph has grown enough to need a new layout. The event
+        `land.changed` signals when that is ready.
+        """
         return await self._read(LandReader.is_outgrown)
 
     @property
@@ -158,7 +160,7 @@ class Land(RunningPart):
         )
 
     def _present(self) -> int:
-        """Return the number of the present state; it grows with each change."""
+        """Return a revision number that grows with each change of the graph view."""
         return self._revision + self._reader.changes
 
     async def _keep(self) -> None:
@@ -213,7 +215,7 @@ class Land(RunningPart):
             )
 
     async def _read(self, question: Callable[[LandReader], Result]) -> Result:
-        """Answer a request. It may place many nodes, which are then saved."""
+        """Run a query in the reader thread; positions it computes are saved later."""
         answer = await self._in_thread(question)
         self._was_asked.set()
         return answer
@@ -234,7 +236,7 @@ def _planned(
     labels: Sequence[str],
     former: Sequence[LandRegion],
 ) -> LandPlan:
-    """Return a new plan whose regions have names."""
+    """Compute a new graph layout, and name its regions from the notes' `labels`."""
     laid = draw_plan(thoughts, total, former)
     return msgspec.structs.replace(laid.plan, regions=_named(laid, labels, former))
 
@@ -242,7 +244,9 @@ def _planned(
 def _named(
     laid: Laid, labels: Sequence[str], former: Sequence[LandRegion]
 ) -> list[LandRegion]:
-    """Return the regions with names; a former name stays while it still fits."""
+    """Return the regions named by keywords of their notes' labels. A region keeps its
+    name from `former` while those words are among its top keywords.
+    """
     texts = [[labels[at] for at in members] for members in laid.members]
     names = {each.id: each.name for each in former}
     found: list[LandRegion] = []

@@ -84,7 +84,7 @@ class MeaningStatus(msgspec.Struct, frozen=True):
     state: str
     """`off`, `idle`, `loading`, `embedding`, `ready` or `waiting`."""
     model: str | None
-    """The tag of the model whose vectors are searched."""
+    """The hash that identifies the model whose vectors are searched."""
     queued: int
     """How many labels and how many long bodies wait to be embedded."""
     cause: str | None
@@ -96,7 +96,7 @@ class MeaningStatus(msgspec.Struct, frozen=True):
 
 
 class Embedding(msgspec.Struct, frozen=True):
-    """A text as a vector, and the tag of the model that made it."""
+    """A text's vector, and the hash that identifies the model that made it."""
 
     vector: bytes
     model: bytes
@@ -111,10 +111,10 @@ class EmbeddedQuestion(msgspec.Struct, frozen=True):
     least: float
     """The similarity below which a text is unrelated to the query."""
     tag: bytes = b""
-    """The model's tag."""
+    """The hash that identifies the embedding model."""
 
     def model_in(self, reader: VectorSearch) -> int:
-        """Return the number of the model's vectors, which changes in an upgrade."""
+        """Return the current store id of the query's model; an upgrade changes it."""
         now = reader.answering_model()
         return now.number if now is not None and now.tag == self.tag else self.model
 
@@ -138,7 +138,9 @@ class Meaning(RunningPart):
         sharing: VectorSharing,
         power: PowerSource,
     ) -> None:
-        """Use the model in `folder`; without one everything here is off."""
+        """Use the model in `folder`. If that is None, search by meaning is off, and
+        `cause_if_none` is the reason to show.
+        """
         self._queue_deps = QueueDeps(owner, reader, self.read, sharing, power)
         self._reader = reader
         self._threads = threads
@@ -197,7 +199,7 @@ class Meaning(RunningPart):
         self._reader.tell = tell
 
     async def present_tag(self) -> bytes | None:
-        """Return the tag of the model that makes new vectors, None without one."""
+        """Return the identifying hash of the model that embeds new texts, if any."""
         return None if self._queue is None else await self._queue.tag()
 
     def committed(self, committed: Committed) -> None:
@@ -234,7 +236,7 @@ class Meaning(RunningPart):
         )
 
     async def question(self, text: str, timeout_seconds: float) -> EmbeddedQuestion:
-        """Return a search text as a vector of the model that answers now.
+        """Embed a search text with the model whose vectors are searched now.
 
         Raises an `EmbeddingError` that says why there is none. After a timeout the
         model goes on loading, so that the next search finds it ready.

@@ -19,7 +19,7 @@ def model_of(config: Config) -> tuple[Path | None, str]:
 
 
 class ModelChoice(msgspec.Struct, frozen=True):
-    """Lets search by meaning follow the settings."""
+    """Switches search by meaning to the model that the settings name."""
 
     meaning: Meaning
     config: Config

@@ -31,7 +31,9 @@ class ModelState(WithMessages, frozen=True):
     cause: str | None
     """Why the last download failed."""
     is_suggested: bool = False
-    """In the list: whether it fits the notes' language better than the wanted one."""
+    """Whether it suits the notes' language better than the configured model. Set only
+    in the list of all models.
+    """
 
 
 class ModelDownloads:

@@ -9,7 +9,7 @@ _SECOND_STAGE: Final = 0.5
 """The share of a long note's work that its passages take, in a real vault."""
 _WINDOW_SECONDS: Final = 300.0
 _LEAST_SECONDS: Final = 5.0
-"""No rate is estimated from a shorter time."""
+"""The minimum observation time for estimating the embedding rate."""
 _LONG_FIRST_STAGE: Final = 100
 
 
@@ -20,7 +20,7 @@ def fraction_done(backlog: Backlog, nodes: int) -> float:
 
 
 class TimeLeft:
-    """Extrapolates from the work that was done in the last minutes."""
+    """Estimates the remaining embedding time from the rate of the last five minutes."""
 
     def __init__(self) -> None:
         self._work = 0.0
@@ -32,7 +32,7 @@ class TimeLeft:
         """Record the backlog at a time in seconds."""
         self._had_long_first_stage |= backlog.first >= _LONG_FIRST_STAGE
         if self._had_long_first_stage and not backlog.first:
-            # Its rate says little about the second stage: short texts skip that.
+            # Only passages are left, and the rate so far does not predict theirs.
             self._had_long_first_stage = False
             self.reset()
         work, samples = _work(backlog), self._samples

@@ -14,7 +14,7 @@ from crdt.store.database import StoreReader
 from fractality_client import platform
 
 _DELAY_SECONDS: Final = 1.0
-"""The first requests, and connecting to other devices, come first."""
+"""Delay before the warm-up, so that first requests and connections go ahead."""
 _PAUSE_SECONDS: Final = 0.005
 
 _Step: TypeAlias = Callable[[], Awaitable[bool]]
@@ -41,7 +41,9 @@ async def _repeat(step: _Step) -> None:
 
 
 def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:
-    """Run a loading step, then free its database pages: no search needs them."""
+    """Return `load(reader)`, then drop the database's page cache: no search
+    needs it.
+    """
     has_more = load(reader)
     reader.drop_cache()
     return has_more

@@ -23,7 +23,7 @@ TRIES: Final = 3
 
 
 class TextBatches:
-    """Embeds texts by one embedder. Texts and vectors are by the hashes of the texts.
+    """Embeds texts in batches. Texts and vectors are keyed by the text's hash.
 
     Raises `NoModelError`, or `WorkerLostError` if the texts are to be tried again.
     """

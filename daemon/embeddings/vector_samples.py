@@ -20,7 +20,7 @@ MIN_SIMILARITY: Final = 9_300
 
 
 class VectorSamples:
-    """The checks of one device's vectors of one model."""
+    """Spot-checks the vectors that one peer sends, against locally recomputed ones."""
 
     def __init__(self) -> None:
         self.has_failed = False
@@ -40,7 +40,9 @@ class VectorSamples:
     def accepts(
         self, received: Mapping[bytes, bytes], own: Mapping[bytes, bytes]
     ) -> bool:
-        """Compare received vectors with the recomputed ones; both are by hash."""
+        """Whether the peer's vectors match the recomputed sample `own`, both keyed by
+        text hash. False until one was compared, and permanently after a failure.
+        """
         for text_hash, vector in own.items():
             if vector:
                 near = similarity(received[text_hash], vector)

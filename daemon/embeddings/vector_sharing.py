@@ -39,9 +39,9 @@ CONNECT_MS: Final = 10_000
 _OFF: Final = EmbeddingState(None, is_computing=False, computed=0)
 
 Embed: TypeAlias = Callable[[Mapping[bytes, str]], Awaitable[Mapping[bytes, bytes]]]
-"""Returns the vectors of texts; both are by hash."""
+"""Computes the vectors of texts; input and result are keyed by the text's hash."""
 LookUp: TypeAlias = Callable[[bytes, Sequence[bytes]], Awaitable[list[bytes]]]
-"""Returns the stored vector of a model (by its tag) for each hash, or empty bytes."""
+"""Given a model's hash and text hashes, returns each stored vector, or empty bytes."""
 
 
 class VectorLinks(Protocol):
@@ -105,7 +105,9 @@ class VectorSharing(MeshListener):
     def announce(
         self, tag: bytes | None, *, is_computing: bool, computed: int = 0
     ) -> None:
-        """Tell the others our model and state; `computed` more texts are embedded."""
+        """Send peers this device's embedding state, if it changed. `tag` identifies the
+        model, and `computed` is added to its count of embedded texts.
+        """
         before = self._state.computed if tag == self._state.tag else 0
         state = EmbeddingState(tag, is_computing, before + computed)
         if state != self._state:
@@ -124,7 +126,7 @@ class VectorSharing(MeshListener):
 
     @property
     def is_connecting(self) -> bool:
-        """Whether the daemon has just started, and no other device has been heard."""
+        """Whether the daemon has just started, and still awaits its first peer."""
         is_early = self._clocks.awake_ms() < self._started_ms + CONNECT_MS
         return is_early and not self._peers and self._has_others()
 
@@ -144,7 +146,7 @@ class VectorSharing(MeshListener):
         return now_ms < self._waiting_since_ms + PATIENCE_MS
 
     def stop_waiting(self) -> None:
-        """Let the next wait for another device have the full time limit."""
+        """Reset the timeout for waiting on another device to compute vectors."""
         self._waiting_since_ms = None
 
     async def fetch(
