@@ -5,7 +5,9 @@ from typing import Literal, TypeAlias
 import msgspec
 
 AttentionLevel: TypeAlias = Literal["question", "problem", "waiting", "notice"]
-"""Sync waits for an answer; is broken; is not complete yet; or is not affected."""
+"""An item's effect on sync: it awaits the person's answer (`question`), is broken
+(`problem`), is incomplete (`waiting`), or is unaffected (`notice`).
+"""
 AttentionKind: TypeAlias = Literal[
     "space",
     "device",

@@ -57,7 +57,7 @@ class Erasing(RunningPart):
         run_apart(parts, self._keep())
 
     def committed(self, committed: Committed) -> None:
-        """Note erasures, after a commit."""
+        """If a commit has erasures, clear the parse caches and wake the scrub task."""
         if any(each.type in _EVENTS for each in committed.events):
             clear_parse_caches()
             self._has_news.set()
@@ -140,7 +140,7 @@ class Erasing(RunningPart):
         return replica.erasures.step(now_ms, scrubs_expired=self._empties_trash)
 
     def _empty_trash(self, replica: Replica) -> bool:
-        """Erase some expired nodes; return whether there were any."""
+        """Erase a batch of nodes that expired in the trash; return whether any were."""
         rules = replica.read_store(read_note_rules)
         # The trash of an older release would fill with blank nodes.
         if not replica.may_write or (rules is not None and rules.waiting):

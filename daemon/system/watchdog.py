@@ -21,7 +21,7 @@ STUCK: Final = 1
 """The exit status: for systemd it is a failure, so it starts the daemon again."""
 _CHECK_SECONDS: Final = 5.0
 _MISSED_CHECKS: Final = 4
-"""Checks are counted, not seconds, because the machine may have slept."""
+"""Missed checks in a row that end the process. Unlike seconds, they exclude sleep."""
 
 
 @contextmanager
@@ -32,7 +32,7 @@ def loop_watched(
 ) -> Iterator[None]:
     """End the process if the running loop is blocked for four checks in a row.
 
-    `pause` waits between two checks; it returns early, and True, if all is over.
+    `pause` waits between checks, and returns True as soon as its event is set.
     """
     loop, thread = asyncio.get_running_loop(), threading.get_ident()
     has_turned, is_over = threading.Event(), threading.Event()

@@ -61,7 +61,7 @@ class MadeBackup(msgspec.Struct, frozen=True):
         return [space for space, sealed in self.keys.items() if not sealed]
 
     def plain(self, *, has_attachments: bool) -> IO[bytes] | None:
-        """Return the only file, if no tar file is needed."""
+        """Return the only store's backup file, or None if a tar archive is needed."""
         return (
             None if self.keys or has_attachments else next(iter(self.stores.values()))
         )
@@ -88,7 +88,7 @@ class MadeBackup(msgspec.Struct, frozen=True):
 
 
 class BackupWriter(msgspec.Struct, frozen=True):
-    """Backs up some spaces of one person."""
+    """Makes one backup of the spaces that `sources` returns."""
 
     personal: "Owner"
     sources: Callable[[], Awaitable[Sequence[BackupSource]]]

@@ -146,7 +146,7 @@ def scheduled_backups(folder: Path) -> list[ScheduledBackup]:
 
 
 def note_backup(home: Path) -> None:
-    """Note that there is a complete backup now."""
+    """Record the time of a complete backup, by rewriting a marker file in the home."""
     write_private(home / BACKED_UP_NAME, b"")
 
 

@@ -51,7 +51,7 @@ _Made = TypeVar("_Made")
 
 
 class SetupState(StrEnum):
-    """How far a home is."""
+    """The stage of a home's first-run setup or unlocking."""
 
     EMPTY = "empty"
     """It has no device; the person can choose."""
@@ -65,7 +65,7 @@ class SetupState(StrEnum):
 
 
 class SetupStatus(msgspec.Struct, frozen=True):
-    """The state of a home, and what is being done about it."""
+    """The progress of a home's first-run setup or unlocking."""
 
     state: SetupState
     told: str
@@ -148,7 +148,7 @@ class FirstRun:
     async def wait_changed(self, revision: int, seconds: float) -> SetupStatus:
         """Return the status once it is newer than `revision`, or after `seconds`.
 
-        When the device is complete, the daemon that serves it tells what is newer.
+        In the state `STARTING` it returns at once: the daemon reports later changes.
         """
         is_last = self._status.state is SetupState.STARTING
         if self._status.revision == revision and not is_last:

@@ -96,7 +96,9 @@ class SpaceRestorer(msgspec.Struct, frozen=True):
             return self.from_store(backup, identity, found.sponsor)
 
     def new_admin(self, entropy: bytes, name: str | None) -> Identity:
-        """Return a device that the phrase of a space enrols."""
+        """Create an admin device's identity from a shared space's recovery phrase.
+        Raises `InvalidError` without a `name`, unless the backup is only verified.
+        """
         if name is None and self.home is not None:
             detail = Message(
                 "backup.needs_member", "must be given (--as) with the phrase of a space"

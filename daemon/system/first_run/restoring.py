@@ -190,7 +190,9 @@ def _backup_key(words: str) -> bytes:
 def _store(
     file: Path, archive: BackupArchive | None, words: str, home: Path
 ) -> Iterator[Path]:
-    """Yield the backup of the store as a file; that of a tar file lies in `home`."""
+    """Yield the path of the personal store's backup: `file` itself, or the member of
+    `archive`, verified and temporarily unpacked into `home`.
+    """
     key = _backup_key(words)
     if archive is None:
         yield file

@@ -23,7 +23,7 @@ _UNLOCKED: Final = Message("setup.unlocked", "Opening your notes.")
 _WRONG: Final = Message("setup.wrong_passphrase", "This passphrase is wrong.")
 _FREE_GUESSES: Final = 5
 GUESS_SECONDS: Final = 30
-"""The time between guesses, once the free ones are used up."""
+"""The time between passphrase attempts, once `_FREE_GUESSES` are used up."""
 
 
 class Unlocking:

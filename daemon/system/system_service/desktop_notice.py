@@ -19,7 +19,7 @@ _SHOW_SECONDS: Final = 30
 async def announce_questions(
     has_question: Callable[[], bool], seconds: float = _LOOK_SECONDS
 ) -> None:
-    """Show one notification, and another only after all questions were answered."""
+    """Poll `has_question`, and show a desktop notification whenever it turns true."""
     was_asked = False
     while True:
         is_asked = has_question()

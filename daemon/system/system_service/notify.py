@@ -14,7 +14,9 @@ READY: Final = "READY=1"
 STOPPING: Final = "STOPPING=1"
 ALIVE: Final = "WATCHDOG=1"
 SUPERVISOR_VARIABLE: Final = "FRACTALITY_NOTIFY_KEEPER"
-"""Keeps its released name: a running supervisor starts the upgraded daemon."""
+"""The environment variable that the supervisor sets for its daemon. Never rename it: a
+running older supervisor starts the upgraded daemon.
+"""
 SUPERVISOR_MARK: Final = "\x1e"
 """The prefix of a state line in the daemon's output, which the supervisor reads."""
 _SUPERVISOR_SECONDS: Final = 5.0
