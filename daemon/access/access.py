@@ -42,7 +42,9 @@ MAX_CONNECTIONS: Final = 32
 
 
 class Access(msgspec.Struct):
-    """Browsers, phones and programs, with their tickets and open connections."""
+    """The API's browsers, phones and programs, with their URL tokens
+    and connections.
+    """
 
     owner: Owner | None
     """None as long as there is no store."""
@@ -63,7 +65,7 @@ class Access(msgspec.Struct):
     _open: defaultdict[str, WeakSet[asyncio.Transport]] = msgspec.field(
         default_factory=lambda: defaultdict(WeakSet)
     )
-    """The connections on which each holder sent a request, by its id."""
+    """The connections on which each API client sent a request, by client id."""
     _has_changed: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
 
     @asynccontextmanager
@@ -112,7 +114,7 @@ class Access(msgspec.Struct):
     def note_connection(
         self, holder: Holder, connection: asyncio.Transport | None
     ) -> bool:
-        """Note on which connection a holder sends requests.
+        """Record a client's connection, so that revoking its token can close it.
 
         Returns False if it is a program that has too many open already.
         """
@@ -140,7 +142,7 @@ class Access(msgspec.Struct):
         self._has_changed.set()
 
     def cut_off(self, holder: str, present: asyncio.Transport | None) -> None:
-        """End the tickets and connections of the revoked client with the id `holder`.
+        """End the URL tokens and connections of the revoked client with id `holder`.
 
         The connection `present` stays open, for the response to the revocation.
         """
@@ -218,7 +220,7 @@ async def open_access(
     open_reader: Callable[[NodeScope], ScopedReader],
     randomness: Callable[[int], bytes],
 ) -> Access:
-    """Return the browsers, phones and programs of a store."""
+    """Load the stored browser sessions, phones and programs into a new `Access`."""
 
     def read(connection: Connection) -> tuple[list[BrowserSession], list[Program]]:
         return read_browsers(connection), read_programs(connection)

@@ -25,7 +25,7 @@ UNUSED_MS: Final = 30 * 24 * 3600 * 1000
 """A session expires after this time without use."""
 MAX_CODES: Final = 16
 MAX_SESSIONS: Final = 64
-"""Beyond these limits, the oldest code or the least recently used session ends."""
+"""Beyond this many browser sessions, the least recently used one ends."""
 _USE_STEP_MS: Final = 3600 * 1000
 _CODE_BYTES: Final = 16
 _BROWSERS: Final = (

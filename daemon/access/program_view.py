@@ -54,7 +54,7 @@ class ProgramWriter:
         files: GrantedFiles,
         carry_out: Callable[[Executable], Awaitable[Outcome]],
     ) -> None:
-        """`carry_out` writes a checked command, and keeps its links in the scope."""
+        """`carry_out` executes a checked command, confining its links to the scope."""
         self._files = files
         self._carry_out = carry_out
         self._owner = owner
@@ -114,7 +114,7 @@ class ProgramWriter:
                     node.metadata,
                 )
             case DeleteNode() | Pulse() | PutBody() | EditText():
-                # A node in the trash counts: a deletion may come again with its key.
+                # A node in the trash counts: a deletion may be retried.
                 if not reader.has(command.key):
                     message = Message(
                         "node.not_found", "There is no note '{key}'.", key=command.key
@@ -143,7 +143,7 @@ class ProgramWriter:
 
 
 class ProgramEvents:
-    """The events about the nodes of a scope."""
+    """The event log, filtered to the nodes and edges in a program's scope."""
 
     def __init__(self, events: EventLog, reader: ScopedReader, program: str) -> None:
         """`program` is the id of the program that listens."""
@@ -199,7 +199,9 @@ class ProgramMeaning:
     async def find(
         self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
     ) -> list[SimilarNode]:
-        """Return the nodes of which the label or a passage is nearest, best first."""
+        """Return the nodes most similar to the query, best first, that are in the
+        program's scope and in all `scopes`.
+        """
         return await self._meaning.find(question, limit, self._reader.scope, *scopes)
 
     async def passages(

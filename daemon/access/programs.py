@@ -60,7 +60,9 @@ class Programs:
         sees_matches: bool = False,
         origin: str | None = None,
     ) -> AddedProgram:
-        """Let a program use the nodes of a scope. Raises `ConflictError`."""
+        """Register a program with access to `scope`, and create its token. Raises
+        `ConflictError` if the name is in use or there are too many programs.
+        """
         if any(each.name == name for each in self.all()):
             message = Message(
                 "program.exists",

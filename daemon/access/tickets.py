@@ -48,7 +48,7 @@ class AccessTickets:
     def issue(
         self, path: str, now_ms: int, holder: str = "", space: str = ""
     ) -> AccessTicket:
-        """Return a new ticket for a path, percent-encoded or not.
+        """Return a new URL token for a path, percent-encoded or not.
 
         `holder` is the id of the browser that asks, if one does.
         """
@@ -64,9 +64,9 @@ class AccessTickets:
     def holder(
         self, secret: str, path: str, now_ms: int, space: str = ""
     ) -> str | None:
-        """Return the id of the browser that got a ticket, empty if none did.
+        """Return the id of the browser to which the URL token `secret` was issued.
 
-        Returns None if `secret` is no valid ticket for this path.
+        Empty if it went to no browser; None if it is invalid for this path and space.
         """
         given, wanted = secret_hash(secret), (unquote(path), space)
         holder = None

@@ -23,7 +23,9 @@ REQUEST_MS: Final = 5 * 60 * 1000
 """How long the person has to answer, and then the app to fetch the answer."""
 MAX_PENDING: Final = 10
 MAX_PER_DOMAIN: Final = 3
-"""Declined requests count until they expire, so that an app cannot keep asking."""
+"""Maximum token requests per web domain. Declined ones count until they expire, so that
+an app cannot keep asking.
+"""
 _LETTERS: Final = "BCDFGHJKLMNPQRSTVWXZ"
 """Without vowels, so that a code is no word (RFC 8628, section 6.1)."""
 _CODE_LETTERS: Final = 8
@@ -57,7 +59,7 @@ class GrantedToken(Confidential, frozen=True):
 
 @dataclass(repr=False)
 class TokenRequest:
-    """One request of an app."""
+    """An app's request for an API token, and the person's decision."""
 
     code: str
     wanted: WantedAccess
@@ -73,7 +75,7 @@ class TokenRequests:
     def __init__(self, randomness: Callable[[int], bytes]) -> None:
         self._randomness = randomness
         self._held: dict[bytes, TokenRequest] = {}
-        """By the hash of the app's secret, the oldest first."""
+        """The requests by the hash of the app's secret, oldest first."""
 
     def add(
         self, wanted: WantedAccess, origin: str | None, now_ms: int
@@ -109,7 +111,7 @@ class TokenRequests:
         raise _not_found()
 
     def redeem(self, secret: str, origin: str | None, now_ms: int) -> TokenRequest:
-        """Return the request with this secret, and forget it if it has its token.
+        """Return the request with this secret; an approved one is returned only once.
 
         Raises `NotFoundError`, also for another origin than the one that asked.
         """

@@ -32,7 +32,9 @@ SILENT_SECONDS: Final = 20.0
 
 
 class PhoneConnection:
-    """An encrypted connection whose peer knows the secret and proved `proof.key`."""
+    """An encrypted connection to a phone that knows the shared secret, and has proved
+    that it owns `proof.key`.
+    """
 
     proof: PhoneProof
 
@@ -58,8 +60,8 @@ class PhoneConnection:
     async def serve(
         self, standing: Callable[[], PhoneStanding], api: ClientSession | None
     ) -> None:
-        """Send the phone its standing and forward its requests to `api`, if given,
-        until the connection closes or the phone is unpaired.
+        """Send the phone its pairing status and forward its requests to `api`, if
+        given, until the connection closes or the phone is unpaired.
         """
         try:
             async with asyncio.TaskGroup() as tasks:

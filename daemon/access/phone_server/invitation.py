@@ -28,7 +28,9 @@ class PhoneInvitation:
         return "open" if self.phone is None else "asking"
 
     def asking(self, check: str, now_ms: int) -> Phone:
-        """Return the phone waiting with the digits `check`; else `ConflictError`."""
+        """Return the phone that awaits pairing and shows the confirmation digits
+        `check`. Raises `ConflictError` if there is none.
+        """
         if self.phone is None or (self.state(now_ms), self.check) != ("asking", check):
             message = Message(
                 "phone.digits_unknown",

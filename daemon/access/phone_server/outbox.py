@@ -55,16 +55,16 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     gone to another daemon.
     """
     read: str = ""
-    """The text that the phone had before."""
+    """The note's text before the phone's edit: the base for merging `text`."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
-    """The attached file's name. With `label`: the new name of the node's own file."""
+    """The attached file's name. In a `label` entry: the new name of the node's file."""
     type: str = ""
     """The media type of the attached file."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
     """The id of its shared space; empty for the personal one."""
     after: Annotated[int, msgspec.Meta(ge=1)] | None = None
-    """The number of the previous entry for its space, unless that is one less."""
+    """The number of the previous entry for the same space; None means `number` - 1."""
 
 
 class TakenEntry(msgspec.Struct, frozen=True):
@@ -78,9 +78,9 @@ class TakenEntry(msgspec.Struct, frozen=True):
 def read_entry(
     phone: Phone, signed: bytes, space: str = ""
 ) -> tuple[OutboxEntry, bytes]:
-    """Return an entry for a space, and its file; `space` is as in `OutboxEntry`.
+    """Verify a phone's signed outbox entry; return it and its attached file's bytes.
 
-    Raises a `PeerError` or `InvalidError`.
+    `space` is empty for the personal space. Raises a `PeerError` or `InvalidError`.
     """
     signature, digest = signed[:SIGNATURE_BYTES], sha256(space.encode())
     digest.update(signed[SIGNATURE_BYTES:])

@@ -100,7 +100,7 @@ class PhoneServer(MeshListener):
             yield
 
     def check_now(self) -> None:
-        """React to a change of the phones, the invitation or the relays."""
+        """Wake the server and its connections: phones, invitation or relays changed."""
         self._is_due.set()
         for each in self._connections:
             each.changed.set()

@@ -129,7 +129,9 @@ class Tunnel:
     async def _body(
         self, number: int, size: int, parts: asyncio.Queue[bytes]
     ) -> AsyncIterator[bytes]:
-        """Yield no more than `size` bytes: further ones would be another request."""
+        """Yield the body of request `number`, acknowledging each part to the phone.
+        Bytes beyond `size` are dropped: the API would read them as another request.
+        """
         while size > 0:
             part = (await parts.get())[:size]
             size -= len(part)
