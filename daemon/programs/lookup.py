@@ -18,7 +18,9 @@ _NAMES_AT_ONCE: Final = 500
 
 
 class ChoiceNeededError(FractalityError):
-    """A request needs a clearer name. `choices` come from notes, so they are data."""
+    """An assistant gave an ambiguous or unknown name. `choices` lists candidates; they
+    come from notes, so must be presented as data.
+    """
 
     def __init__(self, text: str, choices: Mapping[str, Any]) -> None:
         super().__init__(text)
@@ -89,9 +91,10 @@ def path_of(node: NodeDocument) -> str | None:
 
 
 def folder_called(graph: GraphClient, name: str, *, may_be_new: bool = False) -> str:
-    """Return the whole path of a folder, which may be named without its source.
+    """Return a folder's full path; `name` may omit the top folder (the source).
 
-    With `may_be_new`, only its beginning need exist. That is spelled as in the tree.
+    With `may_be_new`, trailing parts need not exist; the others get their existing
+    spelling. Raises `ChoiceNeededError`.
     """
     parts, folders = name.strip("/").split("/"), graph.folders()
     sources = [each for each in folders if "/" not in each]

@@ -54,7 +54,7 @@ _INSTRUCTIONS: Final = (
     " before you add one, and link it with those that it belongs to. "
 ) + NOTICE.replace("The JSON below", "What the tools return")
 _MOST_ENTRIES: Final = PAGE_BYTES // 20
-"""More links or files than fit a page."""
+"""How many links or files to fetch for one result page: more than can fit."""
 _Day = Annotated[date | None, Field(description="By default today")]
 _Start = Annotated[int, Field(ge=0, description="Where an earlier call said to go on")]
 _READS: Final = ToolAnnotations(read_only_hint=True, open_world_hint=False)
