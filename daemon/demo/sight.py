@@ -18,7 +18,7 @@ class DeviceView(msgspec.Struct, frozen=True):
     contributions: int
     """Number of all members' contributions that the device holds."""
     fingerprint: str
-    """Fingerprint of this set of contributions."""
+    """Fingerprint of the set of posts that the device has."""
     result: str
     """Hash of the consensus that this device computed."""
 

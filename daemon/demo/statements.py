@@ -97,7 +97,7 @@ SAID_APART: Final[Mapping[str, tuple[str, ...]]] = {
 }
 """The statements of each person while Chloe and Dario are cut off."""
 CONTESTED: Final = ("tear", "torn")
-"""Words that mark the topic on which they do not agree, though all resonate."""
+"""Words that identify the topic with split votes: tearing down the mill."""
 AGAINST: Final = frozenset({"Ben", "Chloe"})
 """The people who want to keep the mill."""
 ASKED: Final[Mapping[str, Mapping[str, str]]] = {

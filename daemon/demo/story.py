@@ -70,7 +70,7 @@ class Story:
         return self._report_of(self._main[PERSONS[0]])
 
     def study_address(self) -> str:
-        """Add the study group; return an address that signs a browser in there."""
+        """Create the study group's circle; return a sign-in URL that opens it."""
         circle = found_study_group(self._main)
         client = self._main[PERSONS[0]].client
         code = client.call("POST", "/v1/sessions")["code"]
@@ -261,7 +261,9 @@ class Story:
         self._wait(is_one, "all devices to have the same data and result")
 
     def _are_parted(self) -> bool:
-        """Whether each side has all its own new statements and none of the other's."""
+        """Whether each side of the network partition has its own new posts, and none of
+        the other side's.
+        """
         view = self._now()
         mine = {device.title: device.contributions for device in view.devices}
         linked = [d for d in self._town.devices if not d.is_paused]
