@@ -63,7 +63,7 @@ async def open_link_reader(store: OpenStore) -> LinkReader:
 
 
 async def open_live(store: OpenStore, mesh: Mesh) -> LiveBodies:
-    """Start to serve editors of bodies."""
+    """Start live editing of node bodies, and the exchange of editors' presences."""
 
     async def missing(key: NodeKey, state: bytes) -> tuple[bytes, bytes]:
         loop, ask = asyncio.get_running_loop(), store.slow_reader.body_updates_since

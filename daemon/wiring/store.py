@@ -63,7 +63,7 @@ class OpenStore(DaemonStart, frozen=True):
     """The open store, and the resources that all other parts share."""
 
     parts: AsyncExitStack
-    """Closes all that is open."""
+    """The exit stack that closes the space's components, in reverse order."""
     common: CommonParts
     personal: Service | None
     """For a shared space: the daemon's personal space."""
