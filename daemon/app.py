@@ -135,7 +135,9 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
 
 @contextmanager
 def _failure_shown(home: Path) -> Iterator[None]:
-    """Show a failure after the welcome or unlock screen: the launcher has ended."""
+    """Show the block's `FractalityError` in a browser, and re-raise it. After the
+    welcome or unlock screen, the launcher has exited and cannot report it.
+    """
     try:
         yield
     except (FractalityError, BaseExceptionGroup) as error:
@@ -161,7 +163,7 @@ def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
 
 
 def _announce_upgrade(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
-    """Announce a store upgrade, also to systemd, lest it time a long one out."""
+    """Print a store upgrade's notice, and extend systemd's start-up timeout."""
     announce_in_terminal(text, has_steps)
     notify(os.environ, status("Upgrading the store"), patience(6 * 3600))
 
