@@ -7,7 +7,7 @@ from typing import Final, Literal
 
 _PIECE: Final = 256
 _LONG_RUN: Final = re.compile(rf"[^\w\x00-\x7f]{{{_PIECE}}}")
-"""Marks are no letters. No language has more than 30 in a row (UAX #15)."""
+"""Matches a long run of possible combining marks; real text has up to 30 (UAX #15)."""
 
 
 def normalized(form: Literal["NFC", "NFD"], text: str) -> str:

@@ -48,7 +48,7 @@ class OpenedItem(msgspec.Struct, frozen=True):
 
 
 class BoxKeys(Confidential, frozen=True):
-    """The keys of one box."""
+    """The keys of one mailbox at a relay."""
 
     signing_seed: Bytes32
     """Seed of the key pair by which the relay knows the box."""
@@ -75,7 +75,7 @@ class BoxKeys(Confidential, frozen=True):
 
     @classmethod
     def of_phone(cls, device_seed: bytes, phone_key: bytes) -> Self:
-        """Return the keys of the box for a phone's outbox. The phone has none."""
+        """Return the keys of the mailbox for a phone's outbox; the phone lacks them."""
         return cls._from(derive(device_seed, "phone box", context=phone_key))
 
     @classmethod
@@ -91,7 +91,7 @@ class BoxKeys(Confidential, frozen=True):
         return SigningKey(self.signing_seed)
 
     def name(self, kind: int, identity: bytes, *, is_lasting: bool) -> bytes:
-        """Return the name of an item. Nobody can remove a lasting item."""
+        """Return a mailbox item's name: a keyed hash, with an "undeletable" bit."""
         named = hmac.digest(self.name_key, bytes([kind]) + identity, sha256)
         first = named[0] | _LASTING_BIT if is_lasting else named[0] & ~_LASTING_BIT
         return bytes([first]) + named[1:NAME_BYTES]
@@ -108,7 +108,7 @@ class BoxKeys(Confidential, frozen=True):
     def seal(
         self, name: bytes, kind: int, content: bytes, step: int = PADDED_BYTES
     ) -> SealedItem:
-        """Return an item for the relay, encrypted; `step` divides its padded size."""
+        """Encrypt a mailbox item, padded to a multiple of `step` bytes."""
         plain = bytes([kind]) + content + _END
         plain += bytes(-len(plain) % step)
         return SealedItem(name, seal_repeatably(self.sealing_key, plain, name))
@@ -124,7 +124,7 @@ class BoxKeys(Confidential, frozen=True):
 
 
 def is_lasting(name: bytes) -> bool:
-    """Whether nobody can remove the item with this name."""
+    """Whether a mailbox item's name marks it as undeletable."""
     return bool(name[0] & _LASTING_BIT)
 
 

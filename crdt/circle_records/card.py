@@ -56,7 +56,7 @@ class Card(msgspec.Struct, frozen=True):
     device_key: bytes
     hpke_key: bytes
     sequence: int
-    """Unix time in milliseconds at which it was made. The largest wins."""
+    """The card's creation time in Unix milliseconds. A device's latest card wins."""
     addresses: tuple[str, ...]
     content: bytes
     """The record with both signatures, as it is stored and sent."""

@@ -41,10 +41,10 @@ DEPENDENT_KINDS: Final[Mapping[ItemKind, tuple[ItemKind, ...]]] = {
 
 
 class ItemName(msgspec.Struct, frozen=True, order=True):
-    """Identifies an item within the set of its kind."""
+    """Identifies a circle record among the records of its kind."""
 
     epoch: int
-    """Week of a contribution, 0 for other kinds."""
+    """The week of a post (not a key epoch); 0 for other kinds of record."""
     id: bytes
     """SHA-256 of the record without its signatures."""
 

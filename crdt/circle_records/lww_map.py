@@ -71,8 +71,8 @@ class LwwMap:
         self._slots: dict[AuthorKey, dict[bytes, LwwEntry]] = {}
         self._by_id: dict[bytes, LwwEntry] = {}
         self._oldest: dict[AuthorKey, tuple[int, bytes]] = {}
-        """Cached rank of each author's oldest record, valid until the next change.
-        Before a signature is checked, anybody can name any author.
+        """Cached rank of each author's oldest record, valid until the next change. It
+        keeps the check of unverified records cheap, which can name any author.
         """
         self._sum = SetSum()
         self._names: list[ItemName] = []

@@ -114,8 +114,8 @@ def check_known(
     envelope must already be stored.
     """
     for client, end in needs.items():
-        # All changes of a client are by one device. So the last one decides. Of a
-        # change that several devices made, it is enough to know one.
+        # A client's changes all come from one device, so check only the last needed
+        # change. If several devices made it, the author must have merged one of them.
         row = connection.execute(
             "SELECT a.device != ?1 AND a.sequence > coalesce(past.sequence, 0) AS later"
             " FROM authorship AS a LEFT JOIN past"

@@ -29,7 +29,7 @@ _NOTE_RENAMED: Final = (
     "DELETE FROM authorship WHERE device = ?1",
     "DELETE FROM brought WHERE device = ?1",
     f"UPDATE editor SET device = {FORMER_DEVICE} WHERE device = ?1",  # a constant
-    # So no envelope of this device names their chains any more.
+    # Keeps this device's envelopes from listing that chain in their causal past.
     (
         "INSERT OR REPLACE INTO past (author, device, sequence)"
         " SELECT 0, device, sequence FROM chain WHERE device = ?1"
@@ -48,7 +48,9 @@ class ChainStore:
         self.forks: Sequence[Fork] = ()
         self.heads: Mapping[DeviceId, ChainHead] = {}
         self.unfounded: Mapping[DeviceId, ChainHead] = {}
-        """Per device, its last envelope that was refused as unfounded."""
+        """Per device, the last envelope refused for referring to changes outside its
+        causal past.
+        """
         self._suspected: frozenset[DeviceId] = frozenset()
         self.committed({})
         self.heads = {
@@ -160,7 +162,7 @@ class ChainStore:
         )
 
     def write_unfounded(self, device: DeviceId, envelope: ChainHead) -> None:
-        """Store that an envelope of a device is refused as unfounded."""
+        """Record an envelope that refers to changes outside its causal past."""
         self._connection.execute(
             "INSERT OR REPLACE INTO unfounded (device, sequence, hash)"
             " VALUES (?, ?, ?)",
@@ -221,7 +223,7 @@ class ChainStore:
         }
 
     def prune(self, through: Mapping[DeviceId, int]) -> bool:
-        """Delete some envelopes up to these numbers; return whether more are left."""
+        """Delete a batch of envelopes up to these sequences; return if more remain."""
         left = _PRUNE_ROWS
         for device, sequence in through.items():
             self._connection.execute(

@@ -47,12 +47,12 @@ class EarlyEnvelopes:
 
     @property
     def heads(self) -> Mapping[DeviceId, ChainHead]:
-        """The last envelope of each device that waits."""
+        """The last buffered envelope of each device."""
         return {device: waiting[-1].head for device, waiting in self._waiting.items()}
 
     @property
     def lacking(self) -> Iterator[tuple[DeviceId, DeviceId, int]]:
-        """Each author with the envelope (device, sequence) for which it waits."""
+        """(author, device, sequence) of the envelope that blocks each author."""
         for author, waiting in self._waiting.items():
             lacking = waiting[0].lacking
             if lacking is not None:

@@ -31,12 +31,16 @@ class NodeChanges:
             "SELECT value FROM setting WHERE name = ?", (_FLOOR,)
         ).fetchone()
         self.floor: VersionVector | None = None
-        """None while no other device or relay keeps the space: no row is written."""
+        """The version vector since which node changes are recorded; None while no other
+        device or relay has the space, and nothing is recorded.
+        """
         if row is not None:
             self.floor = msgspec.msgpack.decode(row[0], type=dict[DeviceId, int])
 
     def write_floor(self, floor: VersionVector | None) -> None:
-        """Store the floor, in the caller's transaction; None deletes all rows."""
+        """Store the version vector since which node changes are recorded, in the
+        caller's transaction. None deletes all records.
+        """
         if floor is None:
             self._connection.execute("DELETE FROM node_change")
             self._connection.execute("DELETE FROM setting WHERE name = ?", (_FLOOR,))
@@ -61,7 +65,7 @@ class NodeChanges:
         )
 
     def seal(self, sequence: int) -> None:
-        """Set the envelope of all own changes that had none so far."""
+        """Assign this device's unsealed node changes to its envelope `sequence`."""
         self._connection.execute(
             "UPDATE node_change SET sequence = ? WHERE device = ? AND sequence = 0",
             (sequence, OWN_DEVICE),

@@ -28,7 +28,7 @@ MAX_WAIT_MS: Final = 50
 ALONE_WAIT_MS: Final = 1000
 """How long updates wait while there is no other device that could want them."""
 MAX_BATCH_US: Final = 50_000
-"""Limit of a batch's `applying_us`. A write that waits this long is not noticed."""
+"""Limit of the estimated time to apply a batch; nobody notices so short a wait."""
 
 AnyChange = TypeVar("AnyChange", bound=Change | ImportedEnergy)
 
@@ -55,7 +55,7 @@ class BatchSchedule(msgspec.Struct):
         return self._due_ms if self._unsealed else None
 
     def add(self, updates: int, now_ms: int, *, is_alone: bool = False) -> None:
-        """Note that this many updates, one or more, became durable.
+        """Schedule the sealing of `updates` (at least 1) newly committed updates.
 
         `is_alone` says that no other device waits for them.
         """

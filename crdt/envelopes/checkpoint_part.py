@@ -78,7 +78,7 @@ class CoveredChain(
 class CheckpointHeader(
     msgspec.Struct, frozen=True, array_like=True, tag=0, forbid_unknown_fields=True
 ):
-    """The first part: the envelopes that the checkpoint covers, and its size."""
+    """A checkpoint's first part: the envelopes that it covers, and its size."""
 
     heads: Annotated[tuple[CoveredChain, ...], msgspec.Meta(max_length=MAX_HEADS)]
     nodes: _Count
@@ -90,7 +90,7 @@ class CheckpointHeader(
 class CheckpointPiece(
     msgspec.Struct, frozen=True, array_like=True, tag=1, forbid_unknown_fields=True
 ):
-    """A middle part: changes that create a piece of the graph."""
+    """A checkpoint part with graph content: shards, bodies and energy."""
 
     changes: Annotated[
         tuple[Change | ImportedEnergy, ...],
@@ -101,7 +101,7 @@ class CheckpointPiece(
 class CheckpointEditors(
     msgspec.Struct, frozen=True, array_like=True, tag=3, forbid_unknown_fields=True
 ):
-    """A middle part: client ids that belong to editors of one device."""
+    """A checkpoint part with the Yjs client ids of one device's live editors."""
 
     device: Bytes16
     clients: Annotated[
@@ -113,7 +113,7 @@ class CheckpointEditors(
 class WrittenDocument(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
-    """Where the changes of an envelope begin in a document."""
+    """The first Yjs clock that an envelope wrote for one client in one document."""
 
     sequence: Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)]
     mark: Bytes16
@@ -128,7 +128,7 @@ class WrittenDocument(
 class CheckpointAuthorship(
     msgspec.Struct, frozen=True, array_like=True, tag=4, forbid_unknown_fields=True
 ):
-    """A middle part: what the last envelopes of a device wrote, and where."""
+    """A checkpoint part with the Yjs clocks that a device's last envelopes wrote."""
 
     device: Bytes16
     written: Annotated[
@@ -140,7 +140,7 @@ class CheckpointAuthorship(
 class CheckpointEnd(
     msgspec.Struct, frozen=True, array_like=True, tag=2, forbid_unknown_fields=True
 ):
-    """The last part. After it the receiver holds all that the header lists."""
+    """A checkpoint's last part, after which the receiver has the whole snapshot."""
 
 
 Content: TypeAlias = (

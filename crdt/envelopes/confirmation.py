@@ -71,7 +71,7 @@ class SealedConfirmation(msgspec.Struct, frozen=True, array_like=True):
 
 
 def digest_tag(epoch: EpochKey, digest: bytes) -> bytes:
-    """Return a value by which members compare digests.
+    """Return a hash of the graph digest under the epoch key, for members to compare.
 
     A removed device knows the key of the digest itself, and could test its guesses
     about the graph. It lacks the key of the present epoch.

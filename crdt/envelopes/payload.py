@@ -33,13 +33,13 @@ _SHARD_BYTES_PER_US: Final = 1
 _BODY_US: Final = 300
 _BODY_BYTES_PER_US: Final = 20
 _ACCUMULATOR_US: Final = 70
-"""Measured with 50,000 nodes, in time of one processor core."""
+"""CPU time to merge one energy value; all costs were measured with 50,000 nodes."""
 _MARKER_RAW: Final = 0
 _MARKER_ZLIB: Final = 1
 _PREFIX_BYTES: Final = 5
 
 Landmark: TypeAlias = Annotated[float, msgspec.Meta(ge=-MAX_LANDMARK, le=MAX_LANDMARK)]
-"""A landmark within its limits, which exclude infinity and NaN."""
+"""A stored energy (log2, forward-decayed) within limits: no infinity or NaN."""
 
 
 class ShardChange(
@@ -63,11 +63,12 @@ class BodyChange(
 class EnergyChange(
     msgspec.Struct, frozen=True, array_like=True, tag=2, forbid_unknown_fields=True
 ):
-    """Accumulators of one device in landmark form, merged by maximum."""
+    """One device's energy totals per node (log2, forward-decayed); the maximum wins."""
 
     device: Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)]
-    """The device that gave the energy. This is the author of the envelope, or another
-    one in an import. The author answers for all of it."""
+    """The device that added the energy: the envelope's author, or another device for an
+    import. The author is accountable either way.
+    """
     accumulators: Annotated[
         tuple[tuple[NodeKey, Landmark], ...], msgspec.Meta(max_length=MAX_ACCUMULATORS)
     ]
@@ -81,7 +82,7 @@ class EnergyChange(
 class HalfLifeEnergyChange(
     msgspec.Struct, frozen=True, array_like=True, tag=3, forbid_unknown_fields=True
 ):
-    """Accumulators of one device for another half-life than the default one."""
+    """One device's energy totals per node, for a half-life other than the default."""
 
     device: Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)]
     half_life: Annotated[int, msgspec.Meta(ge=1, le=MAX_HALF_LIFE)]
@@ -97,7 +98,7 @@ AnyEnergyChange: TypeAlias = EnergyChange | HalfLifeEnergyChange
 class ImportedEnergy(
     msgspec.Struct, frozen=True, array_like=True, tag=4, forbid_unknown_fields=True
 ):
-    """Energy in a checkpoint that `author` imported: another device gave it."""
+    """Another device's energy totals that `author` imported, in a checkpoint."""
 
     author: Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)]
     energy: AnyEnergyChange
@@ -132,7 +133,7 @@ def energy_change(
     half_life: int,
     accumulators: tuple[tuple[NodeKey, float], ...],
 ) -> AnyEnergyChange:
-    """Return the change with accumulators of a device for a half-life in hours."""
+    """Wrap a device's energy totals in the change type for a half-life in hours."""
     if half_life == HALF_LIFE:
         return EnergyChange(device, accumulators)
     return HalfLifeEnergyChange(device, half_life, accumulators)

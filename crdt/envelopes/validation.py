@@ -154,7 +154,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
     mark: Callable[[DeviceId, int], bytes | None]
     """Looks up the mark (hash prefix) of an envelope, even a pruned one; or None."""
     unfounded: Mapping[DeviceId, ChainHead] = {}
-    """Per device, an envelope that is refused as unfounded."""
+    """Per device, an envelope known to refer to changes outside its causal past."""
     wanted: Mapping[DeviceId, int] = {}
     """Per device, the last envelope that other devices have accepted.
 
@@ -266,7 +266,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         return cause
 
     def _follow(self, envelope: Envelope, member: Member) -> EnvelopeVerdict:
-        """Handle a gap: the envelope may wait if it directly follows an early one."""
+        """Judge an envelope after a gap: it waits if it follows a buffered envelope."""
         device, sequence = envelope.header.device, envelope.header.sequence
         waiting = self.early.get(device, EMPTY_CHAIN)
         match check_next(waiting, envelope):

@@ -25,7 +25,7 @@ class Ancestry(msgspec.Struct, frozen=True, array_like=True):
     unshared: str
     """The id of the request to unshare."""
     versions: Annotated[list[str], msgspec.Meta(min_length=1)]
-    """The `version_tag` of its file then, and of earlier versions, newest first."""
+    """Hash prefixes of the note's file when unshared and before, newest first."""
 
 
 def version_tag(digest: bytes) -> str:

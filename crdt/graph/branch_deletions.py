@@ -17,11 +17,11 @@ from crdt.graph.schema import Entries
 from crdt.ids import EdgeId
 
 WHOLE_MAP: Final = "whole-map-"
-"""Begins the id of a deletion that is also restored as a whole."""
+"""Id prefix of the deletion of a whole mind map, which is also restored as a whole."""
 _PREFIX: Final = "d."
 _TAG_CHARACTERS: Final = 6
 _MAX_TAGS: Final = 20_000
-"""Keeps the entry smaller than an envelope."""
+"""Maximum child edges listed in a deletion entry, so that it fits into an envelope."""
 _decode: Final = msgspec.json.Decoder(tuple[int, int, str]).decode
 
 
@@ -35,8 +35,8 @@ def branch_entry(node: Node, deletion: str, edges: Iterable[EdgeId]) -> Entries:
 
 
 def branch_deletions(node: Node, entries: Entries) -> dict[str, str]:
-    """Map the suffix of each branch deletion of the node's current version to the tags
-    of the child edges that it covered.
+    """Return the mind map branch deletions that apply to a node's current version: by
+    entry suffix, the short hashes of the child edges deleted with it.
     """
     found: dict[str, str] = {}
     for suffix, value in entries.items():

@@ -80,7 +80,9 @@ class PatchNode(Command, frozen=True, tag="patch_node"):
 
 
 class PatchExpected(PatchNode, frozen=True, tag="patch_expected"):
-    """Change a node, see `PutExpected`. This command never comes from JSON."""
+    """Patch a node if it has an `expected` hash, as in `PutExpected`. This command
+    never comes from JSON.
+    """
 
     expected: Sequence[str] = ()
 
@@ -92,7 +94,9 @@ class DeleteNode(Command, frozen=True, tag="delete_node"):
 
 
 class DeleteExpected(DeleteNode, frozen=True, tag="delete_expected"):
-    """Delete a node, see `PutExpected`. This command never comes from JSON."""
+    """Delete a node if it has an `expected` hash, as in `PutExpected`. This command
+    never comes from JSON.
+    """
 
     expected: Sequence[str] = ()
 
@@ -104,14 +108,15 @@ class DeleteMap(Command, frozen=True, tag="delete_map"):
 
 
 class KeepSubtopics(Command, frozen=True, tag="keep_subtopics"):
-    """Keep the branch of a topic whose file is deleted next. Other nodes are ignored.
+    """Move a mind map topic's children to a new topic, before its file is deleted.
+    Nodes of other types are ignored.
 
     This command never comes from JSON.
     """
 
     key: str
     of_root: bool = True
-    """Whether the branch of a central topic is kept, too."""
+    """Whether this also applies to a topic without a parent."""
 
 
 class RestoreNode(Command, frozen=True, tag="restore_node"):
@@ -200,7 +205,7 @@ class CreateBody(PutBody, frozen=True, tag="create_body"):
 
 
 class SmallEdits(Protocol):
-    """Encodable text edits, which the daemon implements."""
+    """The interface of the serialisable edits in `EditText`, for the daemon."""
 
     def applied(self, text: str) -> str:
         """Return a text after the edits, or raise a `RefusedError`."""
@@ -301,7 +306,7 @@ class PutUnlisted(Command, frozen=True, tag="put_unlisted", kw_only=True):
 
 
 class Undo(Command, frozen=True, tag="undo", kw_only=True):
-    """Undo a step, if it is still the last one, or take an undo back.
+    """Undo a step if it is still the last one; if the step is an undo, redo.
 
     This command never comes from JSON.
     """
@@ -339,9 +344,9 @@ class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
 
     key: str
     moved_ms: int = 0
-    """Distinguishes the moves of a note, which may return to its earlier node."""
+    """The time of the move, which distinguishes repeated moves to the same node."""
     records: Sequence[dict[str, Any]] = ()
-    """See `crdt.merging.conflict_records`."""
+    """The note's open conflict records, see `crdt.merging.conflict_records`."""
     disputed: Sequence[str] | None = None
     """If the node is a conflict copy: the properties for which it was made, if any."""
 
@@ -470,7 +475,7 @@ class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
     is_stale: bool = False
     """Whether the note was edited from an older text than its file had."""
     is_new: bool = False
-    """Whether the note was just created, so that it is no version of its node."""
+    """Whether the file was just created, and so is no edit of the existing node."""
 
 
 class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
@@ -483,13 +488,13 @@ class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
     beyond: Sequence[PutEdge] = ()
     """Edges between `missing` nodes, each created with its source node."""
     written: Sequence[ImportEdge] = ()
-    """The edges that an export gave, see `TakeItem.written`."""
+    """The edges as they were exported: the merge base if the item was never read."""
     is_note: bool = False
     """Whether the edges follow from the text of the node."""
 
 
 class SaidItem(ItemCommand, frozen=True, tag="said_item", kw_only=True):
-    """Record the merge base of an item that the daemon itself wrote.
+    """Record an item that the daemon itself wrote as the base of its next merge.
 
     Without `take`, the item counts as never read.
     """

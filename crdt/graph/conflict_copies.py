@@ -19,7 +19,7 @@ ADOPTED_COPY: Final = f"{PROGRAM}adopted"
 MAY_CONFLICT: Final = (
     f"""(instr(metadata, '"{CONFLICT}') > 0 OR instr(key, ' (other version ') > 0)"""
 )
-"""The condition of the index `node_with_conflict`."""
+"""SQL condition for possibly conflicted nodes, as in the index `node_with_conflict`."""
 _MARK_DIGITS: Final = 6
 _MARKED: Final = re.compile(r"(.*) \(other version [0-9a-f]{6}\)([^/]*)")
 
@@ -42,7 +42,7 @@ def original_name(name: str) -> str | None:
 
 
 def cause_of(node: Node) -> CopyCause | None:
-    """Return the cause of a conflict copy of an editor's file; None for other nodes."""
+    """Return why a conflict copy of an Obsidian settings file was made, or None."""
     causes: tuple[CopyCause, ...] = get_args(CopyCause)
     return next((each for each in causes if each == node.metadata.get(CAUSE)), None)
 

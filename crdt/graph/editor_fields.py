@@ -6,9 +6,9 @@ from typing import Final
 from crdt.graph.origin import PROGRAM
 
 EDITOR_FIELD: Final = f"{PROGRAM}editor/"
-"""Field prefix, followed by a file's `editor_name`."""
+"""Prefix of the shared state fields for Obsidian's files; `editor_name` follows."""
 
 
 def editor_name(source: str, item: str) -> str:
-    """Return the hash that identifies a file in its field name."""
+    """Return the hash that names an Obsidian settings file in the shared state node."""
     return hashlib.sha256(f"{source}\n{item}".encode()).hexdigest()[:32]

@@ -48,7 +48,7 @@ MAX_PULSE: Final = 1e6
 MAX_LANDMARK: Final = 1_000_000
 """Larger landmarks of peers are refused: no realistic clock produces them."""
 EMPTY_LANDMARK: Final = -math.inf
-"""The landmark of no energy at all."""
+"""The stored (log2) form of zero energy."""
 SATURATION_ATP: Final = 20.0
 """The energy at which `attention` is one half."""
 MAX_FORMER_ATP: Final = SATURATION_ATP
@@ -56,20 +56,24 @@ MAX_FORMER_ATP: Final = SATURATION_ATP
 
 
 class Share(msgspec.Struct, frozen=True, order=True):
-    """A part of a node's energy that its landmark for `HALF_LIFE` cannot contain."""
+    """A part of a node's energy that has its own half-life, start time or cap."""
 
     half_life: int
     landmark: float
     since_ms: float = 0
-    """Before this time it counts for nothing."""
+    """The time before which this energy is ignored, as its date is implausible."""
     most: float = math.inf
-    """It never counts for more ATP than this."""
+    """The cap on this energy, in ATP."""
 
 
 Landmarks: TypeAlias = tuple[float, tuple[Share, ...]]
-"""The energy of a node: its landmark for `HALF_LIFE`, and all other shares, sorted."""
+"""A node's stored energy: the forward-decayed log2 total for the default half-life, and
+its other parts, sorted.
+"""
 Accumulator: TypeAlias = tuple[int, float, bool]
-"""(half-life, landmark, whether the reporting device was removed)."""
+"""One device's energy on a node: (half-life in hours, forward-decayed log2 total,
+whether the reporting device was removed).
+"""
 NO_ENERGY: Final[Landmarks] = (EMPTY_LANDMARK, ())
 KEY_PREFIX: Final = "network/"
 SETTINGS_TYPE: Final = "network"
@@ -81,7 +85,9 @@ HALF_LIFE_NAME: Final = "half_life_hours"
 def add_pulse(
     landmark: float, energy: float, now_ms: int, half_life: int = HALF_LIFE
 ) -> float:
-    """Return the landmark after a pulse of `energy` ATP (not negative) at `now_ms`."""
+    """Add a pulse of `energy` ATP to a stored energy (log2, forward-decayed). The total
+    is capped at `MAX_PULSE` ATP.
+    """
     if energy <= 0:
         return landmark
     age = _age(now_ms, half_life)
@@ -92,9 +98,9 @@ def add_pulse(
 def total_landmarks(
     created_ms: int, half_life: int, accumulators: Iterable[Accumulator], now_ms: int
 ) -> Landmarks:
-    """Return the energy of a node whose network has this half-life.
+    """Sum a node's initial energy and all devices' pulses into its stored energy.
 
-    It is right for `now_ms` and all later times.
+    `half_life` is that of its network. The result is valid from `now_ms` on.
     """
     first = math.log2(INITIAL_ATP) + _age(created_ms, half_life)
     given = tuple(accumulators)
@@ -120,17 +126,17 @@ def total_landmarks(
 
 
 def is_possible(landmark: float, now_ms: int, half_life: int) -> bool:
-    """Whether pulses can have reached `landmark` by `now_ms`, given clock skew."""
+    """Whether pulses can have reached a stored energy by `now_ms`, given clock skew."""
     return _time_of(landmark, 2 * MAX_PULSE, half_life) <= now_ms
 
 
 def atp(landmark: float, now_ms: int, half_life: int = HALF_LIFE) -> float:
-    """Return the ATP at `now_ms` for a landmark, however old."""
+    """Convert a stored energy (log2, forward-decayed) to ATP at `now_ms`."""
     return float(2.0 ** min(landmark - _age(now_ms, half_life), 1000.0))
 
 
 def atp_of(landmarks: Landmarks, now_ms: int) -> float:
-    """Return the ATP at `now_ms` for landmarks from `total_landmarks`."""
+    """Return a node's ATP at `now_ms`, summed over all parts of its stored energy."""
     landmark, shares = landmarks
     return atp(landmark, now_ms) + sum(
         min(atp(share.landmark, now_ms, share.half_life), share.most)
@@ -153,7 +159,7 @@ def _age(time_ms: int, half_life: int) -> float:
 
 
 def _time_of(landmark: float, energy: float, half_life: int) -> float:
-    """Return the time in ms at which a landmark has decayed to `energy` ATP."""
+    """Return the time in ms at which a stored energy has decayed to `energy` ATP."""
     half_lives = landmark - math.log2(energy)
     return LANDMARK_MS + half_lives * half_life * HOUR_MS
 

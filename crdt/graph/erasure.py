@@ -42,7 +42,7 @@ MARKER: Final = "x."
 """Prefix of the entry suffixes of erasure markers."""
 NO_SCRUB: Final = "none"
 PLAIN_MARKER: Final = f'[0,0,"{NO_SCRUB}"]'
-"""The value of a marker that only says that its shard has had an erasure."""
+"""An erasure marker that requests no scrub, and only flags its shard as erased from."""
 _OF_HANDOVERS: Final = ("h.", "g.", "j")
 _METADATA: Final = "m."
 

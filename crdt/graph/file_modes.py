@@ -28,7 +28,7 @@ def shared_mode(metadata: Metadata) -> int:
 
 
 def as_mode(before: Metadata, mode: int) -> Metadata:
-    """Return the metadata that give a node this shared mode; none if it has it."""
+    """Return the metadata changes that record a file's read and execute permissions."""
     changed, marks = shared_mode(before) ^ mode, dict[str, object]()
     if changed & READABLE:
         marks[_PRIVATE] = READABLE & ~mode

@@ -39,7 +39,7 @@ class NodeHandover(msgspec.Struct, frozen=True, array_like=True):
     client: int
     """The Yjs client id of the device that renamed or merged the node."""
     states: Sequence[str] = ()
-    """Tags of the node's states up to the handover, the latest first."""
+    """Hashes of the node's states up to its rename or merge, the latest first."""
 
 
 class _Entry(NamedTuple):
@@ -92,9 +92,9 @@ class Handovers(msgspec.Struct, frozen=True):
         return handovers_in(self.entries(key))
 
     def use(self, key: NodeKey) -> KeyUse:
-        """Return the generation that the node with a key belongs to.
+        """Return the current generation of a key, which can be reused after a rename.
 
-        If an edit has brought it back, that is still the one that was handed over.
+        A renamed node that an edit revived still belongs to its old generation.
         """
         stated = self._stated(key)
         end = self.end(stated)

@@ -33,9 +33,9 @@ _TIME: Final = ".fractality/time"
 _FORMER: Final = ".fractality/former"
 """The `item_tag` of each of a node's recent previous paths."""
 _MADE: Final = ".fractality/made/"
-"""Prefix of the fields that record where a file was created; a notes folder's mark and
-a counter follow. The value is the `item_tag` of the key and of the path there. The key
-keeps a node's successor from inheriting these records.
+"""Prefix of the fields that record where a file was created; a notes folder's id and a
+counter follow. The value has hashes of the key and the path. The key's hash keeps a
+renamed node from inheriting these records.
 """
 _APART: Final = f"{_MADE}apart"
 _REPLACED: Final = ".fractality/replaced"
@@ -50,7 +50,7 @@ _DIGITS: Final = 8
 NOT_SET_ASIDE: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """SQL condition that excludes unused placeholders and tags in the trash."""
 SAVED_MS: Final = f"json_extract(metadata, '$.\"{_TIME}\"[1]')"
-"""The SQL for `saved_ms`."""
+"""SQL for the modification time that a notes folder recorded for a node's file."""
 NOT_ERASED: Final = f"instr(coalesce(metadata, ''), '\"{_ERASED}\":') = 0"
 UNMARKED: Final = (
     f"{NOT_SET_ASIDE} AND {NOT_ERASED}"
@@ -181,14 +181,14 @@ def as_made(before: Metadata, folder: str, key: NodeKey, item: str) -> Metadata:
     Earlier creation records in `before` are cleared.
     """
     made, start = _makers(before), f"{_MADE}{folder}/"
-    # Another device may be clearing the last name of this folder just now.
+    # Use the next field name: another device may be clearing the last one just now.
     last = next((n for n in range(_BIRTHS) if f"{start}{n}" in made), -1)
     own = {f"{start}{(last + 1) % _BIRTHS}": item_tag(key) + item_tag(item)}
     return dict.fromkeys(made, "") | own
 
 
 def is_made_in(node: Node, folder: str = "") -> bool:
-    """Whether a node began as a file in the folder with this mark, or in any."""
+    """Whether a node's file was created in the notes folder `folder`; "" means any."""
     start = f"{_MADE}{folder}/" if folder else _MADE
     return any(name.startswith(start) for name in _own_makers(node))
 

@@ -34,9 +34,9 @@ class PlacementClaim(msgspec.Struct, frozen=True, array_like=True):
 
     placement: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_-]{8}\Z")]
     stamp: Annotated[int, msgspec.Meta(ge=0, le=MAX_STAMP)]
-    """The time of the move in milliseconds, raised above those that it follows."""
+    """The time of the move in milliseconds, raised above all known earlier moves."""
     is_move: bool
-    """False if the edge began the placement."""
+    """Whether the claim comes from a move; if not, the edge created the position."""
     nonce: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_-]{0,16}\Z")] = ""
     """Tells apart claims that are otherwise equal. It begins with a tag of a device."""
 
@@ -58,9 +58,9 @@ def claims_in(metadata: Metadata) -> list[PlacementClaim]:
 
 
 def with_claims(metadata: Metadata, claims: Iterable[PlacementClaim]) -> Metadata:
-    """Return the metadata of an edge with these claims in place of its own.
+    """Return a `child` edge's metadata with its tree position claims replaced.
 
-    Each placement is also named, so that the edge keeps it whichever move is removed.
+    Each position also gets a claim with stamp 0, which outlives the removal of a move.
     """
     given = [*claims]
     named = naming_claims({claim.placement for claim in given})

@@ -37,10 +37,10 @@ def joined_versions(*descriptions: Mapping[str, Any]) -> dict[str, int]:
 def as_successor(
     file: Mapping[str, Any], replaced: Mapping[str, Any], writer: str, now_ms: int = 0
 ) -> dict[str, Any]:
-    """Return the description `file`, marked as deliberately superseding `replaced`.
+    """Return an attachment's description `file`, marked as superseding `replaced`.
 
-    `writer` names the counter that is raised, at least to `now_ms`. A conflict copy
-    keeps its `base`.
+    The version vector entry of `writer` is raised, at least to `now_ms`. A conflict
+    copy keeps its `base`.
     """
     version, before = joined_versions(replaced), replaced.get("before")
     version[writer] = max(version.get(writer, 0) + 1, now_ms)

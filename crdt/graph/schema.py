@@ -361,7 +361,7 @@ def _deleted_ms(
 def _tombstone(time_ms: int, version: int, fields: object, written: int = 0) -> Entries:
     """Return the entry that deletes a node or edge with these fields."""
     state = _hash(fields)
-    # This lets two concurrent deletions both count.
+    # Each tombstone gets its own suffix, so that concurrent deletions both count.
     is_last = version == _LAST_VERSION
     identity = "" if is_last else _hash((version, state, written))
     value = (time_ms, version, True, state, written)

@@ -23,7 +23,7 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.quantised_vectors import from_bytes
 
 HALF_LIGHT_ATP: Final = 5.0
-"""A node with this energy shines half as brightly as possible."""
+"""The energy at which the graph view draws a node at half brightness."""
 _REMEMBERED_BYTES: Final = 10
 _NOWHERE: Final = 0
 _BY_LINKS: Final = 1
@@ -157,7 +157,9 @@ class LandTable:
     def links(
         self, index: GraphIndex, now_ms: int, left_out: Sequence[int], most: int
     ) -> bytes:
-        """Return the links of visible nodes, as docs/reference/api.md describes."""
+        """Pack up to `most` edges for the graph view, the most energetic first,
+        skipping nodes of the `left_out` types. Format: docs/reference/api.md.
+        """
         edges = index.edges
         is_end = np.zeros(len(self._ways) + 1, np.bool_)  # the last is for newer nodes
         is_end[self._shown(index)] = True
@@ -178,7 +180,9 @@ class LandTable:
         return header.tobytes() + ends[:, chosen].astype("<u4").tobytes()
 
     def columns(self, index: GraphIndex, now_ms: int, revision: int) -> bytes:
-        """Return all visible nodes in the form that docs/reference/api.md describes."""
+        """Pack the position, brightness, region and type of all visible nodes into
+        binary columns (docs/reference/api.md).
+        """
         numbers = self._shown(index)
         places = self._places[numbers]
         alive = energies(index, now_ms)[numbers]

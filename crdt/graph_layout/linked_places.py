@@ -21,7 +21,7 @@ _ISLANDS_REACH: Final = 26_000
 _BESIDE: Final = (500, 2_000)
 """Minimum and maximum distance of a node from the linked node that positions it."""
 _FEW: Final = 0.2
-"""Up to this share of the rows of a table are looked up; else all are read."""
+"""Fraction of a table's rows below which lookups by number replace a full scan."""
 _NOWHERE: Final = -1
 _ROWS_AT_ONCE: Final = 10_000
 Created: TypeAlias = Callable[[str, Sequence[int] | None], Iterator[tuple[int, int]]]

@@ -8,8 +8,9 @@ import numpy.typing as npt
 from crdt.graph_layout.layout import Plane
 
 _SQUARINGS: Final = 6
-"""The weight of a beacon is the cosine to the power of 2 ** this. So only the nearest
-beacons count, and it is faster than to choose them."""
+"""A landmark node's weight is its cosine, squared this many times. So only the nearest
+landmarks count, which is faster than selecting them.
+"""
 _LEAST: Final = np.float32(1e-3)
 _AT_ONCE: Final = 1_024
 

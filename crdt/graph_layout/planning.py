@@ -24,7 +24,7 @@ _BY_ENERGY: Final = 4
 """One in this many beacons is chosen by energy; the rest are an even sample."""
 _HALF_WIDTH: Final = 30_000.0
 _OUTLIERS: Final = 99.5
-"""Percentage of nodes that lie within the half width of the layout."""
+"""Percentage of nodes that the scaled layout must fit within `_HALF_WIDTH`."""
 _LEAST_NAMED: Final = 24
 """Minimum number of nodes for a layout with regions."""
 _THOUGHTS_A_REGION: Final = 12

@@ -96,7 +96,7 @@ class Adjacency:
         return numbers
 
     def truncate(self, length: int) -> None:
-        """Forget every edge with a number above `length`; none may be folded yet."""
+        """Remove edges numbered above `length`; they must not be sorted in yet."""
         outgoing, incoming = self._sides
         for _ in range(len(self) - length):
             outgoing.recent[self.sources.pop()].pop()
@@ -155,7 +155,9 @@ class Adjacency:
         return 0
 
     def fold_some(self, *, everything: bool = False) -> bool:
-        """Do a step of sorting recent edges into the permutations, if one is due."""
+        """Do one step of merging recent edges into the sorted columns, if many wait or
+        `everything` is set. Return whether a step was due.
+        """
         folded, recent = self._folded, len(self) - self._folded
         return self._folding.step(
             self._fold, folded=folded, recent=recent, everything=everything
@@ -189,7 +191,7 @@ class Adjacency:
         }
 
     def restore(self, columns: Mapping[str, bytearray]) -> None:
-        """Take over columns saved by `columns`."""
+        """Load all edges from the byte columns that `columns` returned."""
         self.sources = array("I")
         self.sources.frombytes(columns["edge_sources"])
         self.targets = array("I")

@@ -94,10 +94,9 @@ def _centres(units: Units, count: int) -> Units:
 
 
 def _first_centres(units: Units, count: int, random: "np.random.Generator") -> Units:
-    """Return vectors far from each other (Arthur, Vassilvitskii, "k-means++", 2007).
+    """Choose initial centres by greedy k-means++ (Arthur, Vassilvitskii, 2007).
 
-    For each place some candidates are drawn. The one is taken after which all vectors
-    together are nearest to a centre.
+    Of the candidates drawn for each centre, the one that minimises total distance wins.
     """
     chosen = [int(random.integers(len(units)))]
     apart = np.maximum(1 - units @ units[chosen[0]], 0)

@@ -11,7 +11,7 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 
 Energies: TypeAlias = npt.NDArray[np.float64]
 _MOST_EXPONENT: Final = 1000
-"""Landmarks of a clock that is far ahead must not overflow."""
+"""Cap on log2 of an energy, so that a clock far ahead causes no overflow."""
 
 
 def energies(index: GraphIndex, now_ms: int) -> Energies:
@@ -53,7 +53,7 @@ def most_alive(
 ) -> list[tuple[int, float]]:
     """Return (number, ATP) of the nodes with the most energy, the greatest first.
 
-    `changed` has other energies for some of the visible nodes.
+    `found` has the ATP by node number. `changed` overwrites its non-zero entries.
     """
     for number, atp in changed.items():
         if number < len(found) and found[number]:

@@ -21,7 +21,7 @@ from crdt.index.key_table import KeyTable
 from crdt.index.vocabulary import Vocabulary
 
 GHOST: Final = 0
-"""An edge names the node, but no device has created it (or not yet)."""
+"""The state of a node that an edge refers to, but that no device has created yet."""
 VISIBLE: Final = 1
 TRASHED: Final = 2
 UNLISTED_STATE: Final = 3
@@ -39,7 +39,7 @@ class GraphIndex:
         self.states = bytearray(1)
         self.landmarks = array("d", [energy.EMPTY_LANDMARK])
         self.shares: dict[int, tuple[energy.Share, ...]] = {}
-        """Energy that is not in `landmarks`: few nodes have any."""
+        """By node number, energy with its own half-life, start or cap; rarely any."""
         self._half_lives: dict[str, int] = {}
         self.edge_types: list[str] = [""]
         self._edge_type_numbers: dict[str, int] = {"": 0}
@@ -157,7 +157,7 @@ class GraphIndex:
         return energy.atp(self.landmarks[node], now_ms)
 
     def landmarks_of(self, node: int) -> energy.Landmarks:
-        """Return the landmarks of a node, from which its energy is computed."""
+        """Return a node's stored energy, from which its ATP at any time is computed."""
         return self.landmarks[node], self.shares.get(node, ())
 
     def set_landmarks(self, node: int, landmarks: energy.Landmarks) -> None:
@@ -189,9 +189,9 @@ class GraphIndex:
             self._half_lives[network] = hours
 
     def fold(self, steps: int | None = None) -> None:
-        """Sort recently added keys and edges into the columns, if there are many.
+        """Merge recently added keys and edges into the sorted columns, if many wait.
 
-        It stops after so many `steps`, and goes on at the next call.
+        `steps` limits the work per table; the next call resumes it.
         """
         for table in (self.keys, self.edges):
             for _ in count() if steps is None else range(steps):

@@ -126,7 +126,7 @@ class KeyTable:
         return range(first, len(self) + 1)
 
     def truncate(self, length: int) -> None:
-        """Forget every key with a number above `length`; none may be folded yet."""
+        """Remove keys numbered above `length`; they must not be sorted in yet."""
         for number in range(len(self), length, -1):
             del self._recent[self.key(number)]
             self._recent_hashes[1].pop()
@@ -134,7 +134,9 @@ class KeyTable:
         del self._arena[self._ends[-1] :]
 
     def fold_some(self, *, everything: bool = False) -> bool:
-        """Do a step of moving recent keys into the sorted columns, if one is due."""
+        """Do one step of merging recent keys into the sorted columns, if many wait or
+        `everything` is set. Return whether a step was due.
+        """
         folded, recent = len(self._sorted[0]), len(self._recent)
         return self._folding.step(
             self._fold, folded=folded, recent=recent, everything=everything

@@ -15,7 +15,8 @@ from crdt.index.quantised_vectors import from_bytes
 DIGITS: Final = 6
 """Cosines are computed with 32 bits; further digits of a resonance would be noise."""
 _DIGEST_WEIGHT: Final = 1 / 3
-"""A static vector has smaller cosines than the transformer's; the digest adds the rest.
+"""Share of a note digest's cosine that is added to its best passage's, as static
+embeddings have smaller cosines than the transformer's.
 """
 
 Direction = npt.NDArray[np.float32]
@@ -39,7 +40,7 @@ def whole_note(digest: bytes, count: int = 0, passages: bytes = b"") -> Directio
 
 
 def between_notes(one: Direction, other: Direction) -> float:
-    """Return the resonance of two notes; see `whole_note`."""
+    """Return the cosine of two notes' unit vectors, clamped to 0 to 1."""
     return round(min(1.0, max(0.0, float(one @ other))), DIGITS)
 
 

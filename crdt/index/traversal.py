@@ -193,7 +193,7 @@ class _Search:
         return potential if side == 0 else -potential
 
     def _least_step(self, node: int) -> float:
-        """Return the cost of the cheapest step at a node, a bound for its last step."""
+        """Return the cost of a node's cheapest edge: a lower bound for reaching it."""
         costs = (self.step(node, other) for _, other in self._index.links(node))
         return min(costs, default=0.0)
 

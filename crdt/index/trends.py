@@ -75,7 +75,7 @@ def detect_trends(
 
 
 def _trend(history: PulseHistory, window_ms: int, now_ms: int) -> list[DetectedTrend]:
-    """Return the likelier of rising and falling, with its chance."""
+    """Test a node's pulses for a rise or fall; empty if its history is too short."""
     start = now_ms - window_ms
     since = max(start - EARLIER_WINDOWS * window_ms, history.known_since_ms)
     if start - since < window_ms:
@@ -120,17 +120,17 @@ def _burst(history: PulseHistory, window_ms: int, now_ms: int) -> list[DetectedT
 
 
 def at_least(count: int, total: int, share: float) -> float:
-    """Return the chance of `count` or more of `total`, each with chance `share`."""
+    """Return the binomial probability of at least `count` hits in `total` trials."""
     return min(1.0, math.fsum(_chances(range(count, total + 1), total, share)))
 
 
 def at_most(count: int, total: int, share: float) -> float:
-    """Return the chance of `count` or fewer of `total`, each with chance `share`."""
+    """Return the binomial probability of at most `count` hits in `total` trials."""
     return min(1.0, math.fsum(_chances(range(count, -1, -1), total, share)))
 
 
 def _chances(counts: Iterable[int], total: int, share: float) -> Iterable[float]:
-    """Yield binomial chances, until they are too small to matter."""
+    """Yield the binomial probability of each count, until they become negligible."""
     if share >= 1.0:
         yield from (1.0 for count in counts if count == total)
         return

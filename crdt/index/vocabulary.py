@@ -54,7 +54,7 @@ class Vocabulary:
         self._pending_size = 0
 
     def note(self, texts: Iterable[str]) -> None:
-        """Keep committed texts for the next search, so that writes stay fast."""
+        """Queue committed texts; the next search adds their words, not the writer."""
         for text in texts:
             if self._current is None:
                 return

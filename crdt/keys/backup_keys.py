@@ -29,7 +29,9 @@ class SpaceBackupKey(Confidential, frozen=True, array_like=True):
 
     key: Bytes32
     sponsor: Identity | None
-    """The writing device, if sealed to its person's phrase; None for a space's."""
+    """The identity of the device that wrote the backup, if this key is encrypted for
+    its person's recovery phrase; None if for the space's phrase.
+    """
 
 
 def seal_backup_key(key: SpaceBackupKey, recovery_key: bytes, secret: bytes) -> bytes:

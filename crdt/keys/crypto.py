@@ -232,7 +232,7 @@ class PersonKeys(Confidential, frozen=True):
     signing_key: SigningKey
     """Signs enrolments of devices. No device stores it."""
     secret: bytes
-    """Every device of the person stores it."""
+    """The secret that all devices of the person store."""
     recovery_seed: bytes
     """Opens the keys of every epoch of the person's space. No device stores it."""
 

@@ -23,7 +23,7 @@ _LETTERS: Final = re.compile(r"[^\W\d_]+")
 _NUMBERED: Final = re.compile(
     r"\b([0-9]{1,2})[.):]?\s*(?!words\b)([a-z]+)(?=[^\w\n]*(?:[0-9\n]|$))"
 )
-"""One word after its number, but not the "24 words" of a sentence above them."""
+"""Matches a numbered word of a recovery phrase, but not the text "24 words"."""
 
 
 def word_list() -> Sequence[str]:
@@ -46,7 +46,7 @@ def marked_as_shared(entropy: bytes) -> bytes:
 
 
 def is_marked_as_shared(entropy: bytes) -> bool:
-    """Whether a phrase is that of a shared space; a roster does not tell."""
+    """Whether a recovery phrase is a shared space's, which no roster records."""
     return entropy == marked_as_shared(entropy)
 
 

@@ -21,7 +21,7 @@ _FIELD: Final = re.compile(
     r"^([^\s#\-:][^:\n]{0,99}):((?:[ \t].*)?(?:\n(?:[ \t]+.*|- .*|(?=\n)))*)",
     re.MULTILINE,
 )
-"""A field with its value in the same line and in the lines below."""
+"""Matches a top-level YAML field with its value, including continuation lines."""
 _ANCHOR: Final = re.compile(r"(?:^|[\s\[{,])&\w")
 _PLAIN: Final = (
     r"(?:[^-?:,\[\]{}#&*!|>'\"%@` \n]|-(?=\w))"
@@ -35,7 +35,7 @@ _SIMPLE: Final = re.compile(
     rf"|\[ *+(?:(?:{_FLOW_ITEM.pattern}) *+(?:, *+|(?=\])))*+\]))?"
     r"|#.*+)? *+\n"
 )
-"""A field, an item of a list, a comment or a blank line: lines without any doubt."""
+"""Matches a field, list item, comment or blank line that needs no YAML parser."""
 
 
 def may_have_front(text: str) -> bool:

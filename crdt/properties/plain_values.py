@@ -14,7 +14,7 @@ _WORDS: Final[dict[str, bool | None]] = {
 
 
 def is_plain(value: object, depth: int = 1) -> bool:
-    """Whether `decode` returns exactly `value` after `encode`, within the limits."""
+    """Whether a value fits into front matter: limited depth and 64-bit integers."""
     match value:
         case dict():
             return depth < MAX_DEPTH and all(

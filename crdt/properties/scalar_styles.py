@@ -39,9 +39,9 @@ def styled(value: Any, model: str = "", *, in_flow: bool = False) -> str:
 
 
 def with_other_words(source: str, old: str, new: str) -> str | None:
-    """Return a text of several lines with only its changed words replaced.
+    """Edit a multi-line YAML scalar word by word, preserving its line wrapping.
 
-    `source` is how `old` is written. Returns None if its style cannot say `new`.
+    `source` is the YAML for the value `old`. None if its style cannot express `new`.
     """
     line, head = _LATER_LINE.search(source), _HEAD.match(source)
     if line is None or head is None:

@@ -28,7 +28,7 @@ class _Splice(NamedTuple):
 
 
 class _Member(NamedTuple):
-    """An item or a field that a list or mapping shall have."""
+    """A list item or mapping field of edited YAML, with its old and new value."""
 
     former: int | None
     """The index of the old member that this one equals or replaces."""

@@ -66,7 +66,7 @@ def property_text(name: str, value: Any) -> str:
 
 
 class _Frame(msgspec.Struct):
-    """A list or mapping that is not complete yet."""
+    """A YAML list or mapping that is still being parsed."""
 
     values: list[Any] | dict[str, Any]
     anchor: str | None

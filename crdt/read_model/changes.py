@@ -32,9 +32,9 @@ _FIELDS: Final = struct.Struct(">Iqqq")
 _TAG_BYTES: Final = 14
 _POSITION: Final = re.compile(r"[A-Za-z0-9_-]{56}")
 _IS_SEEN: Final = "EXISTS (SELECT 1 FROM node WHERE id = changed.id)"
-"""`node` is the view of a program's scope, if a program reads."""
+"""SQL condition that a changed node is in the reader's scope (the view `node`)."""
 _ERASURE: Final = -1
-"""Stands for a node's state if the node exists, but its versions are erased."""
+"""Pseudo-state of a feed row whose node exists, but had its history erased."""
 _ENTRIES: Final = f"""
     SELECT feed_sequence, id, key, state, changed_by
     FROM main.node AS changed INDEXED BY node_by_sequence
@@ -56,14 +56,16 @@ _ENTRIES: Final = f"""
     AND (state = {VISIBLE} OR {NOT_ERASED})
     ORDER BY 1 LIMIT :limit
 """
-"""A node that has left the scope looks like a ghost, unless it left by an erasure."""
+"""SQL for a page of the feed. A node that left the reader's scope is reported as
+absent, unless it left by an erasure.
+"""
 _TIMELINE: Final = f"""
     SELECT secret, ifnull(
         (SELECT after_sequence FROM feed_timeline WHERE id > ?1 ORDER BY id LIMIT 1),
         ({LAST_SEQUENCE})
     ) FROM feed_timeline WHERE id = ?1
 """
-"""The secret of a timeline, and its last sequence."""
+"""SQL for the signing secret and last sequence of one period of the feed."""
 
 
 class PositionTooOldError(RefusedError):
@@ -76,7 +78,7 @@ class FeedEntry(msgspec.Struct, frozen=True):
     key: str
     kind: Literal["changed", "deleted", "erased"]
     node: Node | None = None
-    """Only if it is `changed`."""
+    """The node's current state; None unless `kind` is `changed`."""
 
 
 class FeedPage(msgspec.Struct, frozen=True):

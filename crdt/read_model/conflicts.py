@@ -33,15 +33,15 @@ class OpenConflict(msgspec.Struct, frozen=True):
     """An unresolved conflict."""
 
     node: Node
-    """The note with the record, or the copy."""
+    """The note that contains the conflict, or the conflict copy."""
     id: str
     kind: ConflictKind | Literal["copy"]
     sides: tuple[str, str] | None
-    """None for the copy of a whole text or file."""
+    """The two conflicting texts; None for a conflict copy of a whole text or file."""
     shown: str = ""
     """The note's current text at the conflict."""
     line: int | None = None
-    """In the text, from 1."""
+    """The conflict's line in the body, from 1; None if it is not in the body."""
     original: Node | None = None
     authors: tuple[SideAuthor, SideAuthor] = SideAuthor(), SideAuthor()
 

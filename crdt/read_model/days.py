@@ -12,12 +12,12 @@ _ANY_DAY: Final = "[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]"
 
 
 def read_note_of(connection: apsw.Connection, day: str) -> Node | None:
-    """Return the note of a day."""
+    """Return the daily note whose label or key is named `day` (YYYY-MM-DD)."""
     return _latest(connection, "label = ?1 OR '/' || key GLOB '*/' || ?1", day)
 
 
 def read_last_note(connection: apsw.Connection) -> Node | None:
-    """Return the note of the latest day that has one."""
+    """Return the daily note with the latest date."""
     return _latest(connection, "'/' || key GLOB ?", f"*/{_ANY_DAY}")
 
 

@@ -19,11 +19,11 @@ _ROWS: Final = (
     " author AND (SELECT is_former FROM device WHERE id = author)"
     " FROM energy WHERE node = ?"
 )
-"""The own device, number 0, is not in table device."""
+"""SQL for a node's energy rows. This device, number 0, has no row in `device`."""
 
 
 def read_landmark(connection: apsw.Connection, place: EnergyPlace) -> float:
-    """Return a stored landmark."""
+    """Return an energy row's value (log2, forward-decayed); -inf if absent."""
     row = connection.execute(
         "SELECT landmark FROM energy"
         " WHERE node = ? AND device = ? AND half_life = ? AND author = ?",
@@ -33,10 +33,10 @@ def read_landmark(connection: apsw.Connection, place: EnergyPlace) -> float:
 
 
 def read_landmarks(connection: apsw.Connection, node: int) -> list[Accumulator]:
-    """Return all energy that devices gave a node, each accumulator once.
+    """Return a node's stored energy: one total per pulsing device and half-life.
 
-    What several devices say about one accumulator merges by maximum. A removed device
-    counts only for itself, and only if no other one says anything.
+    Reports of several devices merge by maximum. A removed device's report counts only
+    for its own pulses, and only if no other device reports them.
     """
     found: dict[tuple[Any, Any], Accumulator] = {}
     for row in connection.execute(_ROWS, (node,)):
@@ -56,7 +56,7 @@ def read_landmarks(connection: apsw.Connection, node: int) -> list[Accumulator]:
 def write_landmark(
     connection: apsw.Connection, place: EnergyPlace, landmark: float
 ) -> None:
-    """Store a landmark, in the caller's transaction."""
+    """Store an energy value (log2, forward-decayed), in the caller's transaction."""
     connection.execute(
         "INSERT INTO energy (node, device, half_life, author, landmark)"
         " VALUES (?1, ?2, ?3, ?4, ?5)"

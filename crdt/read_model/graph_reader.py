@@ -122,7 +122,9 @@ class GraphReader(HistoryReader, SearchReader):
     def liveliest_nodes(
         self, now_ms: int, limit: int, *, is_written: bool = False
     ) -> list[Node]:
-        """Return the nodes with the most energy, the most energetic first."""
+        """Return the most energetic nodes, in order. `is_written` excludes tags,
+        placeholders and attachments.
+        """
         with store_errors():
             return read_liveliest(
                 self._connection, self._index, now_ms, limit, is_written=is_written
@@ -145,7 +147,7 @@ class GraphReader(HistoryReader, SearchReader):
         return found  # noqa: RET504  # mypy assumes that a transaction hides errors
 
     def own_topics(self, key: str) -> list[Node]:
-        """Return a visible node's exclusive map topics, or raise `NotFoundError`."""
+        """Return the topics that only a node's mind map has; raises `NotFoundError`."""
         number = self._index.keys.number(self.node(key).key)
         with store_errors():
             graph = StoredGraph(self._connection, self._index)
@@ -213,7 +215,7 @@ class GraphReader(HistoryReader, SearchReader):
         return count_of_type(self._connection, node_type)
 
     def edge_types(self, limit: int) -> list[str]:
-        """Return the first types that edges have or had."""
+        """Return up to `limit` edge types ever used, in order of first use."""
         return self._index.edge_types[1 : limit + 1]
 
     def edges(
@@ -331,7 +333,7 @@ class GraphReader(HistoryReader, SearchReader):
     def network_days(
         self, network: str, since_ms: int, until_ms: int, limit: int
     ) -> list[Point]:
-        """Return the history of a network by days, or raise `NotFoundError`."""
+        """Return a network's mean energy per day, or raise `NotFoundError`."""
         with store_errors():
             check_network(self._connection, self._index, network)
             sums = read_days(self._connection, network, since_ms, until_ms, limit)
@@ -367,9 +369,9 @@ class GraphReader(HistoryReader, SearchReader):
             return load_text(self._connection, number)
 
     def body_updates_since(self, key: str, state_vector: bytes) -> tuple[bytes, bytes]:
-        """Return the update that a Yjs document lacks of a node's body, and its state.
+        """Return a body's Yjs update since `state_vector`, and its own state vector.
 
-        Raises `NotFoundError`, or `MalformedError` if `state_vector` is none.
+        Raises `NotFoundError`, or `MalformedError` for an invalid `state_vector`.
         """
         number = self._visible(key)
         with store_errors():

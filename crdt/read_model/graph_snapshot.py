@@ -21,7 +21,7 @@ from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.sqlite_errors import store_errors
 
 Accumulators: TypeAlias = dict[tuple[DeviceId, int], float]
-"""Landmark by device and half-life."""
+"""A node's energy totals (log2, forward-decayed), by device and half-life."""
 _EDGES: Final = (
     f"SELECT {EDGE_COLUMNS} FROM (SELECT edge.* FROM edge"
     " JOIN node AS s ON s.id = edge.source AND s.state = 1"
@@ -59,7 +59,7 @@ class GraphSnapshot:
         self._connection.close()
 
     def nodes(self) -> Iterator[tuple[Node, Accumulators]]:
-        """Yield every visible node in key order, with its accumulators."""
+        """Yield every visible node in key order, with its energy totals per device."""
         with store_errors():
             for number, *columns in self._connection.execute(
                 f"SELECT id, {NODE_COLUMNS} FROM node WHERE state = 1 ORDER BY key"

@@ -95,10 +95,10 @@ class HistoryReader(NodeReader):
     def undo_plan(
         self, redo: int = 0, chosen: int | None = None
     ) -> tuple[UndoPlan, Mapping[int, Node]] | None:
-        """Return what an undo would do, with the first of its nodes by number.
+        """Plan the undo of the last or the `chosen` step; None if there is none.
 
-        If `redo` is an undo that can be taken back, it is the plan for that. Returns
-        None if there is nothing to undo.
+        If step `redo` is a redoable undo, its redo is planned instead. The first
+        affected nodes come with the plan, by number.
         """
         with store_errors():
             graph = StoredGraph(self._connection, self._index)
@@ -112,7 +112,7 @@ class HistoryReader(NodeReader):
         return plan, {n: node for n, node in found.items() if node is not None}
 
     def _may_read(self, _: FieldsBefore) -> bool:
-        """Whether a node could be read when it had these fields."""
+        """Whether this reader's scope includes a node version with these fields."""
         return True
 
     def _known(self, key: str) -> int:

@@ -10,7 +10,7 @@ from crdt.read_model.past.undo_plan import PresentGraph
 
 
 def own_topics(graph: PresentGraph, root: int) -> dict[int, Node]:
-    """Return the topics below a node by number, each after a parent.
+    """Return a node's descendant mind map topics by number, parents first.
 
     Notes are left out with all below them, and so are topics that another map has, too.
     """
@@ -41,7 +41,7 @@ def is_subtopic(graph: PresentGraph, number: int, node: Node) -> bool:
 
 
 def is_imported(node: Node) -> bool:
-    """Whether a node comes from a part of a file."""
+    """Whether a node was imported from a part of a file, such as a table row."""
     return origin_of(node) is not None and not has_file(node)
 
 

@@ -19,7 +19,7 @@ class Network(msgspec.Struct, frozen=True):
     name: str
     nodes: int
     atp: float
-    """Sum over all its nodes."""
+    """The total energy of the network's nodes."""
     half_life: int
     """In hours."""
 
@@ -59,7 +59,7 @@ def check_network(connection: apsw.Connection, index: GraphIndex, network: str) 
 def read_days(
     connection: apsw.Connection, network: str, since_ms: int, until_ms: int, limit: int
 ) -> list[Sums]:
-    """Return the sums of a network for each day in [since, until) that has pulses.
+    """Return a network's energy sums for each day in [since, until) that has pulses.
 
     They cover the nodes that belong to the network now.
     """

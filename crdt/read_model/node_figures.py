@@ -28,9 +28,10 @@ class NodeFigures(msgspec.Struct, frozen=True):
     author: DeviceId | Literal["local"] | None = None
     """The device that made the last change, None if unknown."""
     envelope: tuple[DeviceId | None, int] | None = None
-    """(device, sequence) of the envelope that has it. The device is None for this
-    device; the sequence is 0 while the change is not sealed. None if no envelope is
-    noted: then every device that reads has the node."""
+    """(device, sequence) of the envelope with the node's last change. The device is
+    None for this device; the sequence is 0 until sealed. None if every device has the
+    change.
+    """
 
 
 def read_figures(

@@ -51,7 +51,7 @@ class ChosenNodes(NodeScope, frozen=True):
 
     numbers: Sequence[int] = ()
     is_inverted: bool = False
-    """Whether it has all other nodes instead."""
+    """Whether the scope excludes the listed nodes instead."""
 
 
 class ChangedNodes(NodeScope, frozen=True):
@@ -183,7 +183,9 @@ def read_liveliest(
     *,
     is_written: bool = False,
 ) -> list[Node]:
-    """Return the nodes with the most energy, the most energetic first."""
+    """Return the most energetic nodes, in order. `is_written` excludes tags,
+    placeholders and attachments.
+    """
     count = limit
     while True:
         numbers = liveliest(index, now_ms, count)

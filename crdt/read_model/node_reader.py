@@ -27,7 +27,7 @@ class NodeReader(StoreReader):
     """Looks up nodes by key or by number."""
 
     _has_indexes = True
-    """Whether `node` is the table itself, not a view."""
+    """Whether the SQL name `node` is the indexed table, not a scope's view."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
         super().__init__(database)

@@ -111,7 +111,7 @@ def _keys_where(
 
 
 def note_keys(connection: apsw.Connection, limit: int = -1) -> list[NodeKey]:
-    """Return the visible notes of all sources, or some of them."""
+    """Return the keys of visible notes with a Markdown file; -1 means no limit."""
     rows = connection.execute(
         f"SELECT key FROM node WHERE {_HAS_SOURCE} AND state = 1"
         f" AND {_ITEM} LIKE '%.md' LIMIT ?",
@@ -192,7 +192,7 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
 def read_backdated(
     connection: apsw.Connection, source: str, now_ms: int
 ) -> list[NodeKey]:
-    """Return the unedited nodes from this device that are older than their files."""
+    """Return a source's unedited local notes dated before their file's mtime."""
     rows = connection.execute(
         f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND +state = 1"
         " AND version = 1 AND changed_by = ? AND type != 'file'"
@@ -214,7 +214,7 @@ def newest_without_file(connection: apsw.Connection, limit: int) -> list[int]:
 
 
 def read_empty_folders(connection: apsw.Connection) -> list[str]:
-    """Return the folders that exist also without a file, as `read_files` names them.
+    """Return the paths (`source/folder`) of folders that exist even without a file.
 
     These are the notes folders of this device, and those that a person has made.
     """

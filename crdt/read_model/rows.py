@@ -43,7 +43,7 @@ EMPTY_NODES: Final = (
 )
 NODE_CHANGE: Final = 0
 EDGE_CHANGE: Final = 1
-"""Kinds of rows in table index_change."""
+"""The kind of an `index_change` row that refers to an edge."""
 _READ_NODE: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE id = ? AND state > 0"
 _IN_TRASH: Final = (
     f"SELECT 1 FROM node WHERE id = ? AND state = {TRASHED} AND {NOT_SET_ASIDE}"
@@ -73,7 +73,7 @@ _READ_INDEXED: Final = f"SELECT {', '.join(_INDEXED)} FROM node WHERE id = ?"
 
 
 def read_node(connection: apsw.Connection, number: int) -> Node | None:
-    """Return the node of a row, visible or in the trash, or None for a ghost."""
+    """Return the node of a row, visible or trashed; None if only its key is known."""
     row = connection.execute(_READ_NODE, (number,)).fetchone()
     return None if row is None else to_node(row)
 
@@ -179,7 +179,7 @@ def to_edge(row: Sequence[Any], index: GraphIndex) -> Edge:
 
 
 def node_state(node: Node | None) -> int:
-    """Return the state column of a node; None is a ghost."""
+    """Return a node row's `state` value; None is a key without a node."""
     if node is None:
         return GHOST
     if node.key in UNLISTED:
@@ -190,7 +190,7 @@ def node_state(node: Node | None) -> int:
 def insert_ghosts(
     connection: apsw.Connection, rows: Iterable[tuple[int, NodeKey]]
 ) -> None:
-    """Add rows for new numbers of which only the key is known."""
+    """Insert rows that have only a number and a key, and no node yet."""
     connection.executemany(_INSERT_GHOST, rows)
 
 
@@ -200,7 +200,7 @@ def insert_nodes(
     authors: Mapping[int, int],
     stamps: FeedStamps,
 ) -> None:
-    """Add rows for new numbers.
+    """Insert a row for each (number, node).
 
     `authors` has the local numbers of the devices that changed them, by node number.
     """

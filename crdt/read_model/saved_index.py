@@ -39,7 +39,7 @@ _BYTES: Final = ("node_states", "edge_states")
 _LEFT_OUT: Final = ("keys", "key_ends")
 """Columns that a compressed index omits, and that are read from the rows instead."""
 _SAVED_ROWS: Final = _LAYOUT + "rows"
-"""Beside the columns, this says how many rows they have: a decimal number."""
+"""Name of the saved index's entry with its row count, in decimal."""
 _NODE: Final = "SELECT id, key, state, created_ms, network FROM node"
 _EDGE: Final = "SELECT id, source, target, type, state FROM edge"
 
@@ -157,7 +157,7 @@ def _compressed(name: str, column: memoryview) -> tuple[str, bytes]:
 
 
 def _plain(name: str, saved: bytearray) -> tuple[str, bytearray]:
-    """Undo `_compressed`."""
+    """Decompress a saved index column; return it with its name without the suffix."""
     if name.endswith(_COMPRESSED):
         return name.removesuffix(_COMPRESSED), bytearray(zlib.decompress(saved))
     if not name.endswith(_BY_WEIGHT):

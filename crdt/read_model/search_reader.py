@@ -66,9 +66,8 @@ class SearchReader(NodeReader):
     ) -> list[Hit]:
         """Return nodes that have the words of `query`, best first, after `skip` others.
 
-        With `all_words` a node must have every word. Of equally relevant nodes, the one
-        with more energy comes first. `scopes` must have what the query's operators are
-        `matching`.
+        With `all_words` a node must have every word. Energy breaks ties. For a query
+        with operators, `scopes` must include the result of `matching`.
         """
         chosen = [] if among is None else [ChosenNodes(numbers=among)]
         with store_errors():
@@ -95,7 +94,7 @@ class SearchReader(NodeReader):
             return load_some_vocabulary(self._connection, self._index.vocabulary)
 
     def has_queued_bodies(self) -> bool:
-        """Whether a search could miss the last edits."""
+        """Whether edited bodies still wait for the full-text index."""
         with store_errors():
             return has_queued_bodies(self._connection)
 

@@ -39,7 +39,7 @@ MAX_POINTS: Final = 5_000
 _KEY: Final = "archive_key"
 _PATTERN: Final = "streams-{:06d}.archive"
 _PACKED: Final = "packed_archive"
-"""Table in a backup that contains the files."""
+"""The table in a backup that contains the energy archive files."""
 
 
 class OldPoint(
@@ -122,7 +122,7 @@ def archive_path(home: Path, number: int) -> Path:
 
 
 def is_due(connection: apsw.Connection, now_ms: int) -> bool:
-    """Whether a whole month is older than three months and not archived yet."""
+    """Whether a whole month of energy history is old enough to be archived."""
     oldest = known_since(connection)
     return oldest is not None and oldest < _cutoff(now_ms)
 
@@ -221,10 +221,10 @@ def old_streams(
 
 
 def copy_into_backup(copy: apsw.Connection, home: Path) -> None:
-    """Copy all archive files into a backup of the store, in the caller's transaction.
+    """Copy all energy archive files into a backup, in the caller's transaction.
 
-    A missing or damaged file is left out, so that everything else can still be backed
-    up. By rule 2 the backup reports it as missing.
+    A missing or damaged file is skipped, so that the rest is still backed up. It stays
+    listed, so reading it after a restore is an error.
     """
     copy.execute(f"CREATE TABLE {_PACKED} (id INTEGER PRIMARY KEY, content BLOB)")
     for part in archive_files(copy):
@@ -274,7 +274,7 @@ def _month_ms(year: int, month: int) -> int:
 
 
 def _end(connection: apsw.Connection, first_ms: int, end_ms: int) -> int:
-    """Return the time up to which points fit into one file.
+    """Return the time up to which energy history points fit into one archive file.
 
     Points of the same millisecond always go into the same file.
     """
@@ -289,7 +289,7 @@ def _end(connection: apsw.Connection, first_ms: int, end_ms: int) -> int:
 
 
 def _streams(connection: apsw.Connection, end_ms: int) -> list[OldStream]:
-    """Return the points before a time, and the hours that ended by then."""
+    """Return each node's energy history before `end_ms`: points and hourly sums."""
     points: defaultdict[int, list[OldPoint]] = defaultdict(list)
     hours: defaultdict[int, list[Sums]] = defaultdict(list)
     for node, *point in connection.execute(

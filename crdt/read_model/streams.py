@@ -38,7 +38,7 @@ class Point(msgspec.Struct, frozen=True):
 
 
 class Sums(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
-    """The sums over all points of a node in one hour or day."""
+    """The count and the summed energy and attention of an hour's or a day's pulses."""
 
     start_ms: int
     type: str
@@ -122,7 +122,7 @@ def read_sums(
     bucket: Literal["hour", "day"],
     limit: int,
 ) -> list[Sums]:
-    """Return a node row's sums for hours or days that begin in [since, until)."""
+    """Return a node's energy sums for hours or days that begin in [since, until)."""
     rows = connection.execute(
         f"SELECT start_ms, type, count, atp, attention FROM stream_{bucket}"
         " WHERE node = ? AND start_ms >= ? AND start_ms < ?"

@@ -122,10 +122,10 @@ def forget_access(connection: Connection) -> None:
 
 @contextmanager
 def _new_file(target: Path) -> Iterator[Path]:
-    """Make an empty file beside `target` that only its owner may read.
+    """Yield a private temporary file that becomes `target` if the block succeeds.
 
-    It becomes `target` at the end, or is removed if the block fails. What a process
-    left that was killed meanwhile is removed first.
+    It is removed on failure, as is a killed process's leftover. Raises `ConflictError`
+    if `target` exists.
     """
     if target.exists():
         message = Message(
@@ -219,7 +219,7 @@ def _counts(connection: Connection) -> Sequence[tuple[object, ...]]:
 
 
 def _seal(target: Path, key: bytes) -> None:
-    """Add the trailer; only then the file is a valid backup."""
+    """Append the MAC and checksum that make a file a valid backup, and flush it."""
     with target.open("r+b") as file:
         summed = _summed(file, target.stat().st_size)
         trailer = MAGIC + _keyed(key, summed.digest())

@@ -76,7 +76,7 @@ _ENERGY_NODES: Final = 64
 
 
 IsOver: TypeAlias = Callable[[], bool]
-"""Says whether the time of a step is over. Each step does at least something."""
+"""Returns whether a batch's time budget is spent. Each batch still makes progress."""
 
 
 class _Written(NamedTuple):
@@ -93,7 +93,7 @@ class _Versions(NamedTuple):
     """The texts of a three-way merge."""
 
     before: str | None
-    """None if it is not known."""
+    """The merge base; None if unknown."""
     written: str
     """The former device's text."""
     present: str
@@ -135,10 +135,9 @@ class FormerDevice:
 
     @cached_property
     def others(self) -> Iterator[tuple[DeviceId, int, bytes]]:
-        """Yields each envelope of another device once: (device, sequence, envelope).
+        """Yields the stored envelopes of other devices: (device, sequence, bytes).
 
-        They come in the order in which this device accepted them. So each comes after
-        those on which it builds, and none has to wait: there is little room for that.
+        They are in the order of acceptance, which is causal, so none needs buffering.
         """
         names = device_ids(self._connection)
         rows = self._connection.execute(
@@ -185,9 +184,9 @@ class FormerDevice:
                     yield _Written(client, (first, end), sequence, mark)
 
     def energy(self, part: int) -> Iterator[tuple[NodeKey, DeviceId, int, float]]:
-        """Yield (node, device, half-life, landmark) of energy that this device gave.
+        """Yield (key, device, half-life, log2 energy) for the node group `part`.
 
-        It may have been imported from another one.
+        This is the energy that the former device added, or imported from another.
         """
         names = {**device_ids(self._connection), OWN_DEVICE: self.device}
         for key, device, half_life, landmark in self._connection.execute(
@@ -228,7 +227,9 @@ class FormerDevice:
     def versions(
         self, node: int, held: BodyDocument, chains: ChainStore
     ) -> _Versions | None:
-        """Return the texts to merge into the body `held`, None if it lacks nothing."""
+        """Return the texts for merging the former device's unsynced edits into the
+        current body `held`; None if there are no such edits.
+        """
         document, known = self.body(node), held.clocks()
         deleted = self.deleted(self.key(node))
         missing = defaultdict[int, list[ClockRange]](list)
@@ -239,7 +240,7 @@ class FormerDevice:
                 missing[each.client].append((first, end))
         if not missing and not deleted:
             return None
-        # The base had the letters that are left of it, and those that were deleted.
+        # The base lacks the unsynced insertions, and still has the unsynced deletions.
         left = document.text_without(missing)
         length = _units(left) + _count_outside(deleted, missing)
         past = (each.before.text for each in changes_of(self._connection, node))
@@ -275,7 +276,7 @@ class UpgradedDevice(FormerDevice):
         return self.entries(shard)
 
     def read_deletions(self, chains: ChainStore, is_over: IsOver) -> bool:
-        """Return that nothing is left to read: bodies know what was deleted."""
+        """Return False: the bodies' Yjs documents already record all deletions."""
         return False
 
     def versions(
@@ -308,7 +309,7 @@ def _units(text: str) -> int:
 
 
 def _count_outside(ranges: Deletes, others: Deletes) -> int:
-    """Return how many letters are in some ranges, and in none of the others."""
+    """Count the Yjs clocks that are in `ranges` but not in `others`."""
     return sum(
         end - first - sum(max(0, min(end, b) - max(first, a)) for a, b in own)
         for client, some in ranges.items()
@@ -339,7 +340,7 @@ def carry_some(
 
     `former` has read all deletions.
     """
-    batch.past.begin(UNDO_REQUEST)  # a person did it before, and shall not undo it now
+    batch.past.begin(UNDO_REQUEST)  # replayed changes are not offered for undo
     documents = former.documents
     place = bisect_left(documents, read_carried(batch.connection).get(former.device, 0))
     for document in documents[place:]:

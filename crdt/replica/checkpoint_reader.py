@@ -125,9 +125,9 @@ class CheckpointInstaller:
 
     @property
     def present(self) -> IncomingCheckpoint | None:
-        """The unfinished checkpoint, unless all that it covers has come otherwise.
+        """The unfinished checkpoint; None if all its envelopes have arrived anyway.
 
-        Then nobody may ever send its rest, and nothing must wait for that.
+        In that case its remaining parts may never come, so nothing must wait for them.
         """
         begun = self._begun
         return begun if begun is not None and self._newer_heads(begun) else None
@@ -242,7 +242,8 @@ class CheckpointInstaller:
         writers = _Writers.of(roster)
         following = replace(present, next_number=present.next_number + len(pieces))
         giver = self._chains.number(present.giver)
-        self._writer.seal()  # so that no envelope claims to have known what comes now
+        # Earlier local changes must not list the checkpoint in their causal past.
+        self._writer.seal()
         self._writer.expect_checkpoint()
         with self._writer.checkpoint_batch(giver, now_ms) as batch:
             batch.origin = None
@@ -253,8 +254,7 @@ class CheckpointInstaller:
             }
             version = Version(giver, knew.get(giver, 0), VersionKind.WHOLE, knew, b"")
             for piece in pieces:
-                # Each by itself: for many at once, single calls would keep Python's
-                # interpreter from other threads for long.
+                # One piece at a time, as larger calls would hold the GIL for too long.
                 _stage(batch, piece.changes, writers, version)
             deleted = real_deletions(batch, batch.deletions)
             batch.set_event_origin(0, format_id(present.giver))
@@ -267,7 +267,7 @@ class CheckpointInstaller:
         following = replace(present, next_number=present.next_number + 1)
         device = self._chains.number(DeviceId(content.device))
         with self._writer.transaction():
-            # This device knows its own editors. A liar could call others so.
+            # Ignore claims about this device's own editors, which could be forged.
             if device != OWN_DEVICE:
                 claim_editors(self._connection, content.clients, device)
                 self._writer.bodies.clear_cache()  # it has the owners of ids
@@ -296,7 +296,8 @@ class CheckpointInstaller:
         device = self._chains.number(DeviceId(content.device))
         uncovered = self._uncovered(present, content, roster)
         if uncovered:
-            self._writer.seal()  # so that no envelope claims to have known it
+            # Earlier local changes must not list these envelopes in their causal past.
+            self._writer.seal()
         with self._writer.checkpoint_batch(device, now_ms) as batch:
             self._chains.write_brought(uncovered)
             self._chains.raise_pasts(self._newer_heads(present), uncovered)
@@ -321,9 +322,9 @@ class CheckpointInstaller:
     def _uncovered(
         self, present: IncomingCheckpoint, content: CheckpointAuthorship, roster: Roster
     ) -> Mapping[DeviceId, ChainHead]:
-        """Return the last envelope that a part names, if it lies beyond the heads.
+        """Return an authorship part's last envelope, if beyond the checkpoint's heads.
 
-        Then the giver passes on content of a checkpoint that it has only in part.
+        This happens if the sender has itself installed a checkpoint only in part.
         """
         device = DeviceId(content.device)
         last = max(content.written, key=lambda each: each.sequence)

@@ -49,7 +49,7 @@ class FollowUps(msgspec.Struct, frozen=True):
         if may_write:
             with store_errors():
                 puts = separations(self.writer.connection, self.writer.index, joined)
-            # A person did not put these texts apart, and shall not undo it.
+            # The separators are automatic, so they are not offered for undo.
             self._apply(puts, now_ms, UNDO_REQUEST)
         self.merge_versions(now_ms, may_write=may_write)
 
@@ -65,9 +65,9 @@ class FollowUps(msgspec.Struct, frozen=True):
                         trash_lost_node(batch, number, each)
 
     def restore_kept(self, now_ms: int) -> None:
-        """Restore what other devices deleted and the person wants to keep.
+        """Restore the nodes of a remote mass deletion that the user has rejected.
 
-        Store questions and answers about it, too.
+        Also saves the open questions and answers about mass deletions.
         """
         deletions = self.inbox.mass_deletions
         if deletions.to_restore and self.writer.refusal is None:
@@ -123,7 +123,7 @@ class FollowUps(msgspec.Struct, frozen=True):
 
 
 def _refill(batch: WriteBatch, key: NodeKey) -> None:
-    """Give a visible node the text that another device has emptied."""
+    """Restore a visible node's text from history, if another device emptied it."""
     number = batch.index.keys.number(key)
     if batch.is_visible(number):
         text = emptied_text(batch, number, is_in_trash=False)

@@ -54,7 +54,7 @@ _FREEZE_AT_ONCE: Final = 256
 _CACHED_NODES: Final = 512
 """Enough for one group of changed notes with the targets of their links."""
 _ROWS_FOR_A_STEP: Final = 250
-"""A batch folds the index in proportion to its new rows, so folding keeps up."""
+"""New rows per extra step of sorting the in-memory index, so that it keeps up."""
 
 
 class _Freezing(msgspec.Struct):
@@ -105,7 +105,7 @@ class GraphWriter:
         self._has_merged = True
         """Whether remote changes may have been merged since the last envelope."""
         self._has_timeline = False
-        """Whether the feed of changes has a timeline for this opening of the store."""
+        """Whether the feed of changes has begun a new period since the store opened."""
         self._unreported: UnreportedCommits | None = None
         self.observers: list[Callable[[Sequence[Event]], None]] = []
         """Each gets the events of a batch at once, in the thread that writes."""
@@ -192,7 +192,7 @@ class GraphWriter:
         bodies: Iterable[BodyChange] = (),
         renamed: Iterable[NodeKey] = (),
     ) -> None:
-        """Add what became durable to the result of the next `take_unreported`.
+        """Queue committed events, envelopes and edits for the commit listeners.
 
         Without arguments it reports only that the state of the replica has changed.
         """
@@ -334,7 +334,7 @@ class GraphWriter:
         self.awaited.limit(len(self.index.edges) + 1)
 
     def _undo(self, batch: WriteBatch) -> None:
-        """Forget in memory what a batch staged that was rolled back."""
+        """Reset the in-memory index and caches after a batch was rolled back."""
         batch.rows.undo(self.index)
         self._early = EarlyEdges(self.connection)  # it may know what is not stored
         if self.awaited.is_used:
@@ -390,7 +390,7 @@ class GraphWriter:
         return changes
 
     def _note_origins(self, batch: WriteBatch, own_sequence: int) -> None:
-        """Store which envelopes have the batch's changes; 0 means none yet."""
+        """Record the envelope of each changed node; `own_sequence` is 0 if unsealed."""
         self.node_changes.write(
             {
                 node: (OWN_DEVICE, own_sequence) if origin[0] == OWN_DEVICE else origin

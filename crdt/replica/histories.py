@@ -69,7 +69,7 @@ class Histories:
         """By device number, how many statements about the device were applied."""
 
     def unsplit(self, roster: Roster) -> Sequence[DeviceId]:
-        """Return the removed, forked devices that no statement has split yet."""
+        """Return removed, forked devices whose changes still need new client ids."""
         members = (roster.member(device) for device in self._chains.disputed)
         return [
             member.device
@@ -140,7 +140,7 @@ class Histories:
         return found
 
     def _derived(self, devices: Iterable[int]) -> Sequence[Beginning]:
-        """Return the changes of these devices whose ids stay."""
+        """Return these devices' changes that keep their content-derived ids."""
         return [
             (document, client, 0)
             for device in devices
@@ -161,9 +161,8 @@ class Histories:
         updates = merge(list(shards.updates(number)))
         shards.replace(number, merge(rename(updates, SHARD, names)))
         after = shards.thaw(number).entries()
-        # Of two entries that were written at the same time, the order of the client ids
-        # decides. If another one is the last now, it may be one that was deleted. Then
-        # who may write sets the entry again.
+        # Client ids order concurrent entries, so a deleted entry may now win. A device
+        # that may write then sets the lost value again.
         for name, entries in before.items() if batch.skips_envelope else ():
             for key in entries.keys() - after[name].keys():
                 after[name][key] = entries[key]

@@ -209,7 +209,7 @@ class Inbox:
         return refused
 
     def _note_suspects(self, verdicts: Sequence[EnvelopeVerdict]) -> None:
-        """Note devices of which others know another history."""
+        """Suspect a fork if an envelope builds on another branch of a known chain."""
         for each in verdicts:
             if isinstance(each, EarlyEnvelope) and each.lacking is not None:
                 device, sequence = each.lacking
@@ -285,7 +285,7 @@ class Inbox:
         deletions: Sequence[tuple[DeviceId, Sequence[Deletion]]],
         to_restore: Sequence[NodeKey],
     ) -> None:
-        """Note what was deleted, after the commit."""
+        """Pass committed deletions and envelopes to the mass deletion detector."""
         if len(to_restore) > len(self.mass_deletions.to_restore):
             self.mass_deletions.saved(to_restore)
         for device, some in deletions:

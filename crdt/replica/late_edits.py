@@ -53,7 +53,9 @@ def is_late_checkpoint(batch: WriteBatch, number: int, body: ParsedUpdate) -> bo
 
 
 def _visible(update: ParsedUpdate) -> Iterator[Deletes]:
-    """Yield letters that the author saw: those it deletes, or inserts before."""
+    """Yield the clock ranges that an update deletes or names as right neighbours, which
+    its author therefore saw.
+    """
     for client, ranges in update.deletes.items():
         yield {client: [*ranges]}
     for *_, right in update.items:

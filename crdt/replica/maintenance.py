@@ -35,7 +35,7 @@ _COMPACT_BYTES: Final = 128 * 1024
 """Limit for the compressed shards in one step; the first may be larger."""
 _INDEX_AT_ONCE: Final = 2000
 _WEIGH_AT_ONCE: Final = 2000
-"""Rows of energy: together they take less than 50 ms."""
+"""Energy rows per maintenance step of recomputing; they take less than 50 ms."""
 _PAGE_COUNTS: Final = ("freelist_count", "page_count")
 _FREE_BYTES: Final = 256 * 1024
 _FREE_SHARE: Final = 3
@@ -54,7 +54,7 @@ class Maintenance:
         *,
         keeps_authors: bool = False,
     ) -> None:
-        """See `thin` for `keeps_authors`."""
+        """With `keeps_authors`, history never joins changes of different devices."""
         self._keeps_authors = keeps_authors
         self._database = database
         self._connection = database.writer
@@ -121,7 +121,7 @@ class Maintenance:
             self._connection.pragma("shrink_memory")
 
     def index_texts(self) -> bool:
-        """Index some texts that an older version indexed otherwise, the newest first.
+        """Reindex a batch of texts from an older release's index, the newest first.
 
         Returns whether more are left. Until then searches do not find them.
         """
@@ -239,7 +239,7 @@ class Maintenance:
         return True
 
     def thin_past(self, now_ms: int) -> bool:
-        """Join some old changes of nodes; return whether more are left."""
+        """Coalesce a batch of old node history; return whether more is left."""
         with self._writer.transaction(), self._writer.preemptible():
             return thin(self._connection, now_ms, keeps_authors=self._keeps_authors)
 

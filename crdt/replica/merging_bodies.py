@@ -107,7 +107,7 @@ def _note_joined(batch: WriteBatch, joined: JoinedText) -> None:
 def _version(
     batch: WriteBatch, number: int, update: bytes, kind: VersionKind | None
 ) -> Version:
-    """Return the version that an update of the envelope which is being staged is.
+    """Wrap a body update as a text version, with its envelope's author and past.
 
     `kind` is None if the update only deletes.
     """

@@ -51,8 +51,8 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
     if not may_write or node is None or node.deleted_ms is not None:
         return
     if is_mixture(node):
-        return  # they are two notes, and each device takes its own file anew
-    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
+        return  # two notes share this key; each device imports its own file again
+    batch.past.begin(UNDO_REQUEST)  # automatic merges are not offered for undo
     if versions:
         _merge_text(batch, number, node, versions)
     if replaced:
@@ -112,7 +112,7 @@ def _author(
 def _record_late(
     batch: WriteBatch, number: int, history: TextHistory, records: list[ConflictRecord]
 ) -> None:
-    """Stage conflicts for a text that only Yjs could merge."""
+    """Record conflicts in a Yjs-merged text, for an edit whose base version is gone."""
     text = batch.text(number)
     try:
         merged, late = late_conflicts(history, text, records)

@@ -78,9 +78,10 @@ class Pruning:
     def _drop_versions(
         self, vector: VersionVector, readers: Collection[DeviceId], now_ms: int
     ) -> bool:
-        """Delete the versions of some texts; return whether there were any.
+        """Delete a batch of merge data that all devices have; return if there was any.
 
-        What a reader wrote before it got them must be here, too.
+        That is text versions and property changes. Each reader's own acknowledged
+        envelopes must have arrived here first.
         """
         vectors = self._acknowledgements.vectors
         is_here = all(
@@ -112,9 +113,10 @@ class Pruning:
             return self._chains.prune(due)
 
     def _due(self, held: VersionVector, vector: VersionVector) -> VersionVector:
-        """Return the part of `held` for which envelopes can be deleted.
+        """Return the sequence up to which each device's envelopes can be deleted.
 
-        `vector` is this device's version vector.
+        All readers have `held`; `vector` is this device's. Another device's last
+        envelope always stays.
         """
         due: dict[DeviceId, int] = {}
         for device, sequence in held.items():

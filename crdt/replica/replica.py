@@ -86,7 +86,7 @@ class Replica:
                 identity, keys, read_statements(self._connection)
             )
             self.withheld = read_withheld(self._connection)
-            """The envelopes from before the newest member; any thread may read this."""
+            """Envelopes not passed on, as they predate a new member; thread-safe."""
             self._chains = ChainStore(self._connection, identity.device)
             self._acknowledgements = Acknowledgements(self._connection, self._chains)
         self._writer = GraphWriter(
@@ -125,7 +125,7 @@ class Replica:
             vector=lambda: self.vector,
             is_installing=lambda: self._installer.present is not None,
         )
-        # A device with a new key may hold what it wrote with the former one.
+        # A device with a new key may have envelopes beyond its former identity's cut.
         enrolled = self._membership.with_own_enrolment()
         self._enter(enrolled.with_extended_cuts(self._chains.heads), None)
         self._follow_splits(self.totals.time_ms)
@@ -336,11 +336,10 @@ class Replica:
         now_ms: int,
         backlog: VersionVector = EMPTY_VECTOR,
     ) -> tuple[int, Sequence[RejectedEnvelope]]:
-        """Make the first valid envelopes durable, as many as take about 50 ms.
+        """Commit the first valid envelopes of non-empty `encoded`, for about 50 ms.
 
-        Returns how many it looked at, at least one, and the rejected ones of these.
-        `encoded` must not be empty. `backlog` is what its sender had before it could
-        send: nobody has typed that just now.
+        Returns how many were examined, at least one, and the rejected ones. Envelopes
+        within `backlog` waited for a connection, so they do not count as live typing.
         """
         self._inbox.backlog = backlog
         self._follow_splits(now_ms)
@@ -367,7 +366,7 @@ class Replica:
         return has_merged
 
     def answer_deletion(self, device: DeviceId, now_ms: int, *, is_kept: bool) -> None:
-        """Accept what a device deleted, for the next hour, or restore it."""
+        """Accept a device's mass deletions for an hour; `is_kept` reverts them."""
         if is_kept:
             self.check_writable()
         author = device, self._chains.number(device)
@@ -406,7 +405,7 @@ class Replica:
 
     @property
     def unsplit(self) -> Sequence[DeviceId]:
-        """The removed, forked devices that no statement has split yet."""
+        """The removed, forked devices whose changes still need new client ids."""
         return self._histories.unsplit(self.roster)
 
     def begin_checkpoint(self) -> Generator[bytes, None, None]:
@@ -472,8 +471,8 @@ class Replica:
     def carry_over(self, former: FormerDevice, now_ms: int, is_over: IsOver) -> bool:
         """Replay a batch of a former device's changes that this graph lacks.
 
-        It ends soon after `is_over`, and returns whether more is left. Call it when
-        this device has a first state.
+        It ends soon after `is_over`, and returns whether more is left. Call it after
+        this device's first sync.
         """
         with store_errors():
             for device, sequence, encoded in former.others:
@@ -508,7 +507,7 @@ class Replica:
             return self._pruning.step(self.vector, self._membership.keepers, now_ms)
 
     def settled_ms(self, now_ms: int) -> int:
-        """Return until when all changes of all other devices are known to be here."""
+        """Return the time up to which all other devices' changes are here, or 0."""
         others, vector = self._membership.readers, self.vector
         floor = self._writer.node_changes.floor or {}
         for device in others:

@@ -20,8 +20,9 @@ class ReplicaState(msgspec.Struct, frozen=True):
     """Digest of the visible graph; empty while some changes are not sealed yet."""
     roster: Roster
     floor: VersionVector | None
-    """A node without a row in `NodeChanges` has not changed since this vector. None
-    while no other device reads."""
+    """The version vector since which each node's last envelope is recorded; None while
+    no other device reads the graph.
+    """
     forked: frozenset[DeviceId]
     """Devices that signed two histories (equivocation)."""
     disputed: frozenset[DeviceId]

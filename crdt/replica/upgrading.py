@@ -127,7 +127,7 @@ def _in_batches(
 
 
 def _stage_numbers(batch: WriteBatch, keys: list[NodeKey]) -> None:
-    """Give nodes the numbers that they had: files of the archive name them so."""
+    """Reserve the old store's node numbers, to which energy archive files refer."""
     batch.add_ghosts(keys)
 
 
@@ -154,7 +154,7 @@ def _stage_energy(
 
 
 def _copy_histories(old: LegacyStore, connection: Connection) -> None:
-    """Replace the histories that the upgrade wrote by those of the old store."""
+    """Copy a legacy store's energy history, and clear the upgrade's undo steps."""
     connection.execute("DELETE FROM step; DELETE FROM node_past")
     connection.execute("UPDATE node SET changed_by = NULL")
     for table in _UNCHANGED:
@@ -181,7 +181,7 @@ def _check(old: Connection, folder: Path, key: bytes) -> None:
 
 
 def _content(connection: Connection) -> Iterator[object]:
-    """Yield all that a person has stored, in a form that no version changes."""
+    """Yield a store's nodes, edges, texts and energy, for comparing across schemas."""
     rows: Callable[[str], Iterable[Any]] = connection.execute
     for number, *node in rows(_NODES):
         yield number, to_node(node)

@@ -220,7 +220,7 @@ class CausalHistory(msgspec.Struct):
         return additions > MAX_PERSONS
 
     def _newest_of_all(self, among: int) -> int | None:
-        """Return the place of the statement whose author knew all others, if any.
+        """Return the index of the statement in a bit set that follows all its others.
 
         Nothing can contradict it, and it makes none of the others void. None is
         returned, too, if it may make room in a full circle.
@@ -233,7 +233,7 @@ class CausalHistory(msgspec.Struct):
         return None if makes_room else newest
 
     def _surplus(self, in_effect: int, among: int) -> int:
-        """Return the additions of persons for whom the circle has no room."""
+        """Return the bit set of additions of junior persons beyond `MAX_PERSONS`."""
         if not self._may_overflow(among):
             return NOTHING
         present = readers(apply_statements({}, self.pick(in_effect)))
@@ -261,7 +261,7 @@ class CausalHistory(msgspec.Struct):
         return found
 
     def _resolved(self, among: int, surplus: int) -> int:
-        """Resolve all conflicts. The additions in `surplus` are void in any case."""
+        """Return the bit set of statements in effect `among`, with `surplus` void."""
         if not surplus and not self._has_conflict(among):
             return among
         # Only additions and removals have an effect on other statements.
@@ -332,7 +332,9 @@ class CausalHistory(msgspec.Struct):
         return [self.statements[place] for place in bits(places)]
 
     def _needs(self, place: int) -> int:
-        """Return the statements of which one must be in effect for this one to be."""
+        """Return the bit set of earlier additions of a statement's author, one of which
+        must be in effect for the statement to count.
+        """
         statement = self.statements[place]
         if isinstance(statement.body, Enrol | Leave):
             return NOTHING  # leaving counts even if the invitation becomes void

@@ -71,7 +71,7 @@ class CircleIdentity(Confidential, frozen=True):
     device: Identity
     """The keys of this device, for links and cards."""
     reference_secret: bytes
-    """The key for `reference`."""
+    """The secret that turns node keys into the opaque ids of their posts."""
 
     @property
     def author_key(self) -> AuthorKey:

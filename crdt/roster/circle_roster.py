@@ -73,7 +73,7 @@ class Invited(NamedTuple):
     """How a person came into a circle."""
 
     inviter: AuthorKey | None
-    """None for the founder."""
+    """The person who invited the member; None for the founder."""
     is_vouched: bool
     """Whether an admin vouched for the person."""
 

@@ -107,7 +107,9 @@ class _Resolution:
             is_cycle = is_last and bool(cycle) and not cycle & ~self.undecided
 
     def _walk(self, neighbours: Sequence[int], within: int) -> list[int]:
-        """Return all statements reached from the lowest one, in order, it included."""
+        """Traverse the bit set `within` from its lowest statement, always taking the
+        lowest reachable one next; return the order of visits.
+        """
         order = list[int]()
         waiting = within & -within
         unseen = within ^ waiting

@@ -31,7 +31,7 @@ class EpochRecord(msgspec.Struct, frozen=True):
 
     id: bytes
     sealed: Sequence[Sequence[tuple[bytes, bytes]]]
-    """(device, the key sealed to it): a list of each statement that has some."""
+    """One list per statement of (device, the epoch's key encrypted for it)."""
     previous: Sequence[tuple[bytes, bytes]]
     """(id of an earlier epoch, its key encrypted with this epoch's key)."""
 

@@ -37,7 +37,7 @@ class SpaceAccess(Confidential, frozen=True, array_like=True):
     statements: tuple[bytes, ...]
     addresses: tuple[tuple[Bytes16, str], ...]
     identity: Identity | None = None
-    """In an escrow: the identity of the device that sealed it."""
+    """The encrypting device's identity, if this is encrypted for a recovery phrase."""
 
     def new_identity(self, randomness: bytes, name: str) -> Identity:
         """Create the identity of a new device in this space."""

@@ -40,7 +40,7 @@ _REMOVING: Final = (RequestKind.RETIRE, RequestKind.REVOKE)
 
 
 class MemberDevices:
-    """The devices of all members in one state of a roster, also those that wait."""
+    """A shared space's devices by member, including those that wait to be added."""
 
     def __init__(self, roster: Roster, keys: SpaceKeys) -> None:
         self.roster: Final = roster
@@ -73,7 +73,9 @@ class MemberDevices:
         }
 
     def next_key(self, device: DeviceId) -> bytes | None:
-        """Return the key that a device uses after a role change; None for 0.6.0."""
+        """Return the key that a device announced for use after a role change, or None
+        (0.6.0 announces none).
+        """
         keys = (e for e in self.requests[device] if e.kind is RequestKind.NEXT_KEY)
         return next((each.subject for each in keys), None)
 
@@ -87,7 +89,9 @@ class MemberDevices:
         return found
 
     def is_expelled(self, device: DeviceId, witness: DeviceId) -> bool:
-        """Whether an admin removed a device unasked, and let `witness` stay."""
+        """Whether an admin who knew of `witness` removed a device, neither at its
+        member's request nor for a change of role.
+        """
         key = self.next_key(device)
         is_replaced = key is not None and device_of_key(key) in self.roster.members
         member = self.roster.member(device)
@@ -176,7 +180,8 @@ class MemberDevices:
                 return
             if self.members.setdefault(request.device, member) != member:
                 return
-            # Else a removed device could take others along, by asking for them again.
+            # Ignore other void requests: a removed device could claim others as
+            # sponsored, and so have them removed with it.
             if not is_void or self._is_only_request(statement, request.device):
                 self._sponsored[author].add(request.device)
         if not is_void:

@@ -81,7 +81,7 @@ def member_key(identity: Identity, space: SpaceId, member: str) -> bytes:
 
 
 def applicant_of(key: bytes, name: str = "") -> Applicant:
-    """Return the parts of a `member_key`."""
+    """Split a requested device's key bytes into signing key, HPKE key and consent."""
     return Applicant(key[:32], key[32:64], name, key[64:128])
 
 
@@ -124,9 +124,10 @@ def next_identity(identity: Identity) -> Identity:
 
 
 def with_requests(own: Membership, requests: Iterable[MemberRequest]) -> Membership:
-    """Return a membership with requests of its device, or raise `ConflictError`.
+    """Add this device's requests to the roster, or raise `ConflictError`.
 
-    The last statement gives the device its name back. Store all in one transaction.
+    Each is encoded in a `Rename` statement, and a last one restores the device's name.
+    Store all in one transaction.
     """
     device = own.identity.device
     name = open_name(own.keys, device, own.roster.members[device].sealed_name)

@@ -54,7 +54,7 @@ class RosterChange(msgspec.Struct, frozen=True):
     """Whether this device has not received the key of the present epoch."""
 
     def followed_by(self, later: "RosterChange") -> "RosterChange":
-        """Return this change and a later one as one change."""
+        """Combine this roster change with a later one."""
         return RosterChange(
             later.roster,
             (*self.statements, *later.statements),
@@ -234,10 +234,9 @@ def newly_received(
 ) -> tuple[dict[bytes, Statement], int]:
     """Return, by hash, the valid new statements, and how many were refused.
 
-    Each statement comes after those that it builds on. So the last one is looked at
-    first: what it needs is kept with it, even if there is no room for it otherwise.
-    Only signatures of what is kept are verified, and none after a forged one, as no
-    honest device passes on such a statement.
+    `encoded` must be in causal order. It is checked from the end, so that ancestors of
+    a kept statement are exempt from their author's quota. A forged signature ends the
+    check, as no honest device passes one on.
     """
     new, read = list[Statement](), list[Statement]()
     refused = 0

@@ -180,10 +180,10 @@ class Roster:
         return {each: count for each, count in vector.items() if self.has_chain(each)}
 
     def has_room_for(self, statement: Statement) -> bool:
-        """Whether a statement is kept although nothing else builds on it.
+        """Whether a statement is within its author's quota of statements and additions.
 
-        The rules for additions apply to all that is known here, not only to what the
-        author knew: otherwise a device could add any number at the same time.
+        Additions are counted in the whole roster, not only in the author's causal past:
+        otherwise a device could add any number concurrently.
         """
         author, body = self.members.get(statement.author), statement.body
         room = MAX_STATEMENTS_OF_AN_AUTHOR

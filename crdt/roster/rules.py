@@ -66,8 +66,9 @@ class Member(msgspec.Struct, frozen=True):
     is_split: bool = False
     """Whether the device forked its history, so its changes got new client ids."""
     renamings: int = 0
-    """How many statements removed or split it, also void ones. If it is split, others
-    rename what they have of it as often as this grows."""
+    """How many statements, even void ones, removed the device or declared it forked. A
+    forked device's changes get new client ids each time this grows.
+    """
 
     @property
     def client_id(self) -> int:
@@ -363,9 +364,8 @@ def judge_addition(
 
 
 def _paired_line(members: Members, device: DeviceId | None) -> set[DeviceId]:
-    """Return a device and those through which it was added, if they were paired.
-
-    A device that was enrolled by the 24 words begins a new line.
+    """Return a device and its chain of inviters, up to but excluding the first that was
+    enrolled by the recovery phrase.
     """
     line = set[DeviceId]()
     while device is not None and device not in line:

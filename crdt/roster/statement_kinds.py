@@ -219,10 +219,7 @@ class Leave(
 class SplitDevice(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=10
 ):
-    """A removed device signed several histories, and others hold different ones.
-
-    So everybody gives other ids to what it wrote.
-    """
+    """Declares a removed device forked, so that its changes get new client ids."""
 
     device: Bytes16
 

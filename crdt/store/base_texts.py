@@ -23,7 +23,9 @@ DELTA: Final = b"\2"
 _ID_BYTES: Final = 5
 _HEADER_BYTES: Final = len(DELTA) + _ID_BYTES
 _SIZES: Final = range(256, 32_000)
-"""Shorter texts gain nothing, and longer ones do not fit into deflate's window."""
+"""Sizes in bytes of texts that get a compression dictionary. Shorter ones gain nothing,
+and longer ones do not fit into deflate's window.
+"""
 _FAR_BYTES: Final = 512
 """A text whose compressed difference is larger gets a new base text."""
 _COPIES: Final = (
@@ -39,7 +41,7 @@ _COPIES: Final = (
         ),
     ),
 )
-"""(table, column, condition for the rows of a node) of all that may refer to a base."""
+"""(table, column, SQL for a node's rows) of values compressed against a base text."""
 
 
 class BaseText(NamedTuple):
@@ -98,7 +100,7 @@ def deflate(plain: bytes, base: BaseText | None) -> bytes:
 
 
 def decompress(connection: apsw.Connection, value: bytes) -> bytes:
-    """Undo `compress`; raises `zlib.error` if the value or its base text is damaged."""
+    """Inflate a stored text, using its base text if any; `zlib.error` if damaged."""
     if not value.startswith(DELTA):
         return zlib.decompress(value)
     number = int.from_bytes(value[len(DELTA) : _HEADER_BYTES])

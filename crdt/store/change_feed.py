@@ -26,7 +26,7 @@ LAST_SEQUENCE: Final = (
     " WHERE feed_sequence IS NOT NULL"
 )
 ERASURES: Final = "erasures"
-"""In `scope_exit`, in place of a program: by an erasure, all readers lose a node."""
+"""The pseudo program id for erasures in `scope_exit`, as they concern all readers."""
 _ERASING: Final = frozenset({"node.erased", "history.erased"})
 _RESET: Final = """
     UPDATE node SET feed_sequence = iif(
@@ -58,9 +58,10 @@ class FeedStamps(msgspec.Struct, frozen=True):
 
 
 def begin_timeline(connection: apsw.Connection, last_event: int) -> None:
-    """Begin a timeline, in the caller's transaction and before it writes nodes.
+    """Begin a new period of the feed of changes, with a new secret for positions.
 
-    This also forgets what was kept for programs that are removed.
+    Call it in a transaction, before nodes are written. It also deletes the feed entries
+    of removed programs.
     """
     connection.execute(
         "INSERT INTO feed_timeline (secret, after_sequence, after_event)"
@@ -101,10 +102,10 @@ def write_scope_exits(
     changes: Sequence[tuple[int, Node, Node | None]],
     stamps: FeedStamps,
 ) -> None:
-    """Store which programs lose sight of nodes, in the caller's transaction.
+    """Record which nodes left which programs' scopes, in the caller's transaction.
 
-    `changes` has (number, before, after); None is a ghost. Deciding this now keeps
-    former paths out of the store, and hides what left a scope before it was granted.
+    `changes` has (number, before, after or None). Deciding this now keeps former paths
+    out of the store, and hides nodes that left a scope before it was granted.
     """
     programs = read_programs(connection)
     connection.executemany(

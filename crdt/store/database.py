@@ -46,7 +46,7 @@ _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
 _LOG_BYTES: Final = 64_000 * 1024
 _MUCH_LOG_BYTES: Final = 128_000 * 1024
-"""Write-ahead log sizes at which SQLite checkpoints: normally, and in bulk writes."""
+"""The write-ahead log size at which SQLite checkpoints during bulk writes."""
 _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
@@ -333,7 +333,7 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
 
 
 def is_rewrite_due(connection: Connection) -> bool:
-    """Whether the file is written anew when it is opened next."""
+    """Whether the database file will be vacuumed when it is next opened."""
     query = "SELECT 1 FROM setting WHERE name = ?"
     return bool(connection.execute(query, (_REWRITE,)).get)
 

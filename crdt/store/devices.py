@@ -12,7 +12,7 @@ OWN_DEVICE: Final = 0
 UNKNOWN_DEVICE: Final = -2
 """As the author of a change: a checkpoint does not say who made it."""
 FORMER_DEVICE: Final = -1
-"""Any device that signed several histories, as the owner of editors."""
+"""The pseudo device number that owns the editor client ids of forked devices."""
 
 
 def device_number(connection: apsw.Connection, device: DeviceId) -> int:

@@ -26,7 +26,7 @@ _EDITORS_OF: Final = (
     " UNION ALL SELECT client FROM asked CROSS JOIN derived_client USING (client)"
     " WHERE device = ?2"
 )
-"""One query, as each edit of a text asks for all who ever wrote into it."""
+"""SQL for the client ids in ?1 that device ?2 used; one query, as each edit runs it."""
 
 
 class TakenClientError(MalformedError):
@@ -41,12 +41,11 @@ class TakenClientError(MalformedError):
 def claim_editors(
     connection: apsw.Connection, clients: Iterable[int], device: int
 ) -> None:
-    """Note that a device's editors use these client ids, in the caller's transaction.
+    """Assign editors' Yjs client ids to a device number, in the caller's transaction.
 
-    `device` is its local number. Client ids of devices are ignored. One that a former
-    device used can belong to another device, from which the former one had taken it.
-    But an editor here may still have letters of a former device. Raises
-    `TakenClientError` if an id belongs to another device's editor.
+    Devices' own client ids are ignored. A forked device's id may pass to a remote
+    device, from which it may have been stolen, but not to this one, whose editors may
+    still have its characters. Raises `TakenClientError` if an id has another owner.
     """
     for client in clients:
         if is_derived(client):

@@ -46,9 +46,9 @@ class PendingErasure(msgspec.Struct, frozen=True):
     device: int
     """Local number of the device that erased."""
     removed_devices: int
-    """How many devices were removed when this one heard of it."""
+    """The count of removed devices when this device learned of the erasure."""
     first_change: int
-    """The changes from this id on replaced what is erased."""
+    """The first history change that holds the content which the erasure replaced."""
     last_change: int | None = None
     """The changes up to this id are erased. None while more of them may arrive."""
     envelopes: dict[DeviceId, int] = {}
@@ -76,7 +76,7 @@ class ErasedRange(msgspec.Struct, frozen=True):
 
 
 class ScrubStage(StrEnum):
-    """The passes over the whole store, in their order."""
+    """The passes that scrub erased content from the whole store, in order."""
 
     ENVELOPES = "envelopes"
     BLOCKS = "blocks"
@@ -88,7 +88,7 @@ class ScrubStage(StrEnum):
 
 
 class ScrubProgress(msgspec.Struct, frozen=True):
-    """How far the passes over the whole store have come."""
+    """The stored progress of scrubbing erased content from the whole store."""
 
     stage: ScrubStage = ScrubStage.DONE
     last_block: int = 0

@@ -72,7 +72,7 @@ class TotalsChange(msgspec.Struct):
     edges: int = 0
     added: int = 0
     removed: int = 0
-    """The sums of the digest elements that the batch adds and removes."""
+    """The sum of the hashes that the batch subtracts from the graph digest."""
 
 
 def read_totals(connection: apsw.Connection) -> Totals:

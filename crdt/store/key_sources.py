@@ -78,7 +78,7 @@ class _Passphrase(_Record, frozen=True, tag_field="source", tag="passphrase"):
     iterations: Annotated[int, msgspec.Meta(ge=1, le=100)]
     lanes: Annotated[int, msgspec.Meta(ge=1, le=64)]
     wrapped: Annotated[bytes, msgspec.Meta(max_length=256)] = b""
-    """The key of the store, sealed, if it is older than the passphrase."""
+    """The store key, encrypted by a passphrase that was set later; otherwise empty."""
 
 
 class _KeyFile(_Record, frozen=True, tag_field="source", tag="key-file"):

@@ -51,7 +51,7 @@ class LegacyStore:
         self.connection: Final = connection
 
     def identity(self) -> Identity:
-        """Return the device of a home, without an enrolment: that was signed."""
+        """Return the device's identity, without its obsolete signed enrolment."""
         match self._record("identity"):
             case [2, person, name, person_key, secret, seed, _, hpke_seed, _, _]:
                 pass
@@ -127,7 +127,7 @@ class LegacyStore:
         return ((key, unpack(packed)) for key, packed in self.rows(query))
 
     def energy(self) -> Iterator[tuple[int, tuple[DeviceId, int, float]]]:
-        """Yield each node's number with an accumulator: device, half-life, landmark."""
+        """Yield (node number, (device, half-life, log2 energy)) for each energy row."""
         names = {**device_ids(self.connection), OWN_DEVICE: self.origin()[1]}
         for node, device, half_life, landmark in self.rows(
             "SELECT node, device, half_life, landmark FROM energy"

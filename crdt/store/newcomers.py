@@ -21,7 +21,9 @@ class WithheldEnvelopes(msgspec.Struct, frozen=True):
 
     vector: dict[DeviceId, int] = {}
     invited: dict[DeviceId, int] = {}
-    """The vector when this device last added a member. It then clears the relays."""
+    """The version vector when this device last added a member; it has to clear these
+    envelopes from the relays.
+    """
 
 
 def read_withheld(connection: apsw.Connection) -> WithheldEnvelopes:

@@ -17,7 +17,7 @@ NO_ROOM: Final = Message(
 )
 _MAX_BYTES: Final = 4096
 _PROBE_BYTES: Final = 64 * 1024
-"""More than the files that SQLite makes when it opens a store."""
+"""Size of the test write for a full disk: more than SQLite needs to open a store."""
 
 
 def is_disk_full(folder: Path) -> bool:

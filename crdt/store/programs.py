@@ -18,7 +18,7 @@ _COLUMNS: Final = (
 
 
 class Program(msgspec.Struct, frozen=True):
-    """A program that may use a part of the graph. It has a hash only, no secret."""
+    """An API client's rights in the graph. Only its token's hash is stored."""
 
     token_hash: bytes
     """SHA-256 of the token that the program sends."""
@@ -51,7 +51,7 @@ class ProgramUse(msgspec.Struct, frozen=True):
     keys: Sequence[str]
     """The first of the nodes that the request named or returned."""
     more: int
-    """How many nodes are left out."""
+    """How many further nodes the request concerned, beyond `keys`."""
 
 
 def read_programs(connection: apsw.Connection) -> list[Program]:

@@ -100,7 +100,7 @@ def has_known_changes(connection: apsw.Connection, sequence: int) -> bool:
 
 
 def forget_changes(connection: apsw.Connection, sequence: int) -> None:
-    """Delete some of the changes that are in the envelopes up to `sequence`."""
+    """Delete a batch of recorded property changes, of envelopes up to `sequence`."""
     connection.execute(
         "DELETE FROM property_change WHERE sequence <= ?"
         " AND id < (SELECT min(id) + 2000 FROM property_change)",

@@ -171,7 +171,7 @@ _NOTES: Final = "notes of "
 
 
 def read_peer_notes(connection: apsw.Connection) -> dict[DeviceId, PeerNotes]:
-    """Return what is noted of other devices."""
+    """Return the stored sync status of each other device."""
     rows = connection.execute(
         "SELECT name, value FROM setting WHERE name GLOB ?", (f"{_NOTES}*",)
     )
@@ -186,7 +186,7 @@ def read_peer_notes(connection: apsw.Connection) -> dict[DeviceId, PeerNotes]:
 def write_peer_notes(
     connection: apsw.Connection, notes: Mapping[DeviceId, PeerNotes]
 ) -> None:
-    """Replace the notes of some devices, in the caller's transaction."""
+    """Store the sync status of these devices, in the caller's transaction."""
     connection.executemany(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         [
@@ -215,7 +215,7 @@ def write_files_key(connection: apsw.Connection, key: bytes) -> None:
 
 _CARRIED: Final = "carried "
 ALL_CARRIED: Final = 2**62
-"""Comes after the number of every document."""
+"""The progress value once all documents of a former device were replayed."""
 
 
 def read_carried(connection: apsw.Connection) -> dict[DeviceId, int]:
@@ -235,7 +235,7 @@ def read_carried(connection: apsw.Connection) -> dict[DeviceId, int]:
 def write_carried(
     connection: apsw.Connection, device: DeviceId, next_document: int
 ) -> None:
-    """Store which document comes next, in the caller's transaction."""
+    """Store a former device's next document to replay, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_CARRIED + device.hex(), next_document),
@@ -290,7 +290,7 @@ class WaitingJoin(Confidential, frozen=True, array_like=True):
 
 
 def read_waiting_joins(connection: apsw.Connection) -> tuple[WaitingJoin, ...]:
-    """Return the requests that wait at relays."""
+    """Return this device's requests to join circles that are pending at relays."""
     query = "SELECT value FROM setting WHERE name = 'waiting joins'"
     row = connection.execute(query).fetchone()
     if row is None:
@@ -301,7 +301,7 @@ def read_waiting_joins(connection: apsw.Connection) -> tuple[WaitingJoin, ...]:
 def write_waiting_joins(
     connection: apsw.Connection, waiting: Sequence[WaitingJoin]
 ) -> None:
-    """Replace the requests that wait at relays, in the caller's transaction."""
+    """Replace the pending requests to join circles, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES ('waiting joins', ?)",
         (msgspec.msgpack.encode(waiting),),
@@ -318,7 +318,7 @@ class LeftBehind(msgspec.Struct, frozen=True, array_like=True):
 
 
 def read_left_behind(connection: apsw.Connection) -> LeftBehind:
-    """Return what an upgrade left behind; nothing if there was none."""
+    """Return the devices and circles that a legacy store's upgrade dropped, if any."""
     query = "SELECT value FROM setting WHERE name = 'left behind'"
     row = connection.execute(query).fetchone()
     if row is None:
@@ -342,7 +342,7 @@ class RelayProgress(msgspec.Struct, frozen=True):
 
     erased: ErasedRange | None = None
     checkpoints: dict[DeviceId, int] = {}
-    """How many complete checkpoints each relay got since then."""
+    """Complete checkpoints sent to each relay since the last erasure or new member."""
     invited: dict[DeviceId, int] = {}
     """The envelopes from before the last member that this device added."""
 

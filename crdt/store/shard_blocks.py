@@ -26,12 +26,12 @@ _decode: Final = msgspec.msgpack.Decoder(list[list[bytes]]).decode
 
 
 class FrozenUpdates(msgspec.Struct, frozen=True):
-    """What was written of a shard, for its summary."""
+    """The size and location of updates that were just stored for a shard."""
 
     byte_count: int
     update_count: int
     block_place: int | None = None
-    """Where it is in a block: block << 10 | place in it."""
+    """Location in a row that small shards share: block id << 10 | position."""
 
 
 class ShardBlocks:
@@ -43,7 +43,7 @@ class ShardBlocks:
         """Blocks that were read lately."""
 
     def forget(self) -> None:
-        """Read all blocks anew, as a transaction was rolled back."""
+        """Clear the cache of decompressed blocks, after a rollback."""
         self._read.clear()
 
     def updates(self, place: int) -> list[bytes]:

@@ -203,7 +203,7 @@ class Shards:
         self._shards[number].clocks = document.clocks()
 
     def check_entries(self, number: ShardNumber, update: bytes) -> bool:
-        """Raise `MalformedError` if a client writes an entry as if it had not before.
+        """Raise `MalformedError` if a client creates or replaces a shard entry twice.
 
         See `ParsedUpdate.repeating`. Returns whether every entry that the update
         replaces is the newest for its key on this device.

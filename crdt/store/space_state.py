@@ -17,14 +17,14 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
     """A device's own knowledge of one space, which no other device can change."""
 
     devices: set[tuple[DeviceId, DeviceId]] = set()
-    """Each (personal device, its device in the space) that a record has ever shown."""
+    """Each (personal device, its id in the space) ever seen in a membership record."""
     choice: Literal["follow", "out"] | None = None
     spreads: bool = False
     """Whether the person's other devices join unasked."""
     seed: bytes | None = None
     """The seed of the key with which this device asks to join."""
     has_followed: bool = False
-    """Whether it has joined without a code."""
+    """Whether this device joined the space automatically, without a code."""
     cleared: set[DeviceId] = set()
     """Devices that an admin removed, and the person does not consider lost."""
     paths: dict[str, str] = {}
@@ -46,7 +46,9 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
     revoked: set[DeviceId] = set()
     """Those of the `seen` personal devices that were ever removed."""
     recovery_seed: bytes | None = None
-    """From `recover` until the first sync has brought the escrows."""
+    """The recovery phrase's decryption key, kept from a recovery until the first sync
+    has brought the shared spaces' encrypted secrets.
+    """
     relays: dict[DeviceId, str] = {}
     """The address with the access code of each relay that was added here."""
 

@@ -21,10 +21,10 @@ DAMAGE_ADVICE: Final = Message(
 
 
 class store_errors:  # noqa: N801  # a class, as each read enters it and generators are slow
-    """Turns errors of SQLite into errors that say what a person can do.
+    """A context manager that turns SQLite errors into a `StoreError` with advice.
 
-    Who opens or writes a file names its `folder`. SQLite reports a full disk as such
-    only when it appends: not when it makes a file, and not at a quota.
+    Pass the `folder` when opening or writing a file, to probe for a full disk. SQLite
+    detects that only when it appends: not when it creates a file, or at a quota.
     """
 
     def __init__(self, folder: Path | None = None) -> None:

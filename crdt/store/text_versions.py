@@ -49,8 +49,10 @@ class TextVersions:
         self.next_sequence = next_sequence
         self._now_ms = now_ms
         self.first_authors: dict[int, tuple[int, int]] = {}
-        """(device, sequence) of first texts that others wrote, by node. The store knows
-        it only after their envelope, which may have the next version, too."""
+        """By node, the remote envelope (device, sequence) that wrote its first text.
+        The store has this only after that envelope, which may hold the next version
+        too.
+        """
 
     def add_own(self, node: int, kind: VersionKind, update: bytes) -> None:
         """Record a local edit of a text as a version."""
@@ -115,7 +117,7 @@ class TextVersions:
         return bool(kind == VersionKind.TYPED)
 
     def take(self, node: int) -> list[Version]:
-        """Return the versions of an unmerged node, which is merged now."""
+        """Remove a node from the merge queue, and return the versions of its text."""
         self._connection.execute("DELETE FROM unmerged_node WHERE node = ?", (node,))
         rows = self._connection.execute(
             "SELECT device, sequence, kind, knew, content FROM text_version"
@@ -233,9 +235,9 @@ def forget_versions(connection: apsw.Connection, node: int) -> None:
 def settled_nodes(
     connection: apsw.Connection, everywhere: Mapping[int, int], now_ms: int
 ) -> list[int]:
-    """Return some nodes whose versions nobody needs any more.
+    """Return a batch of merged nodes whose text versions expired or are on all devices.
 
-    `everywhere` says by the local numbers of devices which envelopes all have.
+    `everywhere` is the version vector that all devices have, by local device number.
     """
     rows = connection.execute(
         "SELECT node FROM text_version WHERE node NOT IN unmerged_node GROUP BY node"

@@ -23,9 +23,9 @@ from crdt.yjs.varint import MAX_NUMBER_BYTES, encode_number, read_number
 
 FIRST_ALIAS: Final = FIRST_DERIVED_CLIENT - (4 << 40)
 _DROPPED_BITS: Final = 8
-"""More than 41 bits stay; the ids of Yjs 13 have 32."""
+"""Low bits of a client id that its alias drops. Over 41 stay; Yjs 13 uses 32."""
 _LAST_BYTE: Final = re.compile(rb"[\x0e\x0f](?<=[\x80-\xff]{7}.)")
-"""The end of each number from 28 * 2**48 to 2**53 - 1."""
+"""Matches the last byte of a varint from 28 * 2**48 to 2**53 - 1."""
 
 
 def alias(client: int) -> int:

@@ -31,7 +31,7 @@ DRAFT_CLIENT: Final = FIRST_DERIVED_CLIENT - 1
 MAX_DERIVED: Final = 32
 """If an edit inserts in more places, all of them together have one client id."""
 _FIRST: Final = bytes((STRING, 1, 1)) + BODY_TEXT.encode()
-"""The first bytes of a text without neighbours."""
+"""The header of the Yjs struct that inserts a string into an empty body."""
 _NO_DELETES: Final = b"\0"
 _LABEL: Final = b"fractality/1 client id of a change\0"
 _NEIGHBOUR_LABEL: Final = b"fractality/1 renamed neighbour of a change\0"
@@ -93,7 +93,7 @@ def derived_lengths(update: bytes, key: NodeKey) -> Iterator[tuple[int, int]]:
 
 
 def _groups(structs: list[bytes]) -> list[list[bytes]]:
-    """Return the structs of an edit by the client id that they get."""
+    """Group an edit's structs for client ids: one each, or all together if many."""
     return [structs] if len(structs) > MAX_DERIVED else [[each] for each in structs]
 
 

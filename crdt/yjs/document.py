@@ -47,7 +47,7 @@ _APPLIED_ALONE: Final = 30
 """An update with more items is merged into the text before the library loads both. So
 the library takes the items in an order in which few are in each other's way."""
 _NO_STRUCTS: Final = b"\0"
-"""Before deletions, it makes an update that does nothing else."""
+"""An empty struct section; followed by a delete set, it is a delete-only update."""
 _AUTHORS: Final = 4
 """Number of recent authors whose view of the text a summary caches."""
 _decode_map: Final = msgspec.json.Decoder(dict[str, Any]).decode
@@ -177,8 +177,9 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
     def begin_change(self) -> None:
         """Reset the writers and updates that are tracked for the current change."""
         self.writers: set[int] = set()
-        """Client ids of all who wrote something new in this change, and those that
-        follow from changes which were made again."""
+        """The client ids that wrote in this change, including content-derived ids of
+        insertions that the body already had.
+        """
         self.regular_updates: list[bytes] | None = []
         """The updates of this change; None unless all are regular.
 
@@ -310,7 +311,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         return is_adjacent
 
     def _author_text(self, own: frozenset[int]) -> AuthorText:
-        """Return what an author knew of the text before its next update."""
+        """Return the cached model of the text as the author with these ids knew it."""
         authors = self.summary.authors
         for author in authors:
             if author.own <= own:
@@ -515,7 +516,7 @@ class _Edit:
     """Computes the update of a local edit from the states before and after it."""
 
     def __init__(self, document: _AnyDocument, *, may_delete: bool = True) -> None:
-        """Only an edit of a body can promise not to delete."""
+        """Record the state before an edit. Only bodies may pass `may_delete=False`."""
         self._document = document
         self._state = document.get_state()
         self._deletes = _delete_set(document) if may_delete else None
@@ -570,7 +571,7 @@ def _character_places(text: bytes, places: Iterable[int]) -> dict[int, int]:
     found: dict[int, int] = {}
     before = count = 0
     for place in sorted(places):
-        # Nobody can make it fail by neighbours that are far apart.
+        # Ignore decoding errors, as a hostile update can cause any offset.
         count += len(text[before:place].decode(errors="ignore"))
         found[place], before = count, place
     return found

@@ -46,7 +46,7 @@ def merge_update(
 def _written_whole(
     document: BodyDocument, text: str, merges: Sequence[bytes]
 ) -> int | None:
-    """Return the smallest client id of a merge whose letters alone are the text."""
+    """Return the smallest client id in `merges` that alone wrote all of `text`."""
     length, deleted = len(text.encode("utf-16-le")) // 2, document.summary.deletes
     clients = {
         client

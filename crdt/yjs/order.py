@@ -32,7 +32,7 @@ MAX_STEPS: Final = 1000
 MAX_STEPS_PER_ITEM: Final = 10
 """Additional steps that are allowed per item."""
 MAX_STEPS_OF_ALL: Final = 1_000_000
-"""How many more steps than all updates together a whole text may take."""
+"""Extra Yjs integration steps allowed for a whole text, beyond its updates' limits."""
 
 _CLOCK_BITS: Final = 31
 _CLOCK: Final = (1 << _CLOCK_BITS) - 1
@@ -79,7 +79,7 @@ class AuthorText:
         self.own = frozenset(own)
         """Client ids of the author: of its device, and of the editors there."""
         self.steps = 0
-        """How many steps the last items of the author took."""
+        """How many runs of text were passed to integrate the author's last items."""
         self._is_adjacent = True
         self._waiting: dict[int, deque[TextItem]] = {}
         """By client, items that the author did not need to know yet."""
@@ -114,7 +114,7 @@ class AuthorText:
             row = self._next[row]
 
     def offer(self, items: Iterable[TextItem]) -> None:
-        """Add items of others, which the author may know or not."""
+        """Queue Yjs items; others' are integrated only if the author builds on them."""
         for item in items:
             self._waiting.setdefault(item[0], deque()).append(item)
 
@@ -292,7 +292,7 @@ class AuthorText:
         return self._cut(client, at, element)
 
     def _cut(self, client: _Client, at: int, element: int) -> int:
-        """Split the run before index `at` of a client; return the row of the end."""
+        """Split a client's run `at - 1` before `element`; return the new run's row."""
         row = client.rows[at - 1]
         new = self._insert(row, element, element - 1, self._right[row])
         client.starts.insert(at, element & _CLOCK)

@@ -41,7 +41,7 @@ def matches(left: Sequence[Hashable], right: Sequence[Hashable]) -> list[Match]:
 
 
 def _between(gap: _Gap, found: Sequence[Match]) -> Iterator[_Gap]:
-    """Yield the parts of a gap around some matches that are empty on neither side."""
+    """Yield the range pairs between the matches in `gap`, if both are non-empty."""
     lefts, rights = gap
     left, right = lefts.start, rights.start
     for left_end, right_end in (*found, (lefts.stop, rights.stop)):
@@ -93,7 +93,7 @@ def _longest_increasing(cards: Sequence[Match]) -> list[Match]:
 def _common_edge(
     left: Sequence[Hashable], right: Sequence[Hashable], gap: _Gap
 ) -> list[Match]:
-    """Return the common start of a gap, or its common end if it has none."""
+    """Return the matches of two ranges' common prefix, or else their common suffix."""
     for step in (1, -1):
         run = []
         for one, other in zip(gap[0][::step], gap[1][::step], strict=False):

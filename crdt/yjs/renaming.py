@@ -123,7 +123,7 @@ def with_derived(names: Names, items: Iterable[TextItem]) -> Names:
 
 
 class _Piece(msgspec.Struct, frozen=True):
-    """A struct as it will be written."""
+    """An encoded Yjs struct with its first clock."""
 
     clock: int
     encoded: bytes

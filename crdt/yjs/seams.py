@@ -20,8 +20,8 @@ from crdt.yjs.text_difference import are_one_word
 class Seam(msgspec.Struct, frozen=True, order=True):
     """A boundary between newly merged text and existing text.
 
-    The characters from `start` to `end` are new to one of two writers each, and both
-    wrote them between the same neighbours; there are none if only one did.
+    `start` to `end` spans two writers' concurrent insertions between the same
+    neighbours; it is empty if only one writer inserted there.
     """
 
     place: int

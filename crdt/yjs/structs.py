@@ -113,8 +113,8 @@ def _read_structs(
 def _repeats(found: ParsedStructs, client: int, before: tuple[int, int, int]) -> bool:
     """Whether a client creates or replaces an entry of a map twice.
 
-    `before` says how many there are of other clients in `touched`, `overwritten` and
-    `chains`.
+    `before` has the lengths of `touched`, `overwritten` and `chains` before its
+    structs.
     """
     touched = found.touched[before[0] :]
     replaced = found.overwritten[before[1] :]

@@ -129,7 +129,7 @@ def _word_changes(old: str, change: TextChange) -> Iterator[TextChange]:
 
 
 def _added_spaces(word: str, change: TextChange) -> Iterator[TextChange]:
-    """Yield only the spaces if a change does nothing but put some into a word."""
+    """Yield `change`, or only its insertions if it just adds spaces within `word`."""
     if "".join(change.text.split()) != word:
         yield change
         return
@@ -176,7 +176,7 @@ def _is_in_word(character: str) -> bool:
 
 
 def _common_words(left: str, right: str) -> tuple[int, int]:
-    """Return how long a common start and end are that are cut before a space.
+    """Return the lengths of two texts' common prefix and suffix, cut before a space.
 
     No word or character continues over a space, so these parts need not be split.
     """

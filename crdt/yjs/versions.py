@@ -10,7 +10,7 @@ from crdt.yjs.update import ParsedUpdate
 
 
 class VersionKind(IntEnum):
-    """How a version came about."""
+    """The kind of edit that produced a version of a text."""
 
     BASE = 0
     """It is the document that all versions build on."""

@@ -34,13 +34,13 @@ NO_VECTOR: Final = b""
 """Stored for a text that is empty or that the model cannot embed."""
 _ANSWERING: Final = "answering_model"
 _MAKING: Final = "embedding_model"
-"""Setting names: the model used for queries, and the model that embeds new texts."""
+"""Name of the setting with the model that embeds new texts."""
 _DELETED_AT_ONCE: Final = 20_000
 _TAG_BYTES: Final = 8
 
 
 class VectorKind(Enum):
-    """How a model makes the vectors of a body. The value follows its tag in a store."""
+    """How a body is embedded. The store appends the value to the model's tag."""
 
     FULL = b""
     """Up to 0.8.0: the transformer reads 2,000 characters, and each passage."""
@@ -78,7 +78,7 @@ class Backlog(msgspec.Struct, frozen=True):
 
     @property
     def length(self) -> int:
-        """The sum of both stages."""
+        """The number of queued notes, plus bodies waiting for passage vectors."""
         return self.first + self.second
 
 
@@ -92,7 +92,7 @@ class StoredModel(msgspec.Struct, frozen=True):
 
     @property
     def sharing_tag(self) -> bytes:
-        """The tag by which devices tell whether they have vectors of the same kind."""
+        """The id of model and embedding method, under which devices share vectors."""
         if self.kind is VectorKind.FULL:
             return self.tag
         return hashlib.sha256(self.tag + self.kind.value).digest()[:_TAG_BYTES]
@@ -122,10 +122,10 @@ def add_model(
     folder: str,
     kind: VectorKind = VectorKind.DIGEST,
 ) -> StoredModel:
-    """Return the model with a tag; it makes all vectors from now on.
+    """Register a model as the one that embeds all texts from now on.
 
-    The first model of a store answers at once. Any later one queues every node, and the
-    model before it answers until `finish_model_change`.
+    A store's first model serves queries at once. A later one queues every node, and its
+    predecessor serves queries until `finish_model_change`.
     """
     connection.execute(
         "INSERT INTO embedding_model (tag, folder) VALUES (?1, ?2)"
@@ -203,7 +203,7 @@ def next_in_queue(
 
 
 def read_text(connection: apsw.Connection, model: int, node: int) -> UnembeddedNode:
-    """Return the present text of a node, and whether the node has its vector."""
+    """Return the text to embed for a node, and whether its vector is up to date."""
     text = text_of(connection, node)
     text_hash = _hash(text)
     row = connection.execute(

@@ -39,23 +39,23 @@ from crdt.store.database import Connection, Database, StoreReader
 from crdt.store.sqlite_errors import store_errors
 
 LEAST_THOUGHTS: Final = 8
-"""Minimum number of nodes for a layout by meaning; with fewer, each is an island."""
+"""Minimum number of embedded notes for a graph view layout by meaning."""
 LEAST_WHILE_BUSY: Final = 2_000
 """Minimum number of nodes for a layout while texts wait for their vectors."""
 _GROWTH: Final = 2
 _GROWTH_WHILE_BUSY: Final = 8
-"""Factors by which the graph must grow before it is laid out again."""
+"""Factor by which the graph must grow for a new layout while texts await embedding."""
 _SAMPLE: Final = 10_000
 """Number of nodes that are sampled for a layout."""
 _AT_ONCE: Final = 500
 """Vectors placed per batch; as floats, each takes 4 kB meanwhile."""
 _LEAST_UNSAVED: Final = 50
 _UNSAVED_FRACTION: Final = 20
-"""Positions are saved once this count and this fraction of them are new."""
+"""Positions are saved once one in this many is new, and at least `_LEAST_UNSAVED`."""
 _SAVED: Final = "land places"
 _MANY: Final = 50_000
 _MANY_CHANGED: Final = 1_000
-"""To read the types of all nodes costs less than to remember more keys or commits."""
+"""Number of changed keys or commits from which all node types are read again."""
 _MORE_LINKS: Final = 1.02
 _MOST_LINKS: Final = 50_000
 _FILE: Final = "file"
@@ -72,19 +72,19 @@ class LandReader(StoreReader):
         self._table = LandTable()
         self._plan = NO_PLAN
         self._has_file_beacons = False
-        """Version 0.7 and earlier laid out attachments, too."""
+        """Whether the layout has attachments as landmark nodes, as up to 0.7."""
         self._plan_row: tuple[bytes, int] | None = None
         self._metadata: Metadata = {}
         """The shared state, with the layout plan and the user-given region names."""
         self._unshared = NO_PLAN
         self._placed_by: tuple[Sequence[Beacon], int] | None = None
-        """The beacons and the model number from which the positions were computed."""
+        """The landmark nodes and the model from which the positions were computed."""
         self._renewed: deque[Sequence[str] | None] = deque()
         self._is_new = True
         self._unsaved = 0
         self._held: set[int] = set()
         self._late: set[int] = set()
-        """The beacons in use, and those that got their vectors afterwards."""
+        """Landmark nodes that got their vectors after the positions were computed."""
         self._others: object = None
         """Cache key for the positions of nodes without vectors."""
         self._followed = 0
@@ -113,12 +113,12 @@ class LandReader(StoreReader):
         self._renewed.append(None if is_many else keys)
 
     def columns(self, now_ms: int, revision: int) -> bytes:
-        """Return all visible nodes with their places, see docs/reference/api.md."""
+        """Return the graph view's nodes as binary columns (docs/reference/api.md)."""
         self._refresh()
         return self._table.columns(self._index, now_ms, revision)
 
     def links(self, now_ms: int) -> bytes:
-        """Return the links between visible notes, see docs/reference/api.md."""
+        """Pack the graph view's edges, except to tags (docs/reference/api.md)."""
         self._refresh()
         tags = self._type_numbers(["tag"])
         return self._table.links(self._index, now_ms, tags, _MOST_LINKS)
@@ -142,7 +142,7 @@ class LandReader(StoreReader):
         return x, y
 
     def is_outgrown(self) -> bool:
-        """Whether a new layout is due, see `thoughts_to_plan`."""
+        """Whether enough notes were added for a new layout of the graph view."""
         with store_errors():
             return self._unplanned() is not None
 
@@ -222,7 +222,7 @@ class LandReader(StoreReader):
         return [found.get(number, "") for number in numbers]
 
     def _unplanned(self) -> tuple[int, int, list[int]] | None:
-        """Return (model, count of vectors, embedded notes) if a new plan is due."""
+        """Return (model, count of vectors, embedded notes) if a new layout is due."""
         self._read_plan()
         # While many texts wait, a new plan would soon be too small again.
         is_busy = not embeddings.is_queue_empty(self._connection)

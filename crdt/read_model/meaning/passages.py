@@ -44,7 +44,7 @@ class Passage(msgspec.Struct, frozen=True):
 
 
 class PassageChange(msgspec.Struct, frozen=True):
-    """The vectors of the passages of some bodies after a step."""
+    """The current passage vectors of the bodies that one transaction embedded."""
 
     nodes: list[int]
     numbers: list[int]
@@ -79,7 +79,7 @@ def cut(body: str, limit: int = MAX_PASSAGES) -> list[Passage]:
 def queue_passages(
     connection: apsw.Connection, model: int, is_long: Mapping[int, bool]
 ) -> None:
-    """Queue nodes whose passages may have changed; `is_long` is of their bodies.
+    """Queue nodes for passage embedding; `is_long` says whose body needs passages.
 
     A short body is not queued, unless it had passages before.
     """
@@ -187,7 +187,7 @@ def read_passage(
 
 
 def _good_end(window: str) -> int:
-    """Return where a passage ends best, in the second half of what fits into it."""
+    """Return the best paragraph, sentence, line or word end in a text's second half."""
     half = len(window) // 2
     if paragraph := _PARAGRAPH.search(window, half):
         return paragraph.end()

@@ -28,9 +28,9 @@ class QueuePage(msgspec.Struct):
     """A batch of nodes from one stage of the embedding queue, with their texts."""
 
     digests: list[UnembeddedNode] = []
-    """The nodes of the first stage."""
+    """The nodes that wait for the embedding of their label and first words."""
     passages: dict[int, list[bytes]] = {}
-    """The nodes of the second stage, each with the hashes of all its passages."""
+    """The nodes that wait for passage embeddings, each with its passages' hashes."""
     known: dict[bytes, bytes] = {}
     """Vectors that the store already has, by the hashes of their texts."""
     missing: dict[bytes, str] = {}
@@ -38,7 +38,6 @@ class QueuePage(msgspec.Struct):
 
     @property
     def nodes(self) -> list[int]:
-        """The numbers of all nodes."""
         return [*(each.node for each in self.digests), *self.passages]
 
     def to_compute(self, vectors: Mapping[bytes, bytes]) -> dict[bytes, str]:
@@ -48,7 +47,7 @@ class QueuePage(msgspec.Struct):
         }
 
     def finished(self, vectors: Mapping[bytes, bytes]) -> list[int]:
-        """Return the nodes that leave their stage with these additional vectors."""
+        """Return the page's nodes that are fully embedded once `vectors` is added."""
         held = self.known | dict(vectors)
         return [each.node for each in self.digests if _new_vector(each, held)] + [
             node
@@ -58,7 +57,7 @@ class QueuePage(msgspec.Struct):
 
 
 class StoredPage(msgspec.Struct, frozen=True):
-    """What `store_page` changed."""
+    """The vectors that were written or deleted for one batch of the embedding queue."""
 
     gone: list[int]
     """Nodes that no longer have a vector."""
@@ -69,7 +68,9 @@ class StoredPage(msgspec.Struct, frozen=True):
 def first_stage(
     connection: apsw.Connection, model: int, *, after: int = 0, newest: bool = False
 ) -> QueuePage:
-    """Return the first queued nodes numbered above `after`, or the last ones."""
+    """Return a batch of nodes that wait for the embedding of their digest: the oldest
+    or `newest` of those numbered above `after`.
+    """
     queued = embeddings.next_in_queue(
         connection, model, PAGE_TEXTS, newest=newest, after=after
     )
@@ -154,7 +155,8 @@ def _page_of_digests(
     texts = {
         e.text_hash: e.text for e in nodes if e.text is not None and not e.is_known
     }
-    # A label has the same vector in all kinds, so an upgrade does not embed it again.
+    # Reuse the model's vectors of any `VectorKind`, so that an upgrade does not embed
+    # labels again.
     tags = {each.number: each.tag for each in embeddings.stored_models(connection)}
     _add(connection, [e for e in tags if tags[e] == tags.get(model)], page, texts)
     return page

@@ -25,13 +25,13 @@ FEW_VECTORS: Final = 2_000
 _MOST_CANDIDATES: Final = 10_000
 CANDIDATES: Final = 400
 CANDIDATE_DIVISOR: Final = 1_000
-"""The first round has at least `CANDIDATES`, and one in this many vectors."""
+"""A vector search first ranks one in this many vectors, and at least `CANDIDATES`."""
 _DISTANCE: Final = "ifnull(vec_distance_cosine(vec_int8(v.vector), vec_int8(?)), 1.0)"
-"""A vector of zeros has no direction: it is near nothing."""
+"""SQL for the cosine distance to the query; 1 for a zero vector."""
 
 
 class VectorTable(msgspec.Struct, frozen=True):
-    """A table of vectors; the number of a row is `node << place_bits | place`."""
+    """An SQL table of vectors, numbered `node << place_bits | passage index`."""
 
     name: str
     place_bits: int
@@ -53,7 +53,7 @@ class VectorQuery(msgspec.Struct, frozen=True):
 
 
 class RankedVector(msgspec.Struct, frozen=True):
-    """The nearest vector of one node."""
+    """A node's vector that is most similar to a query, with that similarity."""
 
     number: int
     resonance: float
@@ -123,9 +123,10 @@ def _ranked(
     source: Sequence[int] | Literal["vectors", "nodes"],
     limit: int,
 ) -> list[RankedVector]:
-    """Return the best first; `source` says whether SQL walks some or all vectors.
+    """Rank vectors by their cosine with the query, the best first, one per node.
 
-    To walk all nodes instead is faster if few of them pass the filters.
+    `source` lists candidates, or names the table to scan. Scanning `nodes` is faster if
+    few of them pass the filters.
     """
     bits = table.place_bits
     zero = query.model << MODEL_SHIFT << bits

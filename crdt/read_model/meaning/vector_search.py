@@ -50,11 +50,11 @@ MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""
 _READ_AT_ONCE: Final = 10_000
 _MORE_CANDIDATES: Final = 20
-"""A note may be among the nearest, though neither its digest nor a passage is."""
+"""Extra candidates, as a note's combined score can rank above both of its parts."""
 
 _Loaded: TypeAlias = tuple[SignIndex, PassageIndex, StoredModel]
 _Ranked: TypeAlias = dict[int, RankedVector]
-"""By the number of the node."""
+"""Each node's best matching vector, by node number."""
 
 
 class SimilarNode(msgspec.Struct, frozen=True):
@@ -81,8 +81,9 @@ class VectorSearch(StoreReader):
         self._loading: Iterator[_Loaded | None] | None = None
         self._pending: list[Callable[[], None]] = []
         self.changing: Final = threading.Lock()
-        """Held from when vectors become durable until they are found. Without it,
-        `queue_length` could say that nothing waits before the last text is found."""
+        """Locked from the commit of vectors until they are searchable, so that
+        `queue_length` cannot report an empty queue too early.
+        """
         self.tell: Callable[[Sequence[int]], None] = lambda _: None
         """Called in the owner thread with the nodes whose vectors changed."""
 
@@ -107,7 +108,7 @@ class VectorSearch(StoreReader):
             return queue_pages.page_of(self._connection, model, nodes)
 
     def vectors_by_hash(self, tag: bytes, hashes: Sequence[bytes]) -> list[bytes]:
-        """Return a node's vector for each hash, by a sharing tag; empty if none."""
+        """Return each text hash's vector by the model shared as `tag`, or empty."""
         found: dict[bytes, bytes] = {}
         with store_errors():
             for model in embeddings.stored_models(self._connection):
@@ -183,7 +184,7 @@ class VectorSearch(StoreReader):
     def nearest(self, query: VectorQuery, limit: int) -> list[tuple[Node, float]]:
         """Return (node, resonance) of the nodes nearest in meaning, best first.
 
-        The result is empty if another model answers than that of the query.
+        The result is empty if the query's model is not the one that serves queries.
         """
         return [
             (node, each.resonance)
@@ -296,7 +297,9 @@ class VectorSearch(StoreReader):
     def _resonances(
         self, query: VectorQuery, by_digest: _Ranked, by_passage: _Ranked
     ) -> dict[int, tuple[float, int | None]]:
-        """Return (resonance, deciding passage) of the nodes in either ranking."""
+        """Return each ranked node's combined similarity, and the passage that raised
+        it, if any.
+        """
         model = self._loaded()[1]
         is_static = model is not None and model.kind is VectorKind.STATIC
         combine = resonance.with_static_passage if is_static else max

@@ -30,7 +30,7 @@ class ErasureRequest(msgspec.Struct, frozen=True):
     only_versions: bool = False
     has_trash: bool = False
     has_related: bool = True
-    """Whether other versions go, too, and attachments that nothing else has."""
+    """Whether to also erase conflict copies, and attachments used nowhere else."""
 
 
 class ErasedNode(msgspec.Struct, frozen=True):
@@ -83,7 +83,7 @@ def _known(connection: apsw.Connection, index: GraphIndex, key: str) -> Node:
 
 
 def _versions(connection: apsw.Connection, node: Node) -> list[Node]:
-    """Return the versions that could not be merged into a node."""
+    """Return a node's conflict copies, except erased ones."""
     rows = connection.execute(
         f"SELECT {NODE_COLUMNS} FROM node WHERE {MAY_CONFLICT} AND {NOT_ERASED}"
         " AND key > ?1 AND key < ?1 || char(0x10ffff)",

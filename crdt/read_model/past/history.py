@@ -31,9 +31,9 @@ from crdt.yjs.text_difference import difference
 from fractality_client.messages import Message
 
 CREATION: Final = 0
-"""Id of the entry that tells of the creation of a node."""
+"""Id of the history entry for a node's creation."""
 _MAX_EXCERPT: Final = 80
-"""In characters."""
+"""Maximum characters of a text excerpt in a history entry."""
 _MAX_PARTS: Final = 8
 _MAX_COMPARED: Final = 2_000_000
 """Maximum characters of earlier texts to diff for one page of a history."""
@@ -53,7 +53,7 @@ class HistoryEntry(msgspec.Struct, frozen=True):
     """The version with this id is the node before the change."""
     time_ms: int
     device: DeviceId | Literal["local"] | None
-    """None if it is not known."""
+    """The device that made the change; None if unknown."""
     changed: Sequence[str]
     """`created`, `deleted`, `restored`, `label`, `type`, `network`, `metadata`, `body`
     or `edges`."""
@@ -69,7 +69,7 @@ class NodeVersion(msgspec.Struct, frozen=True):
     fields: FieldsBefore
     text: str
     edges: Sequence[EdgeBefore]
-    """The edges that began at it."""
+    """The node's outgoing edges at that time."""
 
 
 def read_entries(
@@ -206,7 +206,7 @@ def _excerpt(before: str, after: str) -> TextExcerpt:
 
 
 def _beginning(parts: Iterable[str]) -> str:
-    """Return the beginning of some parts of a text, on one line."""
+    """Join text fragments with ellipses into one line, cut to the excerpt length."""
     lines = (" ".join(part[: 2 * _MAX_EXCERPT].split()) for part in parts)
     whole = " … ".join(filter(None, lines))
     return whole if len(whole) <= _MAX_EXCERPT else f"{whole[: _MAX_EXCERPT - 1]}…"

@@ -28,7 +28,7 @@ class _SmallDeletions(msgspec.Struct, frozen=True, array_like=True):
     tag: str
     """The `text_tag` of the text after the deletions."""
     parts: list[tuple[int, str]] | None
-    """(offset, deleted text) of each deletion. None if a version has the text."""
+    """(offset, deleted text) of each deletion; None if the history already has it."""
 
 
 def is_large_deletion(before: str, after: str) -> bool:
@@ -40,9 +40,9 @@ def is_large_deletion(before: str, after: str) -> bool:
 def text_to_keep(
     connection: apsw.Connection, node: int, before: str, after: str
 ) -> str | None:
-    """Return the text that needs a version because of a change, if there is one.
+    """Return the text to add to the history if an edit completes a large deletion.
 
-    Writes in the caller's transaction.
+    Consecutive small deletions are tracked in the caller's transaction.
     """
     if before == after:
         return None
@@ -87,7 +87,7 @@ def _deleted_parts(
 
 
 def _is_large(old: str, new: str, length: int) -> bool:
-    """Whether much is deleted if `old` becomes `new` in a text of some length."""
+    """Whether an edit removes a sentence's worth, or most of `length` characters."""
     large = min(LARGE_DELETION, max(_LEAST, length // 2 + 1))
     return len(old) >= large and (
         len(old) - len(new) >= large

@@ -55,9 +55,9 @@ IN_TRASH_SINCE: Final = (
 TYPING_MS: Final = 10 * 60 * 1000
 """What a device types within this time is one change; but see `large_deletions`."""
 UNDO_REQUEST: Final = b"undo"
-"""The request of steps that undo others: they are not undone themselves."""
+"""Request id for steps that undo skips, such as undos and automatic repairs."""
 REDOABLE_REQUEST: Final = b"redoable"
-"""The request of an undo by a person, until it is redone."""
+"""Request id that marks a step as a user's undo that can still be redone."""
 _STEP_COLUMNS: Final = (
     "id, time_ms, request IS NOT NULL, first_node, end_node, first_edge, end_edge"
 )
@@ -105,7 +105,7 @@ class Before(msgspec.Struct, frozen=True, array_like=True):
     """Whether the change made the node."""
 
     def joined(self, later: "Before") -> "Before":
-        """Return what this change and the next one replaced together."""
+        """Combine the old values of two consecutive changes; the earlier ones win."""
         known = {(edge.type, edge.target) for edge in self.edges}
         edges = [each for each in later.edges if (each.type, each.target) not in known]
         return Before(
@@ -136,13 +136,13 @@ class Step(msgspec.Struct, frozen=True):
     id: int
     time_ms: int
     nodes: range
-    """Numbers of new nodes."""
+    """The numbers of the nodes that the step created."""
     edges: range
     has_request: bool = False
 
 
 def fields_of(node: Node) -> FieldsBefore:
-    """Return the fields of a node as its past keeps them."""
+    """Return a node's fields in the form that its history stores."""
     is_deleted = node.deleted_ms is not None
     return FieldsBefore(node.label, node.type, node.network, node.metadata, is_deleted)
 
@@ -230,7 +230,7 @@ def edge_made_in(connection: apsw.Connection, edge: int) -> int | None:
 
 
 def write_deleted(connection: apsw.Connection, key: str, *, is_deleted: bool) -> None:
-    """Record whether a node counts as deleted, despite a rename marker or the like."""
+    """Set whether the trash lists a node although it is marked as renamed or unused."""
     connection.execute(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
         if is_deleted
@@ -337,9 +337,9 @@ def write_step(
     request: bytes | None,
     new: Sequence[int],
 ) -> int:
-    """Write a step, in the caller's transaction; return its number.
+    """Write an undo step, in the caller's transaction; return its number.
 
-    `new` are the first and the end of the numbers of its new nodes and edges.
+    `new` is (first node, end node, first edge, end edge) of the rows that it created.
     """
     first_node, end_node, first_edge, end_edge = new
     # Zeros take no room. Most steps make nothing new.
@@ -355,10 +355,9 @@ def write_step(
 
 
 def write_plain(connection: apsw.Connection, changes: Sequence[NodeChange]) -> None:
-    """Write changes of one step of this device, in the caller's transaction.
+    """Add one local step's changes to the history, in the caller's transaction.
 
-    They leave texts alone, and none of the nodes was or is in the trash. Their ids are
-    not used.
+    They must involve neither texts nor the trash. Their ids are ignored.
     """
     if len(changes) >= MANY_ROWS:
         write_blocks(connection, [_row(change) for change in changes])

@@ -47,7 +47,7 @@ _END_OF_PAST: Final = (
     "ifnull((SELECT first_past FROM step WHERE id > ?2 ORDER BY id LIMIT 1),"
     " 9223372036854775807)"
 )
-"""One past the last change of step ?2. The changes of a step have ids in a row."""
+"""SQL for one past the last change id of step ?2. A step's ids are consecutive."""
 # One statement reads rows and blocks, as another thread may just pack some.
 _OF_NODE: Final = (
     f"SELECT {_COLUMNS} FROM node_past WHERE node = ?1 UNION ALL"
@@ -119,7 +119,7 @@ def rows_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[ChangeRo
 
 
 def is_packing_due(connection: apsw.Connection) -> bool:
-    """Whether `pack_changes` has something to do."""
+    """Whether enough history rows have accumulated to compress them into blocks."""
     due = _packed_through(connection) + PACKED_ROWS + KEPT_ROWS
     return newest_change(connection) >= due
 
@@ -151,13 +151,14 @@ def pack_changes(connection: apsw.Connection, typed_since_ms: int) -> None:
 
 
 def write_blocks(connection: apsw.Connection, rows: list[ChangeRow]) -> None:
-    """Write new changes of one step, at least `MANY_ROWS`, in the caller's transaction.
+    """Write one step's changes as compressed history blocks, with new ids.
 
-    They are such as `pack_changes` takes. Their ids are not used.
+    There must be at least `MANY_ROWS`, involving neither texts nor the trash. Writes in
+    the caller's transaction.
     """
     first = newest_change(connection) + 1
     numbered = [(number, *row[1:]) for number, row in enumerate(rows, first)]
-    _insert_rows(connection, [numbered.pop()])  # new ids follow from it
+    _insert_rows(connection, [numbered.pop()])  # the next id is derived from this row
     numbered.sort(key=itemgetter(1))
     for at in range(0, len(numbered), BLOCK_ROWS):
         _insert_block(connection, numbered[at : at + BLOCK_ROWS])
@@ -209,7 +210,7 @@ def rewrite_changes(
             )
         else:
             connection.execute("DELETE FROM node_past WHERE id = ?", stored[:1])
-            if stored[0] == newest:  # new ids follow from it
+            if stored[0] == newest:  # keep a blank row, so that its id is not reused
                 _insert_rows(connection, [(*rows[0][:5], 0, b"[]")])
 
 

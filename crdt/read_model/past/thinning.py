@@ -38,11 +38,11 @@ from crdt.store.erasures import IS_KEPT
 
 MAX_BYTES: Final = 64 * 1024 * 1024
 _FEW_VERSIONS: Final = 8
-"""A node with more versions of its text on one day is busy."""
+"""Text versions per node and day above which an oversized history is thinned."""
 _BYTES_AT_ONCE: Final = 2 * 1024 * 1024
 """Limit for the versions that one call compares, as writers wait meanwhile."""
 _BYTES_SEARCHED: Final = 4 * _BYTES_AT_ONCE
-"""The higher limit while all compared versions precede large deletions."""
+"""Maximum bytes to compare in search of a version that precedes no large deletion."""
 _THINNED_AT_ONCE: Final = 500
 _FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
 """Forgetting a step makes all earlier steps impossible to undo, as steps are undone in
@@ -108,7 +108,7 @@ def thin(
 def _due(
     connection: apsw.Connection, now_ms: int, *, keeps_authors: bool
 ) -> list[tuple[int, int]]:
-    """Return pairs of changes that follow each other and are to be joined."""
+    """Return id pairs of a node's consecutive old changes in the same day or month."""
     times = now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS
     rows = connection.execute(
         "SELECT earlier, id FROM (SELECT id, time_ms,"
@@ -141,7 +141,9 @@ def _size(connection: apsw.Connection) -> int:
 
 
 def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
-    """Drop text versions of the (node, day) that has many, and the most bytes."""
+    """Drop text versions of the (node, day) whose many versions take the most bytes.
+    Return False if no node has many versions on one day.
+    """
     # Without MATERIALIZED, SQLite reads all texts to group the rows.
     busiest = connection.execute(
         "WITH version AS MATERIALIZED (SELECT node, time_ms / ? AS day,"
@@ -254,7 +256,7 @@ def _drop_oldest(connection: apsw.Connection, now_ms: int) -> bool:
 
 
 def _drop(connection: apsw.Connection, oldest: Sequence[int]) -> bool:
-    """Forget the first changes of nodes, by ids in order; return if there were any."""
+    """Delete the oldest history rows, by ascending ids; return if there were any."""
     if not oldest or unpack_before(connection, oldest[-1] + 1):
         return bool(oldest)
     changes = changes_by_id(connection, oldest)

@@ -71,7 +71,7 @@ class PresentGraph(Protocol):
 
     @property
     def connection(self) -> apsw.Connection:
-        """The store, for the past of nodes."""
+        """The database connection, for reading node history."""
 
     @property
     def index(self) -> GraphIndex:
@@ -124,19 +124,19 @@ class UndoPlan(msgspec.Struct, frozen=True):
     """What an undo does."""
 
     step: int
-    """The step that it undoes."""
+    """The id of the step to undo."""
     time_ms: int
     removed: Sequence[int]
     """Numbers of nodes that the step made."""
     removed_edges: Sequence[int]
     reverted: Mapping[int, FormerNode]
-    """By number of a node."""
+    """The values to restore, by node number."""
     effects: Mapping[int, UndoEffect]
     """The visible effect on each affected node, by number."""
     shown_edges: int
     """How many visible edges the undo removes because the step created them."""
     passed: Sequence[int] = ()
-    """All steps that count as undone then: later ones without effect, too."""
+    """The steps to mark as undone, including skipped later ones that had no effect."""
 
 
 def plan_undo(graph: PresentGraph, chosen: int | None = None) -> UndoPlan | None:
@@ -225,7 +225,7 @@ def _plan(
     removed = dict.fromkeys(n for n in made if not later.get(n) and graph.is_visible(n))
     reverted: dict[int, FormerNode] = {}
     for number, before in befores.items():
-        # Another step can lie between those of an import, which then changed its own.
+        # An import split by another step can have history for nodes that it created.
         node = None if number in made else graph.node(number)
         if node is None or is_erased(node):
             continue
@@ -264,7 +264,7 @@ def _kept_in_trees(
     made: Collection[int],
     new_edges: Iterable[int],
 ) -> set[int]:
-    """Return the numbers of the `child` edges that an undo leaves alone."""
+    """Return the `child` edges that an undo must skip to keep mind maps connected."""
     edges, child = graph.index.edges, graph.index.edge_type_number(DEFAULT_EDGE_TYPE)
     rows = graph.connection.execute(_TOPICS) if made else ()
     topics = {number for (number,) in rows if number in made}
@@ -273,7 +273,7 @@ def _kept_in_trees(
     found = [*_replaced_child_edges(graph, befores, reverted)]
     if not found and not topics:
         return set()
-    # Edges from nodes that the step made have no past.
+    # Edges from nodes that the step created have no history rows.
     new = {n for n in new_edges if edges.types[n] == child and edges.sources[n] in made}
     replaced = {each.edge.target for each in found}
     for number in new:
@@ -313,7 +313,7 @@ def _without(
 def _replaced_in(
     connection: apsw.Connection, steps: Sequence[Step]
 ) -> Mapping[int, Before]:
-    """Return what steps replaced, by number of the node."""
+    """Return each node's values before `steps` (latest first), by node number."""
     found: dict[int, Before] = {}
     for step in reversed(steps):
         for change in reversed(changes_in(connection, step.id)):
@@ -325,7 +325,7 @@ def _replaced_in(
 
 
 def _replaced_after(connection: apsw.Connection, step: Step, number: int) -> Before:
-    """Return what later changes replaced in a node: how the step left it."""
+    """Return a node's values right after `step`, where later changes replaced them."""
     later = Before()
     for change in reversed(changes_of(connection, number)):
         if change.step > step.id:

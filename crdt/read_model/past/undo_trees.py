@@ -14,7 +14,7 @@ class ReplacedChildEdge(msgspec.Struct, frozen=True):
 
     number: int
     edge: Edge
-    """As it is now."""
+    """The edge's current state."""
     was_present: bool
     can_revert: bool
     """Whether nobody changed it since, and its source is visible after the undo."""

@@ -27,7 +27,7 @@ _BLOCK: Final = re.compile(r".{1,400}\S*+", re.DOTALL)
 
 
 class MatchedPassage(msgspec.Struct, frozen=True):
-    """A passage that matched."""
+    """The highlighted excerpt of a search hit, and where it was found."""
 
     html: str
     found_in: FoundIn

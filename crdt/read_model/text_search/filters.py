@@ -49,8 +49,9 @@ from crdt.unicode_forms import normalized
 MAX_SECONDS: float = 4.0
 """CPU time for the operators of one query."""
 MOST_WITHOUT_WORDS: int = 20_000
-"""Nodes that lack the plain words can only be found by meaning. If more of them would
-have to be read, none is."""
+"""Maximum number of nodes without the query's words to test against its operators.
+Above it, none is tested; only a search by meaning could find them.
+"""
 _ALL: Final = -1
 _ONE: Final = re.compile("1")
 
@@ -60,7 +61,7 @@ class MatchingNodes(ChosenNodes, frozen=True):
 
     is_complete: bool = True
     is_complete_by_words: bool = True
-    """Whether it is complete among the nodes that have the query's plain words."""
+    """Whether all nodes with the query's words outside of operators were tested."""
 
 
 class _Bounds(msgspec.Struct, frozen=True):

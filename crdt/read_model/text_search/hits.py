@@ -52,7 +52,7 @@ class Similarity(msgspec.Struct, frozen=True):
     threshold: float = 0.0
     """The least resonance of a hit that has none of the words."""
     weight: float = 0.5
-    """See `meaning_weight`."""
+    """The weight of similarity against word matches in a hit's score, 0 to 1."""
 
 
 class Hit(msgspec.Struct, frozen=True):
@@ -63,7 +63,7 @@ class Hit(msgspec.Struct, frozen=True):
     """Above 0 and at most 1; a later hit never has a higher one."""
     has_all_words: bool
     coverage: float
-    """See `Relevance`."""
+    """The share of the query's words that the node has, weighted by their IDF."""
     excerpt: MatchedPassage | None = None
 
     @property
@@ -92,7 +92,7 @@ class Search:
         all_words: bool,
         similarity: Similarity,
     ) -> None:
-        """The scopes include the condition of the query."""
+        """`scopes` must already restrict the nodes by the query's operators."""
         text = query.text
         update_vocabulary(texts.connection, index.vocabulary)
         self._texts, self._index, self._scopes = texts, index, scopes
@@ -176,12 +176,12 @@ class Search:
         return {*self._texts.newest(self._required, [ChosenNodes(numbers=numbers)])}
 
     def _by_words(self) -> list[int]:
-        """Return the candidates for the ranking."""
+        """Return the best full-text matches, as candidates for the final ranking."""
         texts, words, scopes = self._texts, self._words, self._scopes
         if not words:
             return []
         found = texts.newest(self._every, scopes, CANDIDATES)
-        if len(found) == CANDIDATES:  # else these include all names and phrases
+        if len(found) == CANDIDATES:  # more may match, such as exact names and phrases
             whole = " AND ".join(e.without_short_prefix().expression for e in words)
             best = texts.best(whole, scopes)
             found = [*dict.fromkeys(best + found)][:CANDIDATES]

@@ -34,7 +34,7 @@ _REACH: Final = 40
 
 
 class OperatorExcerpts:
-    """Makes the excerpts for one page of hits."""
+    """Excerpts the matching task or regular expression, for one page of hits."""
 
     def __init__(
         self,

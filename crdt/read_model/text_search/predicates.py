@@ -62,7 +62,7 @@ class TimeLimit:
 def words_of(
     text: Text, forms: WordForms, count: Callable[[str], int]
 ) -> Sequence[QueryWord]:
-    """Return the words that a match must all have; none if the text has no terms."""
+    """Expand a search word or phrase into the words that a match must all have."""
     terms = tuple(term_forms(text.text))
     exact = [QueryWord(0, (Variant(terms),), None)] if terms else []
     return exact if text.is_exact else query_words(text.text, forms, count) or exact

@@ -37,7 +37,7 @@ _SAME: Final = frozenset("sSfnrtv") | _ASCII_ONLY
 def translated(source: str) -> str:
     """Return an expression for `compiled`; raise `ValueError` if there is none."""
     pieces: list[str] = []
-    sizes, last = [0], 0  # of each open group, and of what can be repeated
+    sizes, last = [0], 0  # expanded sizes of the open groups and of the last atom
     for found in _PIECE.finditer(source):
         kind = found.lastgroup
         if kind == "open":

@@ -31,16 +31,18 @@ _K1: Final = 2.0
 _B: Final = 0.75
 _USUAL_BODY: Final = 400
 _USUAL_NAME: Final = 8
-"""Lengths in terms. The index's averages would count tags and files, too."""
+"""Average title length in terms for BM25; the index's would count tags and files."""
 _IN_NAME: Final = 3.0
 _IN_PROPERTIES: Final = 1.0
-"""Weights of an occurrence in a name or property, relative to one in the body."""
+"""Weight of a word's occurrence in a property, relative to one in the body."""
 _WHOLE_NAME: Final = 0.5
 _HEADING: Final = 0.5
 _SAME_SPELLING: Final = 0.02
 _AMONG_NOTES: Final = 0.45
 _AMONG_LABELS: Final = 0.85
-"""The weight of meaning. A vector tells more of one sentence than of a long note."""
+"""Weight of similarity in the score if the hits have only labels. It is higher, as a
+vector represents one sentence better than a long note.
+"""
 _WHEN_REWORDED: Final = 0.65
 """The minimum weight of meaning if no node has the query as it was typed."""
 _ATTACHMENT_TEXT: Final = 0.7
@@ -52,7 +54,7 @@ _HEADING_LINE: Final = re.compile(r"#[ \t](?<![^#\s]..)(.{1,300}+)$", re.MULTILI
 _ALIAS_LINE: Final = re.compile(r"^alias:: (.{1,300})$", re.MULTILINE)
 
 ColumnMatches: TypeAlias = dict[int, list[tuple[Variant, list[int]]]]
-"""By the number of a word: the variants that occur, with their offsets in terms."""
+"""By the index of a query word: its variants in a text, with their term offsets."""
 
 
 class Occurrences(msgspec.Struct):
@@ -96,7 +98,7 @@ class Relevance(msgspec.Struct):
 
 
 def meaning_weight(nearest: Iterable[Node]) -> float:
-    """Return how much meaning counts beside words, by the nodes that it has found."""
+    """Return the weight of similarity in scores; higher if `nearest` lack bodies."""
     is_label = [not each.has_body for each in nearest if each.type not in MINOR_TYPES]
     share = sum(is_label) / max(1, len(is_label))
     return _AMONG_NOTES + (_AMONG_LABELS - _AMONG_NOTES) * share**2
@@ -205,7 +207,7 @@ class Scorer:
         return score
 
     def _in_name(self, terms: Terms) -> tuple[dict[int, float], float]:
-        """Return the weight of each word in a name, and the share that matches."""
+        """Return each query word's weight in a title, and the matched share of it."""
         weights: dict[int, float] = {}
         covered: set[int] = set()
         for offset, word, variant in self.matcher.find(terms):

@@ -23,7 +23,7 @@ _APOSTROPHE: Final = re.compile("['\u2019]")
 
 
 def spellings_in(text: str) -> dict[str, str]:
-    """Return the spellings that a text has, each with its term."""
+    """Map a text's accented words, in lower case, to their accent-free index terms."""
     if text.isascii():
         return {}
     pieces = " ".join({each for each in text.split() if not each.isascii()})
@@ -45,11 +45,11 @@ def parts_at_apostrophes(text: str) -> list[list[str]]:
 
 
 def spelling_term(spelling: str) -> str:
-    """Return the term under which the index has a spelling."""
+    """Return the extra full-text index term that records an accented word."""
     return _PREFIX + spelling
 
 
 def spelling_of(term: str) -> str | None:
-    """Return the spelling that a term of the index stands for, if it is one."""
+    """Return the accented word that an index term records; None for other terms."""
     spelling = term.removeprefix(_PREFIX)
     return spelling if spelling != term and _STEMMED.fullmatch(spelling) else None

@@ -121,7 +121,7 @@ def count_terms(text: str) -> int:
 
 
 def is_word(form: str) -> bool:
-    """Whether a term can be the beginning of another: it is no sign or lone letter."""
+    """Whether an index term is a word, not a sign or a letter of an unspaced script."""
     return not form.startswith(_SIGN) and not _lone_letter().match(form)
 
 

@@ -32,7 +32,7 @@ _MERGE: Final = "INSERT INTO node_text (node_text, rank) VALUES ('merge', ?)"
 _MERGED_PAGES: Final = 32
 """Index pages that one merge step writes, in about 2 ms."""
 _CHANGES_IF_NONE: Final = 1
-"""SQLite counts the command itself as one (documentation of FTS5, "merge")."""
+"""The change count that SQLite reports for an FTS5 "merge" that did nothing."""
 _QUEUED_AT_ONCE: Final = 500
 _QUEUED_CHARACTERS: Final = 500_000
 _RESPELLED_CHARACTERS: Final = 200_000
@@ -99,7 +99,7 @@ def queue_bodies(connection: apsw.Connection, numbers: Iterable[int]) -> None:
 
 
 def has_queued_bodies(connection: apsw.Connection) -> bool:
-    """Whether a search could miss the last edits."""
+    """Whether edited bodies still wait for the full-text index."""
     return bool(connection.execute("SELECT 1 FROM text_queue LIMIT 1").get)
 
 
@@ -168,7 +168,7 @@ def _indexed_words(
 
 
 def _words(terms: Iterable[str]) -> Iterator[SpelledWord]:
-    """Yield the terms that can have other forms, and the spellings."""
+    """Yield (term, spelling) for the index terms that are inflectable words."""
     for term in terms:
         if has_forms(term):
             yield term, term
@@ -277,7 +277,7 @@ def file_name(node: Node) -> str:
 def _indexed_properties(node: Node) -> str:
     lines = properties(node)
     if node.key.casefold() in node.label.casefold():
-        del lines[0]  # so it is with most notes that were imported
+        del lines[0]  # the label already has the key, as in most imported notes
     if name := file_name(node):
         lines.insert(0, name)  # first, so that a search can ask for its beginning
     return "\n".join(lines)

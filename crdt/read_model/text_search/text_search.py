@@ -31,7 +31,9 @@ _BM25: Final = (
     f"iif({IS_WRITTEN} OR node.id IN (SELECT node FROM file_text),"
     " bm25(node_text, 5, 1, 2), 0)"
 )
-"""The best is the most negative. Names of pictures and tags must not displace notes."""
+"""SQL for a match's rank, lower is better. Tags, placeholders and attachments without
+text get 0, so that they do not displace notes.
+"""
 _LENGTH: Final = "length(node.label)"
 # With the plus, SQLite walks the matches once, instead of matching again for each id.
 _MATCHES: Final = "node_text CROSS JOIN node ON node.id = +node_text.rowid"
@@ -140,7 +142,7 @@ class TextSearch:
 
 
 def rarest(words: Sequence[QueryWord]) -> list[QueryWord]:
-    """Return the rarest words of which bm25 can score all matches; at least one."""
+    """Return the rarest words, at least one, with up to `_MOST_PARTIAL` matches."""
     chosen: list[QueryWord] = []
     total = 0
     for word in sorted((e for e in words if e.count), key=lambda e: e.count or 0):

@@ -20,7 +20,9 @@ takes up to 0.1 ms.
 """
 _SHORTEST_PART: Final = 4
 _SHORTEST_PART_ELSEWHERE: Final = 6
-"""In English, a short word is inside others mostly by chance: `rate` in `separate`."""
+"""Minimum length of a compound's part in languages with few compounds. There, short
+words are inside others mostly by chance: `rate` in `separate`.
+"""
 _LETTERS_FOR_TYPOS: Final = {1: 5, 2: 9}
 
 

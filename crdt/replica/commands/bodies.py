@@ -69,7 +69,7 @@ def put_body(
 
 
 def edit_text(batch: WriteBatch, command: EditText) -> Outcome:
-    """Stage the present text with small edits."""
+    """Apply an `EditText` command to a node's body, if its precondition holds."""
     number, node = visible_node(batch, command.key)
     present = batch.text(number)
     check_unchanged(command, present)

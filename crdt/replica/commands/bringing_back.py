@@ -57,16 +57,16 @@ def cancel_erasure(batch: WriteBatch, number: int, pending: PendingErasure) -> N
 
 
 def refill_restored(batch: WriteBatch, number: int) -> None:
-    """Write a node anew that this device took from the trash while another erased it.
+    """Rewrite from history a node restored here while another device erased it.
 
-    A new file revives the node that had its name, and reuses its letters. The erasure
-    has deleted those too. It stays pending for the node's past.
+    A new file revives the node of the same name and reuses its Yjs characters, which
+    the erasure deleted too. The erasure stays pending for the node's history.
     """
     store, node = batch.connection, batch.node(number)
     if node is None or not has_outlived_erasure(node):
         return
     pending = read_pending(store, number)
-    # An erasure deletes this entry of each restore that its author knew.
+    # The restore entry survives only if the erasing device had not seen it.
     if pending is None or TOMBSTONE not in batch.node_entries(node.key):
         return
     past = [e for e in changes_of(store, number) if e.id < pending.first_change]
@@ -80,7 +80,8 @@ def refill_restored(batch: WriteBatch, number: int) -> None:
     if text is None and past[0].device != OWN_DEVICE:
         text = past[0].before.text  # an edit came with the erasure, and was not merged
     merged = MergedText(present if text is None else text)
-    if {*present.splitlines()} - {*merged.text.splitlines()}:  # of another device
+    # Another device may have added lines.
+    if {*present.splitlines()} - {*merged.text.splitlines()}:
         merged = both_versions(merged.text, present)
     if len(merged.text.encode()) > MAX_BODY_BYTES:
         return

@@ -27,8 +27,9 @@ from crdt.replica.staging.write_batch import WriteBatch
 
 MAX_PARENTS: Final = 500
 MAX_ANCESTORS: Final = 10_000
-"""`child` is also the default type of edges, so a graph of them need not be like a
-tree. These limits bound the work for one change in it."""
+"""Maximum ancestors visited per change. `child` is also the default edge type, so such
+edges need not form a tree.
+"""
 
 
 def edges_to(batch: WriteBatch, child: str) -> list[Edge]:
@@ -100,7 +101,7 @@ def claims_by_edge(
 
 
 def claims_of(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
-    """Return the claims of one edge, see `claims_by_edge`."""
+    """Return a `child` edge's claims to tree positions, stored or inferred."""
     return claims_by_edge(batch, [edge])[edge.id]
 
 
@@ -145,7 +146,7 @@ def put_child(
 
 
 def remove_child(batch: WriteBatch, edge: Edge, placements: Iterable[str]) -> None:
-    """Stage an edge as deleted. It still names its placements, in case it returns."""
+    """Stage a `child` edge's deletion, keeping its tree position ids for a restore."""
     metadata = with_claims(edge.metadata, naming_claims(placements))
     number = _number(batch, edge.source, edge.target)
     _change(batch, number, metadata=metadata, is_deleted=True)
@@ -198,7 +199,7 @@ class _EdgeHistory:
         return [each for each in others if made_ms in self._times[each.id].deleted_ms]
 
     def _placements(self, edges: Iterable[Edge], deleted_ms: int) -> set[str]:
-        """Return the placements that edges held when they were deleted."""
+        """Return the tree position ids that edges had when they were deleted."""
         found: set[str] = set()
         waiting = [(edge, deleted_ms) for edge in edges]
         seen: set[tuple[EdgeId, int]] = set()
@@ -212,14 +213,16 @@ class _EdgeHistory:
     def _follow(
         self, edge: Edge, deleted_ms: int, waiting: list[tuple[Edge, int]]
     ) -> Iterator[str]:
-        """Yield the placements of an edge, or queue the edges that it replaced."""
+        """Yield a deleted edge's tree position ids, or add the edges from which it
+        inherited them to `waiting`.
+        """
         if claims := claims_in(edge.metadata):
             yield from (claim.placement for claim in claims)
             return
         times = self._times[edge.id]
         revived_ms = times.revived_ms
         if revived_ms is not None and revived_ms > deleted_ms:
-            # It was made again since. Only its first life can still be traced.
+            # The edge was restored since. Only its first deletion can still be traced.
             revived_ms = None if deleted_ms == min(times.deleted_ms) else deleted_ms
         made_ms = edge.created_ms if revived_ms is None else revived_ms
         earlier = self._replaced(edge, made_ms) if made_ms < deleted_ms else []

@@ -36,9 +36,10 @@ def record_conflicts(
     salt: int | None = None,
     late: int = 0,
 ) -> None:
-    """Stage the conflicts of a merge whose text is written.
+    """Stage records of a merge's conflicts, or a conflict copy if they are too many.
 
-    A merge that can be repeated has a `salt`: what was settled is not recorded again.
+    The merged text must be staged already. A repeatable merge passes a fixed `salt` for
+    the records' names, so that resolved conflicts are not recorded again.
     """
     node = batch.node(number)
     if node is None:
@@ -87,9 +88,9 @@ def last_editor(batch: WriteBatch, key: NodeKey) -> SideAuthor:
 
 
 def keep_conflicts(batch: WriteBatch, number: int, former: Node, text: str) -> None:
-    """Stage the conflicts whose passages a merge, not a person, has just changed.
+    """Record open conflicts again after an automatic merge changed their passages.
 
-    `former` is a node that went into the merge, and `text` is what it had.
+    `former` is a node that went into the merge, and `text` was its body.
     """
     records = [e for e in records_in(former.metadata).values() if e.part == "text"]
     if not records:
@@ -104,7 +105,7 @@ def keep_conflicts(batch: WriteBatch, number: int, former: Node, text: str) -> N
 def keep_unsettled(
     batch: WriteBatch, number: int, former: Node, part: NotePart, texts: tuple[str, str]
 ) -> None:
-    """Stage the conflicts in whose passages an edit has changed only links or the like.
+    """Keep conflicts open if an edit changed only links or the like in their text.
 
     `former` has their records. `texts` are the part before the edit and after it.
     """
@@ -132,7 +133,9 @@ def write_front(
     body: str,
     kind: ConflictKind = "edits",
 ) -> None:
-    """Stage a note as a merged front matter, valid or not, and what follows it."""
+    """Stage a note's merged front matter, its conflicts and the `body` after it.
+    Invalid front matter becomes the start of the body.
+    """
     node = batch.node(number)
     if node is None:
         return

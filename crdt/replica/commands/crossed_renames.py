@@ -100,10 +100,10 @@ def _join_branches(batch: WriteBatch, key: NodeKey) -> None:
 def _base(
     batch: WriteBatch, key: NodeKey, known: set[str], both: tuple[int, int]
 ) -> FieldsAndText | None:
-    """Return the last state of a node that has one of these tags.
+    """Return a renamed node's latest state whose hash is `known`, as a merge base.
 
-    None if that state is not kept any more, or if one of the two nodes has little of
-    its text: that node may be another note that has got the same key.
+    None if the history lacks it, or if one of `both` successors has little of its text,
+    and so may be another note that reused the key.
     """
     texts = [batch.text(number) for number in both]
     states = former_states(batch, batch.index.keys.number(key))

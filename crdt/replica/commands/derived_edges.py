@@ -35,7 +35,8 @@ def derive_edges(batch: WriteBatch, command: DeriveEdges) -> Outcome:
         needed = missing.get(link.target)
         if needed and _may_add(batch, needed, edge, is_new=is_new):
             is_changed |= add_target(batch, needed, command.missing, command.beyond)
-            edge = batch.edge(_find(batch, number, place))  # a new target loses edges
+            # Read again, as recreating a trashed target deletes its edges.
+            edge = batch.edge(_find(batch, number, place))
         is_due = _is_due(edge, link, is_new=is_new, may_mark=command.may_mark)
         if is_due and batch.is_visible(batch.index.keys.number(link.target)):
             derived = msgspec.structs.replace(link, metadata=DERIVED)
@@ -82,7 +83,7 @@ def _may_add(
 def _is_due(
     edge: Edge | None, link: PutEdge | ImportEdge, *, is_new: bool, may_mark: bool
 ) -> bool:
-    """Whether the edge of a link is to be written."""
+    """Whether a link's derived edge must be written, given the stored `edge`."""
     if edge is None:
         return True
     if edge.is_deleted:

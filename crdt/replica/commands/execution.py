@@ -174,7 +174,7 @@ def _restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
 def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     number, before = visible_node(batch, command.key)
     if origin_of(before) is None:
-        keep_edges(batch, number)  # as a note, its label's links would give no edges
+        keep_edges(batch, number)  # a note with a file derives no edges from its label
     metadata = with_origin(before.metadata, command.origin)
     return replace_node(batch, number, before, metadata=metadata)
 

@@ -57,7 +57,7 @@ from crdt.store.sources.given_items import (
 FieldsAndText: TypeAlias = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""
 _READ: Final = 4 * MOST_STATES
-"""Number of changes to read, as not every change gives a node a new state."""
+"""Number of history entries to read for a renamed node's distinct earlier states."""
 
 
 def joined_text(batch: WriteBatch, giver: int, taker: int) -> str:
@@ -202,7 +202,7 @@ def note_merged_node(
     if TOMBSTONE in written and not is_handed_over(entries):
         was_in_trash = before is not None and before.deleted_ms is not None
         if handovers_in(entries) or (was_in_trash and after.deleted_ms is None):
-            # Its author has restored it, and did not just edit it meanwhile.
+            # The remote device restored the node on purpose, not by a concurrent edit.
             forget_given(batch.connection, HANDED_OVER, after.key)
     taker = became(after)
     if taker is not None:
@@ -267,7 +267,7 @@ def given_edges(
 
 
 def missing_energy(batch: WriteBatch, giver: int, taker: int) -> float:
-    """Return by how many ATP the giver has more than the taker, 0 if it has less."""
+    """Return the ATP that raises the successor `taker` to the energy of `giver`."""
     most = _atp(batch, giver) - _atp(batch, taker)
     return min(max(most, 0.0), energy.MAX_PULSE)
 

@@ -19,7 +19,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 def is_rearranged(
     batch: WriteBatch, key: str, before: Mapping[LinkPlace, ItemLink]
 ) -> bool:
-    """Whether the children of a node are no longer numbered as its item gave them."""
+    """Whether a node's children or their order changed since its last import."""
     given = _orders(before)
     if not given:
         return False

@@ -75,7 +75,8 @@ def _write(
     else:
         item = _SUFFIXES.sub(lambda end: ending + end[0], origin.item, count=1)
         metadata = with_origin(metadata, msgspec.structs.replace(origin, item=item))
-        if f"/{origin.item}".endswith(f"/{label}.md"):  # or its file gets a title
+        # A label that differs from the file name would be written as a title.
+        if f"/{origin.item}".endswith(f"/{label}.md"):
             label = _with_ending(item.rpartition("/")[2][:-3], "", MAX_LABEL_BYTES)
     if disputed:
         metadata[DISPUTED] = [*disputed]
@@ -84,7 +85,8 @@ def _write(
         Node(key, label, OTHER_VERSION, metadata, node.network, now, now, 1)
     )
     batch.write_text(other, key, lambda _: text)
-    if origin is None and batch.is_visible(number):  # a note would show the link
+    # No edge from a note with a file, which would show it as a link.
+    if origin is None and batch.is_visible(number):
         kind = DEFAULT_EDGE_TYPE
         edge = Edge(edge_id(node.key, kind, key), node.key, key, kind, 1.0, {}, now, 1)
         batch.create_edge(edge, (number, other))

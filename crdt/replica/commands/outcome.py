@@ -11,10 +11,10 @@ class Outcome(msgspec.Struct, frozen=True):
     is_created: bool = False
     is_changed: bool = True
     is_merged: bool = False
-    """Whether an item of a source met changes of its node that were made here."""
+    """Whether an imported item was merged with local edits of its node."""
     unlinked: tuple[str, ...] = ()
     """Keys of nodes to which an item of a source links no longer."""
     step: int | None = None
     """The step to undo, for commands that report it."""
     tag: str = ""
-    """The tag of the text after small edits."""
+    """The hash (`text_tag`) of the body after an `EditText` command."""

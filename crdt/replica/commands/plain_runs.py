@@ -109,7 +109,9 @@ def _in_order(run: Sequence[Executable], found: list[Item], nodes: int) -> list[
 def _earlier_ends(
     batch: WriteBatch, run: Sequence[Executable]
 ) -> dict[str, int] | None:
-    """Return the nodes that edges need from before the run; None if one is missing."""
+    """Return the numbers of the existing nodes that the commands' edges connect, by
+    key; None if one is missing or not visible.
+    """
     made: set[str] = set()
     needed: dict[NodeKey, None] = {}
     for command in run:
@@ -180,7 +182,9 @@ def _has_edge(
 
 
 def _write(batch: WriteBatch, nodes: Sequence[Node], edges: Sequence[Edge]) -> bool:
-    """Write the entries into their shards, unless one would get too much at once."""
+    """Write new nodes and edges into their shards. If a shard's update would be too
+    large, write nothing and return False.
+    """
     found = _entries_by_shard(batch, nodes, edges)
     for entries in found.values():
         if sum(len(name) + len(value) for _, name, value in entries) > PIECE_CHARACTERS:

@@ -41,7 +41,8 @@ def check_absent(batch: WriteBatch, command: CreateNode | CreateBody) -> None:
 def check_expected(batch: WriteBatch, command: ExpectingCommand) -> None:
     """Raise `PreconditionError` unless a node exists and has an expected tag."""
     is_visible = batch.is_visible(batch.index.keys.number(command.key))
-    if is_visible or not isinstance(command, PutExpected):  # only that would create it
+    # For a missing node, only a put fails its precondition; others raise not found.
+    if is_visible or not isinstance(command, PutExpected):
         number, node = visible_node(batch, command.key)
         if not command.expected or node_tag(node) in command.expected:
             return

@@ -106,7 +106,8 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
     if both.is_again:
         batch.write_entries(kept.key, rejoined_entry(kept))
     else:
-        real_deletions(batch, batch.deletions[-1:])  # the trash lists what it finds
+        # A node that its successor does not resemble is listed in the trash.
+        real_deletions(batch, batch.deletions[-1:])
     editors = (last_editor(batch, each.key) for _, each in sides)
     record_conflicts(batch, into, with_authors(both.body, *editors))
     for text, each in sides:

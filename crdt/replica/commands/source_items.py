@@ -196,7 +196,7 @@ def _change(
     number = batch.index.keys.number(node.key)
     present, tag = _fields(node), text_tag(command.text)
     if given is None:
-        # Whatever else an export does not name was not there when it was made.
+        # Metadata that an exported node lacks is removed; a source's item only adds.
         unnamed = {} if command.origin else present.metadata
         before = ItemFields("", "", "", unnamed)
     else:
@@ -336,7 +336,7 @@ def _with_fields(
 
 
 def _tag(batch: WriteBatch, number: int) -> str:
-    """Return the tag of the text that a node has."""
+    """Return the hash (`text_tag`) of a node's body, without loading the text."""
     text_hash = body_hash(batch.connection, number).hex()
     return text_hash[: len(_NO_TEXT)] or _NO_TEXT
 
@@ -481,7 +481,7 @@ def _said_item(batch: WriteBatch, command: SaidItem) -> Outcome:
         left = () if given is None else tuple(target for _, target in given.links)
         return Outcome(command.item, is_changed=False, unlinked=left)
     node, text = command.take.node, command.take.text
-    # A file that the daemon keeps shows all edges, so none has another reason to stay.
+    # A file that the daemon writes shows all edges, so none outlives its link.
     links = {
         (each.type, each.target): ItemLink(float(each.weight), each.metadata)
         for each in (command.links.links if command.links else ())

@@ -85,7 +85,7 @@ def _given(
 
 
 def had_text(connection: apsw.Connection, number: int, text: str) -> bool:
-    """Whether a text is in the past of a node."""
+    """Whether a node's history has exactly this text as an earlier body."""
     return _find(connection, number, text_tag(text)) is not None
 
 
@@ -151,7 +151,7 @@ def forget_given_text(
 
 
 def _find(connection: apsw.Connection, number: int, tag: str) -> str | None:
-    """Return a former text of a node."""
+    """Return the earlier body with the hash `tag` from a node's history, or None."""
     for change in changes_of(connection, number):
         text = change.before.text
         if text is not None and text_tag(text) == tag:

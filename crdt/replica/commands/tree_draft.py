@@ -35,7 +35,7 @@ class DraftEdge(msgspec.Struct, frozen=True):
     """A `child` edge as the edits leave it."""
 
     stored: tuple[Edge, ...] = ()
-    """The stored edges whose placements it holds; the first gives its values."""
+    """The stored edges that it replaces; the first supplies weight and metadata."""
     is_attached: bool = False
     is_placed: bool = False
     """Whether an edit chose its place among its siblings."""
@@ -93,7 +93,7 @@ class TreeDraft:
         """Whether there is a cross link between these ends."""
         self.trashed: dict[NodeKey, None] = {}
         self.left: dict[tuple[NodeKey, NodeKey], None] = {}
-        """The ends of edges that an edit removed; a later one may have put it back."""
+        """(parent, child) of each edge that an edit removed, even if put back later."""
         self.rearranged: dict[NodeKey, None] = {}
         """The nodes below which an edit placed a child."""
         self._root = self._node(root).key
@@ -139,7 +139,7 @@ class TreeDraft:
         return self._stored_children[key]
 
     def placed_edge(self, parent: NodeKey, key: NodeKey) -> DraftEdge | None:
-        """Return an edge if an edit chose its place."""
+        """Return the edge to a child if an edit set its position among its siblings."""
         edge = self._parents.get(key, {}).get(parent)
         return edge if edge is not None and edge.is_placed else None
 

@@ -236,7 +236,7 @@ class _EdgePlanner:
     def _arriving(
         self, ends: tuple[NodeKey, NodeKey], edge: DraftEdge, numbered: Metadata
     ) -> _PlannedEdge:
-        """Return an edge that an edit made, or to which it moved a placement."""
+        """Plan the edge to a new or moved child; `numbered` has its `order`, if any."""
         metadata = without_mark(edge.stored[0].metadata) if edge.stored else {}
         metadata.pop(ORDER, None)
         metadata |= numbered | ({ATTACHED: True} if edge.is_attached else {})

@@ -106,6 +106,6 @@ def _is_parent_needed(batch: WriteBatch, edge: Edge) -> bool:
 
 
 def _branch_deletions(batch: WriteBatch, key: NodeKey) -> dict[str, str]:
-    """Return the deletions of branches by which a node is in the trash."""
+    """Return the mind map branch deletions that trashed a node, by entry suffix."""
     node = None if is_visible(batch, key) else batch.node(batch.index.keys.number(key))
     return {} if node is None else branch_deletions(node, batch.node_entries(key))

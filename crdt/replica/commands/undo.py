@@ -75,7 +75,7 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
 def revert(
     batch: WriteBatch, number: int, former: FormerNode, *, is_undo: bool = False
 ) -> None:
-    """Turn a node back to what it was."""
+    """Stage a node's fields, text and outgoing edges as `former` has them."""
     node = batch.node(number)
     if node is None:
         return

@@ -49,7 +49,7 @@ def undoing_in_trees(batch: WriteBatch, plan: UndoPlan) -> Iterator[None]:
 
 
 def _deleted_edges(batch: WriteBatch, plan: UndoPlan) -> Iterator[Edge]:
-    """Yield the deleted edges with claims that a plan brings back."""
+    """Yield the deleted `child` edges with tree positions that an undo restores."""
     for number, former in plan.reverted.items():
         for before in former.edges:
             if before.type == DEFAULT_EDGE_TYPE and before.is_present:

@@ -46,7 +46,7 @@ def delete_map(batch: WriteBatch, command: DeleteMap | TrashMoved) -> Outcome:
         delete_node(batch, DeleteNode(node.key))
     deletion = WHOLE_MAP + new_nonce(batch)
     for node in filter(None, map(batch.node, (number, *topics) if topics else ())):
-        # Also those to attached notes: they stay for a restore, and do not cause one.
+        # Include edges to attached notes, which must not trigger a repair's restore.
         edges = (e.id for e in edges_from(batch, node.key) if not e.is_deleted)
         batch.write_entries(node.key, branch_entry(node, deletion, edges))
     return outcome

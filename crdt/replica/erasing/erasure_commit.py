@@ -116,7 +116,7 @@ def _write(
     held: dict[EntryKey, str],
     wanted: dict[EntryKey, str],
 ) -> None:
-    """Write what differs, and stage the rows as a merge of the update would."""
+    """Change a shard's entries from `held` to `wanted`, and stage the affected rows."""
     new = [(*key, value) for key, value in wanted.items() if held.get(key) != value]
     gone = sorted(held.keys() - wanted.keys())
     if new or gone:

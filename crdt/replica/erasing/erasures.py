@@ -60,7 +60,7 @@ _EXPIRED_EVERY_MS: Final = 7 * 24 * 3600 * 1000
 
 
 class ScrubState(Enum):
-    """The result of a step."""
+    """The progress of scrubbing erased content after one step."""
 
     IDLE = auto()
     WORKING = auto()
@@ -118,7 +118,9 @@ class Erasures:
         return sorted({shard_of(secret, key) for key in keys})
 
     def drop_first_values(self, shards: Iterable[ShardNumber], now_ms: int) -> None:
-        """Keep replaced labels and properties out of what a new member gets."""
+        """Drop superseded labels and properties from shards, so that new members do not
+        get them. Does nothing while read-only or installing a checkpoint.
+        """
         if self._writer.refusal is None and not self._is_installing():
             with store_errors(), self._writer.batch(OWN_DEVICE, now_ms) as batch:
                 batch.past.begin(UNDO_REQUEST)
@@ -135,7 +137,7 @@ class Erasures:
             self._erase([state], ErasureKind.VERSIONS, now_ms)
 
     def search_earlier(self, now_ms: int) -> bool:
-        """Look for some erasures that an older release merged; return if it did."""
+        """Scan the next shards for erasures that 0.5.0 merged; False when done."""
         with store_errors():
             return search_shards(self._writer, now_ms)
 
@@ -164,7 +166,9 @@ class Erasures:
             return {file for n in nodes for file in former_files(self._connection, n)}
 
     def answer(self, keys: Collection[str], now_ms: int, *, is_kept: bool) -> None:
-        """End the grace period of some erasures, or bring back what they erased."""
+        """Confirm pending erasures, or restore the nodes if `is_kept`. Raises
+        `NotFoundError` for a key without a pending erasure.
+        """
         if is_kept:
             self._writer.check_writable()
         index, store = self._writer.index, self._connection
@@ -300,7 +304,7 @@ class Erasures:
         return count * SHARE > others + whole
 
     def _scrub(self, numbers: Iterable[int], now_ms: int) -> None:
-        """Scrub the rows and shards of some nodes; plan the passes over the store."""
+        """Scrub erased nodes from rows and shards; schedule the whole store's scrub."""
         writer, store = self._writer, self._connection
         writer.seal()
         writer.freeze()

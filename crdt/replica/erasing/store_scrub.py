@@ -53,7 +53,7 @@ class StoreScrub:
         return True
 
     def _advance(self, progress: ScrubProgress) -> ScrubProgress:
-        """Work on a stage, and return the progress after that."""
+        """Do one batch of the store scrub's current pass; return the new progress."""
         match progress.stage:
             case ScrubStage.ENVELOPES:
                 erased = read_erased(self._connection)

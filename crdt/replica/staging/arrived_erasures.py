@@ -53,7 +53,8 @@ def note_erasure(
         if is_erased(before) and not is_erased(after):
             _note_kept(batch, number, entries)
         return
-    # The deletion may be in this batch, too. Its own date can be any.
+    # Write the history first: the deletion may be in this batch, and its own date is
+    # untrusted.
     first = _begin_step(batch)
     kind, due_ms = ErasureKind.NODE, batch.now_ms + GRACE_MS
     if kinds == {ErasureKind.VERSIONS}:
@@ -81,7 +82,9 @@ def note_erasure(
 
 
 def note_lost_node(batch: WriteBatch, number: int, before: Node) -> None:
-    """Note that a node has lost its entries, before it is staged as a ghost."""
+    """Queue a node for the trash whose shard entries another device deleted. Call it
+    before the node's row is cleared.
+    """
     lost = LostNode(batch.past.device, _begin_step(batch), before.created_ms)
     write_lost(batch.connection, number, lost)
     if before.deleted_ms is None and before.key not in UNLISTED:

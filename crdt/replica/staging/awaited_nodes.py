@@ -50,7 +50,7 @@ class AwaitedNodes(msgspec.Struct):
         self._first_edge = None
 
     def add(self, edges: Iterable[tuple[int, int]]) -> None:
-        """Note new edges between a hidden node and a visible one: (node, element)."""
+        """Add edges that wait for one end, each as (missing node, digest summand)."""
         sums = self._sums
         if self.is_used:
             for node, element in edges:
@@ -62,10 +62,9 @@ class AwaitedNodes(msgspec.Struct):
             self._forgotten.update(nodes)
 
     def take(self, node: int) -> tuple[int, int, int]:
-        """Return the sum of a node that becomes visible.
+        """Pop the totals of the edges that waited for a node that is now visible.
 
-        Returns (number of edges, sum of their elements, end): edges of the node with
-        numbers below `end` are not in it.
+        Returns (edge count, digest sum, end). Edges numbered below `end` are excluded.
         """
         found = self._sums.pop(node, 0)
         if self._first_edge is None or node in self._forgotten:
@@ -74,6 +73,6 @@ class AwaitedNodes(msgspec.Struct):
         return count, found >> _COUNT_BITS, self._first_edge
 
     def limit(self, first_edge: int) -> None:
-        """Begin anew if the sums take too much memory."""
+        """Restart the edge sums at `first_edge` if they take too much memory."""
         if self.is_used and len(self._sums) + len(self._forgotten) > _MOST:
             self.begin(first_edge)

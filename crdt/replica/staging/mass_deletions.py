@@ -56,7 +56,7 @@ class HeldDeletion(msgspec.Struct, frozen=True, array_like=True):
 
 class _Question(msgspec.Struct, frozen=True, array_like=True):
     sequence: int
-    """The envelope that waits."""
+    """The sequence of the envelope that awaits the user's confirmation."""
     deletion: HeldDeletion
 
 
@@ -130,7 +130,7 @@ class MassDeletions:
         self._change(questions={**self._stored.questions, device: question})
 
     def note(self, device: DeviceId, deletions: Iterable[Deletion]) -> None:
-        """Note deletions that are durable here."""
+        """Add a device's committed deletions to its cached recent ones, if any."""
         known = self._known.get(device)
         if known is None:
             return  # they are read when they are needed
@@ -140,7 +140,7 @@ class MassDeletions:
             known.popleft()
 
     def note_accepted(self, device: DeviceId, sequence: int) -> None:
-        """Note that an envelope is durable: there is nothing to ask about it."""
+        """Drop a device's open mass deletion question if its envelope was committed."""
         question = self._stored.questions.get(device)
         if question is not None and question.sequence <= sequence:
             self.drop((device,))
@@ -155,7 +155,9 @@ class MassDeletions:
     def answer(
         self, author: tuple[DeviceId, int], now_ms: int, *, is_kept: bool
     ) -> None:
-        """Note the person's answer about a device, given with its local number."""
+        """Record the user's answer to a mass deletion by (device, its local number).
+        `is_kept` queues the deleted nodes for a restore.
+        """
         device, number = author
         held = self.held.get(device)
         since_ms = now_ms - WITHIN_MS if held is None else held.since_ms
@@ -172,15 +174,17 @@ class MassDeletions:
     def wanted(
         self, device: DeviceId, deletions: Iterable[Deletion], now_ms: int
     ) -> list[NodeKey]:
-        """Return which of these nodes the person wants to keep."""
+        """Return the deleted keys to restore: all if the user recently rejected this
+        device's mass deletion, else none.
+        """
         answer = self._stored.answers.get(device)
         is_kept = answer is not None and answer.is_kept and now_ms < answer.until_ms
         return [each.key for each in deletions] if is_kept else []
 
     def write(self, to_restore: Sequence[NodeKey]) -> None:
-        """Store everything, in the caller's transaction. Then call `saved`.
+        """Store the mass deletion questions, answers and the nodes still to restore.
 
-        `to_restore` are the nodes that are to be restored after it.
+        Writes in the caller's transaction. Call `saved` after the commit.
         """
         stored = msgspec.structs.replace(self._stored, to_restore=tuple(to_restore))
         self._connection.execute(
@@ -189,7 +193,7 @@ class MassDeletions:
         )
 
     def saved(self, to_restore: Sequence[NodeKey]) -> None:
-        """Note that the transaction of `write` is durable."""
+        """Mark the mass deletion state as saved, with the nodes still to restore."""
         self._change(to_restore=tuple(to_restore))
         self.is_unsaved = False
 
@@ -201,10 +205,9 @@ class MassDeletions:
     def _lately(
         self, device: DeviceId, number: int, first_ms: int
     ) -> Sequence[Deletion]:
-        """Return what a device had deleted here shortly before `first_ms`, or later.
+        """Return a device's deletions since `WITHIN_MS` before `first_ms`.
 
-        Only the first call reads it. Then `note` adds what becomes durable, and forgets
-        all that is more than `WITHIN_MS` older than the newest.
+        Only the first call reads the store; `note` then maintains that sliding window.
         """
         if device not in self._known:
             self._known[device] = self._read(number, first_ms - WITHIN_MS)
@@ -227,7 +230,7 @@ class MassDeletions:
 
 
 def _most_within(times: Sequence[int], width_ms: int) -> int:
-    """Return how many of these ascending times lie within `width_ms` at most."""
+    """Return the largest count of ascending `times` in any window of `width_ms`."""
     first = most = 0
     for number, time_ms in enumerate(times):
         while times[first] <= time_ms - width_ms:

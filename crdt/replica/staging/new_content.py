@@ -47,7 +47,7 @@ def stage_new_shards(batch: WriteBatch, wholes: Sequence[ParsedShardChange]) -> 
                 edges.append(edge)
             elif is_edge_id(identity):
                 batch.early.add(identity)
-    # So it is known that there are entries of them.
+    # Keys with entries but no node get a row too, to record that the entries exist.
     batch.ensure_numbers([key for key, node in nodes.items() if node is None])
     found = [node for node in nodes.values() if node is not None]
     stage_edges(batch, edges, _stage_nodes(batch, found))
@@ -89,7 +89,7 @@ def _stage_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> dict[str, int]:
 
 
 def stage_unknown_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> dict[str, int]:
-    """Stage plain nodes whose keys are unknown, each once; return their numbers."""
+    """Stage ordinary visible nodes with distinct new keys; return their numbers."""
     keys = [node.key for node in nodes]
     numbers = batch.add_ghosts(keys)
     _stage_plain(batch, dict(zip(numbers, nodes, strict=True)))
@@ -106,7 +106,7 @@ def _is_plain(node: Node) -> bool:
 
 
 def _stage_plain(batch: WriteBatch, nodes: dict[int, Node]) -> None:
-    """Stage plain nodes by their numbers."""
+    """Bulk-stage rows, energy, digest and events of new, ordinary visible nodes."""
     rows, totals = batch.rows, batch.totals_change
     rows.nodes.update(nodes)
     rows.changed_nodes.update(nodes)
@@ -132,7 +132,7 @@ def _stage_plain(batch: WriteBatch, nodes: dict[int, Node]) -> None:
 
 
 def _count_revealed(batch: WriteBatch, numbers: Sequence[int]) -> None:
-    """Count the edges of nodes that only edges had named until now."""
+    """Add to count and digest the edges that arrived before these nodes did."""
     edges, is_visible, totals = batch.index.edges, batch.is_visible, batch.totals_change
     found: set[int] = set()
     for number in numbers:

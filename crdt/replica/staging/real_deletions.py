@@ -28,9 +28,9 @@ def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Delet
 
 
 def without_moved(batch: WriteBatch, deleted: Iterable[Deletion]) -> list[Deletion]:
-    """Return the deletions of a personal space but for moves to shared ones.
+    """Return a personal space's deletions, except moves to shared spaces.
 
-    Nothing here can bear that mark out, so these nodes stay listed in the trash.
+    A move cannot be verified here, so those nodes stay listed in the trash.
     """
     nodes = ((each, batch.node(batch.index.keys.number(each.key))) for each in deleted)
     return [each for each, node in nodes if not (node and moved_to(node))]

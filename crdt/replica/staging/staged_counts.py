@@ -17,7 +17,7 @@ from crdt.store.journal import TotalsChange
 
 
 class StagedCounts(msgspec.Struct, eq=False):
-    """Counts what becomes visible in a batch, and what no longer is."""
+    """Tracks how a write batch changes the graph's digest and visible counts."""
 
     connection: apsw.Connection
     index: GraphIndex
@@ -27,7 +27,7 @@ class StagedCounts(msgspec.Struct, eq=False):
     change: TotalsChange
 
     def count_node(self, number: int, before: Node | None, after: Node | None) -> None:
-        """Count the change of a node; None is a ghost."""
+        """Update digest and counts for a changed node; None means it does not exist."""
         changed = after or before
         is_listed = changed is None or changed.key not in UNLISTED
         hidden = before if before is not None and before.deleted_ms is None else None

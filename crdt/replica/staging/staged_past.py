@@ -53,7 +53,7 @@ class _Step(msgspec.Struct):
     first_node: int
     first_edge: int
     new_from: int
-    """Nodes from this number on are new in its request, so they have no past."""
+    """The first node number that the step's request created; those need no history."""
     nodes: dict[int, _Replaced] = {}
 
     @property
@@ -237,7 +237,7 @@ class StagedPast(msgspec.Struct, eq=False):
         write_plain(self.connection, plain)
 
     def _is_plain(self, change: NodeChange, replaced: _Replaced) -> bool:
-        """Whether a change may be compressed at once, see `past_blocks`."""
+        """Whether a change can go directly into a compressed history block."""
         return (
             change.device == OWN_DEVICE  # else it could interrupt what somebody types
             and change.before.text is None
@@ -248,7 +248,7 @@ class StagedPast(msgspec.Struct, eq=False):
     def _versions(
         self, device: int, number: int, replaced: _Replaced
     ) -> Iterator[_Replaced]:
-        """Yield what the past keeps of one step's changes to a node, in order."""
+        """Yield a step's history entry for a node, and one per large deletion."""
         texts = replaced.deleted_texts
         is_new_node = bool(texts) and replaced.text is None
         if not is_new_node and self._is_kept(device, number, replaced):

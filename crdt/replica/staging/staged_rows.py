@@ -48,7 +48,7 @@ class StagedRows(msgspec.Struct, eq=False):
     """New values of rows for the read model and the index, by row number."""
 
     nodes: dict[int, Node | None] = {}
-    """Nodes that the batch changes; None is a ghost."""
+    """Nodes that the batch changes, by number; None if only the key is known."""
     authors: dict[int, int] = {}
     """The local number of the device that changed each node last."""
     new_nodes: list[int] = []
@@ -226,7 +226,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
     _is_used: bool | None = None
     """Whether any node was ever given energy; None if not known yet."""
     _given_ghosts: set[int] = set()
-    """Nodes that may have energy, though they were ghosts in this batch."""
+    """Nodes that may have energy rows, though they did not exist within this batch."""
 
     def has_any(self, number: int) -> bool:
         """Whether a node was ever given energy."""
@@ -257,7 +257,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
             self.refresh(number, after)
 
     def make_ghost(self, number: int, before: Node) -> None:
-        """Stage that a node becomes a ghost again."""
+        """Clear the energy of a node without entries, and any half-life it set."""
         network = network_of(before.key)
         if network is not None:
             self.rows.half_lives[network] = energy.HALF_LIFE
@@ -324,7 +324,7 @@ class StagedEnergy(msgspec.Struct, eq=False):
         return OWN_DEVICE if is_own else device_number(self.connection, device)
 
     def holds(self, number: int, device: DeviceId, half_life: int) -> float:
-        """Return the landmark that a device reported for its own pulses on a node."""
+        """Return the stored (log2) energy of a device's own pulses on a node."""
         giver = self.number(device)
         return read_landmark(self.connection, (number, giver, half_life, giver))
 

@@ -83,7 +83,7 @@ PIECE_CHARACTERS: Final = 256 * 1024
 EDIT_MS = 60_000
 """Typed edits of a body within this interval count as one change of its node."""
 _TURN_MS = 1_000
-"""The interval after a remote change, so that two typists do not record every key."""
+"""Minimum interval between updates of a node's time of change while people type."""
 ChangeOrigin: TypeAlias = tuple[int, int]
 """(local number of a device, sequence of its envelope).
 
@@ -140,7 +140,7 @@ class WriteBatch:
     joined: list[JoinedText] = field(default_factory=list)
     """Texts in which a merge ran words or lines together that must be separated."""
     joined_characters: int = 0
-    """The total length of these texts."""
+    """The total length of the texts in `joined`."""
     unchecked: set[NodeKey] = field(default_factory=set)
     """Nodes whose position in a tree must be checked after the merged changes."""
     counts: StagedCounts = field(init=False)
@@ -175,7 +175,7 @@ class WriteBatch:
         ]
 
     def node(self, number: int) -> Node | None:
-        """Return a node including staged changes; None for number 0 and for a ghost."""
+        """Return a node with staged changes; None for 0, or a key without a node."""
         if number in self.rows.nodes:
             return self.rows.nodes[number]
         is_ghost = self.index.states[number] == GHOST
@@ -210,7 +210,7 @@ class WriteBatch:
         return self.bodies.text(number) if self.has_body(number) else ""
 
     def has_more(self, number: int) -> bool:
-        """Whether a ghost has a text or energy that arrived before the node itself."""
+        """Whether a body or energy has arrived for a node that does not exist yet."""
         return self.has_body(number) or self.energy.has_any(number)
 
     def written(self, number: int) -> int:
@@ -228,7 +228,7 @@ class WriteBatch:
         return read_edge(self.connection, self.index, number) if number else None
 
     def ensure_number(self, key: NodeKey) -> int:
-        """Return the number of a key; an unknown key becomes a ghost."""
+        """Return the row number of a key; an unknown key gets a row without a node."""
         number = self.index.keys.number(key)
         if number == 0:
             number = self.index.add_node(key)
@@ -239,9 +239,9 @@ class WriteBatch:
     def ensure_numbers(
         self, keys: Iterable[NodeKey], *, is_by_shard: bool = False
     ) -> dict[str, int]:
-        """Return the numbers of many keys; unknown keys become ghosts.
+        """Return the row numbers of keys; unknown keys get rows without nodes.
 
-        With `is_by_shard`, new ghosts are numbered in the order of their shards.
+        With `is_by_shard`, new rows are numbered in the order of their shards.
         """
         wanted = dict.fromkeys(keys)
         numbers = self.index.keys.find_all(wanted)
@@ -252,7 +252,7 @@ class WriteBatch:
         return numbers
 
     def add_ghosts(self, unknown: Sequence[NodeKey]) -> range:
-        """Add ghosts for distinct unknown keys; return their numbers."""
+        """Add rows without nodes for distinct unknown keys; return their numbers."""
         new = self.index.add_nodes(unknown)
         self.rows.nodes.update(dict.fromkeys(new))
         self.rows.new_nodes += new
@@ -382,7 +382,7 @@ class WriteBatch:
         self.events.append(Event(kind, after.key))
 
     def set_new_node(self, number: int, node: Node) -> None:
-        """Stage the row of a node that was a ghost, and so may already have a text."""
+        """Stage the row of a new node, whose body may have arrived before it."""
         has_body = self.has_body(number)
         self.set_node(number, None, msgspec.structs.replace(node, has_body=has_body))
 
@@ -406,7 +406,7 @@ class WriteBatch:
                 self.unchecked.add(after.key)
 
     def make_ghost(self, number: int, before: Node) -> None:
-        """Turn a node back into a ghost, so that only its key remains."""
+        """Clear a node's row except for its key, and report the node as deleted."""
         self.rows.rescoped.setdefault(number, before)
         self.past.note_node(number, before, None)
         self.rows.nodes[number] = None
@@ -537,7 +537,7 @@ class WriteBatch:
         return True
 
     def _write_first_text(self, number: int, key: NodeKey, text: str) -> bool:
-        """Like `write_text`, for a body that has never been written."""
+        """Stage a node's first body without loading Yjs; False if `text` is empty."""
         if not text:
             return False
         self.past.note_text(number, "", is_typed=False)

@@ -20,7 +20,7 @@ class Published(msgspec.Struct, frozen=True):
     """A node of the graph that is published in a circle."""
 
     reference: bytes
-    """The name under which the circle knows it."""
+    """The opaque id of the node's post in the circle."""
     node_key: NodeKey
     since_ms: int
 

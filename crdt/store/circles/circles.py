@@ -31,7 +31,7 @@ class StoredCircle(Confidential, frozen=True):
     founding: bytes
     """The statement of which `id` is the hash."""
     keys: bytes
-    """The record of its keys."""
+    """The circle's encoded `CircleKeys`."""
     state: CircleMembershipState = CircleMembershipState.ACTIVE
 
 
@@ -178,7 +178,7 @@ def drop_expired_invitations(connection: apsw.Connection, before_ms: int) -> Non
 
 
 def read_checked(connection: apsw.Connection, circle: CircleId) -> set[bytes]:
-    """Return the ids of the contributions that were checked."""
+    """Return the ids of the posts whose embeddings this device has verified."""
     rows = connection.execute(
         f"SELECT hash FROM circle_checked WHERE circle = {CIRCLE_NUMBER}", (circle,)
     )
@@ -188,7 +188,7 @@ def read_checked(connection: apsw.Connection, circle: CircleId) -> set[bytes]:
 def write_checked(
     connection: apsw.Connection, circle: CircleId, ids: Iterable[bytes]
 ) -> None:
-    """Note that contributions were checked."""
+    """Record that the embeddings of these posts were verified."""
     connection.executemany(
         "INSERT OR IGNORE INTO circle_checked (circle, hash)"
         f" VALUES ({CIRCLE_NUMBER}, ?)",
@@ -199,7 +199,7 @@ def write_checked(
 def delete_checked(
     connection: apsw.Connection, circle: CircleId, ids: Iterable[bytes]
 ) -> None:
-    """Forget contributions that are no longer there."""
+    """Delete the records that these posts' embeddings were verified."""
     connection.executemany(
         f"DELETE FROM circle_checked WHERE circle = {CIRCLE_NUMBER} AND hash = ?",
         [(circle, each) for each in ids],

@@ -29,7 +29,7 @@ class HashedVector(NamedTuple):
 
 
 class NoteTextId(NamedTuple):
-    """Names one of the two texts that are embedded of a note."""
+    """Identifies a note's title or its text, which have separate embeddings."""
 
     key: NodeKey
     is_title: bool

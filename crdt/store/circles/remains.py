@@ -24,5 +24,5 @@ def has_remains(connection: apsw.Connection) -> bool:
 
 
 def forget_remains(connection: apsw.Connection) -> None:
-    """Note that the free space was cleared."""
+    """Record that the store's free space holds no deleted circle texts any more."""
     connection.execute("DELETE FROM setting WHERE name = ?", (_NAME,))

@@ -17,7 +17,7 @@ from crdt.graph.records import pack_record
 HANDED_OVER: Final = ".fractality/handed over"
 """The pseudo-source for renamed or merged nodes; its items are their former keys."""
 _Columns: TypeAlias = tuple[int, bytes, str, bytes, bytes]
-"""node, content, tag, fields, links"""
+"""A `given_item` row: (node number, content hash, text hash, fields, links)."""
 _FORMER: Final = msgspec.msgpack.Decoder(_Columns)
 _Links: TypeAlias = list[tuple[str, str, ItemLink]]
 _FIELDS: Final = msgspec.msgpack.Decoder(ItemFields)
@@ -35,7 +35,7 @@ class GivenItem(msgspec.Struct, frozen=True):
     """The tag of its text, see `crdt.graph.commands.text_tag`."""
     packed_fields: bytes
     packed_links: bytes = b""
-    """Empty as long as they are not known."""
+    """The item's encoded edges; empty until they are known."""
     content: bytes = b""
     """A digest of its bytes, empty if it is not known."""
 

@@ -9,7 +9,7 @@ _NAME: Final = "ignored files/"
 
 
 class IgnoredEntry(msgspec.Struct, frozen=True, array_like=True):
-    """A file or subfolder that a pattern has covered."""
+    """A file or subfolder of a notes folder that an ignore pattern has matched."""
 
     path: str
     inode: int

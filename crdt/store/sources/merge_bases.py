@@ -34,7 +34,8 @@ def keep_base(
     if len(times) > MOST_BASES:
         worth = {
             row: (times[later] - times[row]) / max(1, now_ms - times[later])
-            for row, later in pairwise([*times][1:])  # the oldest is in all others
+            # Keep the oldest, an ancestor of all others.
+            for row, later in pairwise([*times][1:])
         }
         least = min(worth, key=worth.__getitem__)
         connection.execute("DELETE FROM merge_base WHERE id = ?", (least,))

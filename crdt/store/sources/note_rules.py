@@ -12,18 +12,18 @@ _FIRST: Final = 0, 6
 
 
 class NoteRules(msgspec.Struct, frozen=True):
-    """What is known of the versions of other devices, and of the stored notes."""
+    """The progress of the upgrade from the note parsing rules of 0.5.0 to today's."""
 
     seen: dict[DeviceId, bool] = {}
-    """Whether a device has the present rules, as far as that is known."""
+    """Whether each known device parses notes by the rules of 0.6.0 and later."""
     waiting: list[DeviceId] = []
     """The devices that are not known to have the present rules."""
     applied: Literal["legacy", "present"] | None = None
-    """The rules by which all notes were read last, None if only 0.5.0 has."""
+    """The parsing rules last applied to all notes; None if only 0.5.0 has read them."""
     is_mixed: bool = False
     """Whether some notes were read by the legacy rules since."""
     is_listed: bool = False
-    """Whether the graph says that this device has the present rules."""
+    """Whether the graph records that this device has today's note parsing rules."""
 
 
 def is_upgraded(version: str, since: tuple[int, int] = _FIRST) -> bool:
@@ -33,14 +33,14 @@ def is_upgraded(version: str, since: tuple[int, int] = _FIRST) -> bool:
 
 
 def read_note_rules(connection: apsw.Connection) -> NoteRules | None:
-    """Return what is stored, None before the first start of 0.6.0."""
+    """Return the state of the note parsing upgrade; None before 0.6.0's first start."""
     query = "SELECT value FROM setting WHERE name = ?"
     row = connection.execute(query, (_SETTING,)).fetchone()
     return None if row is None else msgspec.msgpack.decode(row[0], type=NoteRules)
 
 
 def write_note_rules(connection: apsw.Connection, rules: NoteRules) -> None:
-    """Store the rules, in the caller's transaction."""
+    """Store the state of the note parsing upgrade, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_SETTING, msgspec.msgpack.encode(rules)),

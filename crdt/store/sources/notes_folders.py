@@ -16,7 +16,7 @@ from crdt.store.base_texts import compress, decompress
 
 DIGEST_BYTES: Final = 16
 NOTE_ID: Final = "(SELECT id FROM agreed_note WHERE folder = ? AND node = ?)"
-"""In SQL, the value of the column `note` of `agreed_content`."""
+"""SQL for the row id of a baseline entry; it takes folder number and node key."""
 _OF_FILES: Final = ("agreed_note", "merge_base")
 """Tables with rows per file. A trigger deletes contents with their baseline entry."""
 
@@ -32,7 +32,6 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     mount: str | None = None
     """Where the disk of the folder is mounted, if it can be taken away."""
     inode: int = 0
-    """The number of the folder itself on its disk."""
     has_new_thoughts: bool = False
     """Whether nodes without a source also get a file here."""
     is_paused: bool = False
@@ -69,8 +68,9 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
     """When it was changed last, by the clock of its disk."""
     inode: int
     touched_ns: int = 0
-    """When anything was done to it last. No program can set this back. `YOUNG` if
-    the file may change again, and keep its time."""
+    """The file's ctime, which no program can set back. `YOUNG` if it is so recent that
+    the file could change again within the same timestamp.
+    """
 
     def proves(self, other: "FileMark | None") -> bool:
         """Whether the stat `other` proves that the file's content is unchanged."""
@@ -97,7 +97,7 @@ class PlannedWrite(msgspec.Struct, frozen=True, array_like=True):
     """A file write in progress, recorded for crash recovery."""
 
     temporary: str
-    """The file with the new bytes, later the one that they replace, and then gone."""
+    """The temporary file, with the new bytes, then the replaced ones until deleted."""
     digest: bytes
     """The digest of the new bytes; empty if the file is being removed."""
     node: bytes
@@ -122,8 +122,9 @@ class BaselineEntry(msgspec.Struct, frozen=True, array_like=True):
     digest: bytes
     """The `content_digest` of a note, the SHA-256 of any other file."""
     state: bytes
-    """Of a note, the digest of all of the node that it shows. Of another file, its hash
-    and its version. Empty if it is not known."""
+    """The node's last synced state: for a note, a hash of the node data in its file;
+    for other files, content hash and version. Empty if unknown.
+    """
     planned: PlannedWrite | None = None
     modes: AgreedModes | None = None
     """None if they were never compared."""
