@@ -1,4 +1,5 @@
-"""Stores the branches of the trees of centres.
+"""Stores the branches (inner nodes) of the trees that index the collective map's cells
+by their centres. Each embedding model has one tree.
 
 Lock a branch's row before changing it, and lock a parent before its child.
 """
@@ -17,13 +18,13 @@ _DECODER: Final = msgspec.msgpack.Decoder(dict[int, bytes])
 
 
 class StoredBranch(msgspec.Struct, frozen=True):
-    """A row of the table `branch`."""
+    """An inner node of the tree that indexes the collective map's cells."""
 
     branch_id: int
     parent_id: int | None
     model: bytes
     height: int
-    """1 if its children are cells."""
+    """The branch's level in its tree; 1 if its children are cells."""
     is_split: bool
     edition: int
     children: dict[int, bytes]

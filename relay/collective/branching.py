@@ -19,7 +19,9 @@ from relay.open_circles.work import WorkKind, ask_for
 async def add_root(
     connection: PostgresConnection, model: bytes, cells: Mapping[int, bytes]
 ) -> bool:
-    """Create a model's tree, in a transaction; return False if it exists."""
+    """Create an embedding model's root branch over `cells` (centres by id); return
+    False if it exists. Call this in a transaction.
+    """
     root = StoredBranch(root_of(model), None, model, 1, False, 0, {**cells})  # noqa: FBT003  # a row
     if not await branch_tables.try_adding(connection, root):
         return False
@@ -52,7 +54,9 @@ async def lock_branch_of(connection: PostgresConnection, cell: int) -> StoredBra
 async def tend_branch(
     max_children: int, connection: PostgresConnection, key: bytes
 ) -> None:
-    """Split a branch if it is full, or else bring its summary up to date."""
+    """Split the branch with queue key `key` if it is full, or else update
+    its summary.
+    """
     for branch in await branch_tables.read_branches(connection, [int.from_bytes(key)]):
         if len(branch.children) > max_children:
             await split_upwards(connection, branch.branch_id, max_children)

@@ -15,7 +15,7 @@ from relay.database.connecting import PostgresConnection
 
 LISTED: Final = 5
 FEW_TOPICS: Final = 16
-"""Fewer topics make a poor drawing, so a page expands them into their children."""
+"""A page with fewer branches and cells to draw expands the largest branches."""
 FEW_NODES: Final = 300
 """An area of several cells is shown as nodes if it has at most this many."""
 
@@ -31,7 +31,7 @@ class MapOverview(msgspec.Struct, frozen=True):
 
 
 class MapArea(msgspec.Struct, frozen=True):
-    """A branch or a cell, with either its topics or its nodes."""
+    """The content of one map page: either branches and cells (`topics`), or nodes."""
 
     parent: int | None
     """The branch to which one zooms out; None at a root."""
@@ -42,7 +42,9 @@ class MapArea(msgspec.Struct, frozen=True):
 
 
 async def read_overview(connection: PostgresConnection) -> MapOverview:
-    """Return the map's roots, highlights and takedown counts."""
+    """Return the map's roots, strongest and fastest-rising nodes, and
+    takedown counts.
+    """
     roots = [await reading.read_topics(connection, root_of(x)) for x in MAP_PRESETS]
     return MapOverview(
         roots=sorted((x for x in roots if x and x.nodes), key=lambda x: -x.nodes),

@@ -68,7 +68,9 @@ async def add_cells(
     branch: int,
     parent: int | None = None,
 ) -> dict[int, bytes]:
-    """Add cells, empty or in the place of `parent`; return their centres by id."""
+    """Add a cell per centre to `branch`; return the centres by new id. If the cell
+    `parent` is given, mark it as split into the new cells.
+    """
     added = {}
     for centre in centres:
         for cell in possible_ids(centre):

@@ -29,7 +29,7 @@ def map_jobs(
     max_home_voices: int = MAX_HOME_VOICES,
     max_children: int = MAX_CHILDREN,
 ) -> dict[WorkKind, QueuedJob]:
-    """Return the jobs of one worker."""
+    """Return one worker's handlers for the jobs of the collective map."""
     directory, limits = CellDirectory(), MapLimits(max_home_voices, max_children)
     return {
         WorkKind.UPGRADE: partial(upgrade, max_children),

@@ -13,7 +13,7 @@ from relay.collective import branch_tables
 from relay.database.connecting import PostgresConnection
 
 MAX_CENTRES: Final = 320_000
-"""The limit of one process's cache: 130 MB."""
+"""The most centre vectors that one process caches: 130 MB."""
 
 
 class CellDirectory:

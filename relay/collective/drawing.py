@@ -29,7 +29,7 @@ _LEADER: Final = 11
 """The length of the line from a mark to its label."""
 _LETTER: Final = 7.0
 _CAPITAL: Final = 9.6
-"""The widths of an average letter of a label, and of a region's name."""
+"""The average width of a letter in a region's name, in SVG units."""
 _LEAST_REGION: Final = 3
 _Box = tuple[float, float, float, float]
 
@@ -65,7 +65,9 @@ class _Terrain(NamedTuple):
 
 
 def draw(marks: Sequence[DrawnMark]) -> str:
-    """Return the drawings of 1 to `MOST_MARKS` marks; the first get labels first."""
+    """Return a wide and a narrow SVG map of 1 to `MOST_MARKS` marks. Earlier marks have
+    priority for labels.
+    """
     vectors = tuple(each.vector for each in marks)
     return "".join(_svg(marks, sheet, _terrain(vectors, sheet)) for sheet in _SHEETS)
 
@@ -236,7 +238,9 @@ class _Lettering:
         )
 
     def region(self, name: str, centre: PlanePoint) -> str:
-        """Return the name of a region, or nothing if there is no room near it."""
+        """Return a region's name as SVG text; empty if it fits nowhere
+        near `centre`.
+        """
         (x, y), width = centre, _columns(name) * _CAPITAL
         for shift in sorted(range(-72, 73, 6), key=abs):
             if self._take((x - width / 2, y + shift - _LINE / 2), width, _LINE):

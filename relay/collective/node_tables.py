@@ -12,7 +12,7 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.record_tables import numbers_of
 
 HIGHLIGHTS: Final = 100
-"""The maximum number of highlights per cell and kind."""
+"""How many of its strongest nodes a cell lists, and how many rising ones."""
 HOUR_MS: Final = 3_600_000
 NODE_COLUMNS: Final = "cell_id, gained, gained_ms, node"
 _DECODER: Final = msgspec.msgpack.Decoder(CollectiveNode)
@@ -170,7 +170,9 @@ async def note_history(
     nodes: Sequence[CollectiveNode],
     now_ms: int,
 ) -> list[CellNode]:
-    """Append changed nodes to their histories; return them with their circle gains."""
+    """Append changed nodes to their hourly histories; return them with the number of
+    circles that each gained.
+    """
     if not nodes:
         return []
     ids, hour_ms = [each.id for each in nodes], now_ms - now_ms % HOUR_MS
@@ -196,7 +198,9 @@ def _figures(node: CollectiveNode) -> tuple[bytes, int, int, int, int]:
 
 
 def _gain(history: dict[int, int]) -> tuple[int, int]:
-    """Return a node's circle gain in the week to its last change, and that time."""
+    """From a node's circle counts by time, return the increase in the week up to the
+    count's last change, and the time of that change.
+    """
     hours = sorted(history)
     present = history[hours[-1]]
     since_ms = hours.pop()

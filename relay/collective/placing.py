@@ -38,7 +38,7 @@ class _DueNode(msgspec.Struct, frozen=True):
     people: int
     affirm: int
     dissent: int
-    """The votes on `label`."""
+    """The number of votes against `label`."""
     centroid: Sequence[float]
     meaning: bytes
     """A digest of the fields from which the voice's record is built."""
@@ -163,7 +163,9 @@ async def _write(
     voices: Sequence[Voice],
     reasons: Sequence[str | None],
 ) -> bool:
-    """Write a batch of changed and removed voices; return whether it was the last."""
+    """Write the `voices` of the `due` topics, with their takedown ids `reasons`, and
+    delete voices of removed topics. Return whether this was the last batch.
+    """
     gone = await connection.fetch(
         "SELECT node_key FROM circle_voice WHERE circle_id = $1 EXCEPT"
         " SELECT node_key FROM consensus_node WHERE circle_id = $1 LIMIT $2",

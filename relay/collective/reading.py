@@ -27,7 +27,7 @@ from relay.database.connecting import PostgresConnection
 NEIGHBOURS: Final = 8
 _MOST_SPLITS: Final = 2
 _MOST_CELLS: Final = 32
-"""A cell that was split long ago must not stand for a large part of the map."""
+"""The most successors of split cells that a query reads in one step."""
 
 
 class NearQuery(msgspec.Struct, frozen=True):
@@ -40,7 +40,7 @@ class NearQuery(msgspec.Struct, frozen=True):
 
 
 class CollectiveTopic(msgspec.Struct, frozen=True):
-    """A child of a branch: a lower branch, or a cell."""
+    """A summary of one branch or cell of the map, as its parent branch lists it."""
 
     id: int
     is_cell: bool
@@ -50,7 +50,7 @@ class CollectiveTopic(msgspec.Struct, frozen=True):
 
 
 class CollectiveTopics(msgspec.Struct, frozen=True):
-    """A branch of the tree of centres, and what is below each of its children."""
+    """A branch of the map's tree of cells, with a summary of each child."""
 
     branch: int
     parent: int | None
@@ -93,7 +93,7 @@ async def read_topics(
 
 
 async def read_branch_of(connection: PostgresConnection, cell: int) -> int | None:
-    """Return the branch of a cell; None if there is none with this id any more."""
+    """Return the id of a cell's parent branch; None if the cell is unknown or split."""
     found = (await read_cells(connection, [cell])).get(cell)
     return None if found is None or found.is_split else found.branch_id
 

@@ -32,7 +32,7 @@ from relay.open_circles.work import WorkKind, ask_for, hold_off
 MAX_HOME_VOICES: Final = 500
 """A cell is split when it is the nearest cell of more sampled voices than this."""
 _READ: Final = 8_000
-"""Voices from which the successors of a very full cell are chosen."""
+"""The most voices that are read to decide how to split a cell."""
 _CIRCLES_AT_ONCE: Final = 128
 """Circles moved per batch; each needs a PostgreSQL lock."""
 _VOICES_AT_ONCE: Final = 512
@@ -52,7 +52,9 @@ async def continue_split(
     connection: PostgresConnection,
     key: bytes,
 ) -> None:
-    """Split a cell if it is full; move some voices if it was split."""
+    """Split the cell with queue key `key` if it is full. If it was split, move a batch
+    of its voices out, or finish the split when none is left.
+    """
     cells = await cell_tables.read_cells(connection, [int.from_bytes(key)])
     for cell in cells.values():
         if cell.is_complete:

@@ -10,9 +10,9 @@ from relay.collective.branch_tables import StoredBranch
 from relay.database.connecting import PostgresConnection
 
 MAX_HIGHLIGHTS: Final = 100
-"""The maximum number of highlights per branch and kind."""
+"""How many of its strongest nodes a branch lists, and how many rising ones."""
 Highlight: TypeAlias = tuple[float, bytes]
-"""The rank and the id of a node."""
+"""The sort key and id of a node in a list of the strongest or rising nodes."""
 
 
 class ChildSummary(msgspec.Struct, frozen=True, array_like=True):

@@ -35,10 +35,12 @@ class RemovedMeaning(msgspec.Struct, frozen=True):
     model: bytes
     vector: bytes
     spared: tuple[bytes, ...]
-    """The vectors of the nodes around it, which keep their voices."""
+    """The vectors of neighbouring nodes; a voice closer to one of them stays."""
 
     def covers(self, vector: bytes) -> bool:
-        """Whether a voice would join the node, as in step 7 of the consensus rule."""
+        """Whether a voice is similar enough to join the removed node, and no spared
+        node is closer (step 7 of the consensus rule).
+        """
         ((place, near),) = closest(vector, (self.vector, *self.spared), 1)
         return place == 0 and near >= MAP_PRESETS[self.model].value.join
 
@@ -48,7 +50,7 @@ class Takedown(msgspec.Struct, frozen=True, omit_defaults=True):
 
     kind: TakedownKind
     subject: bytes
-    """A text in UTF-8, or the id of a node, the public id of a circle, a sponsor."""
+    """By `kind`: a text in UTF-8, a node's id, or a circle's or sponsor's public id."""
     name: str
     """The operator's name for the subject. It is never public."""
     changed_ms: int = 0
@@ -88,7 +90,9 @@ class TakedownFilter:
         return self._circles.get(public_id) or self._circles.get(sponsor)
 
     def of_voices(self, voices: Sequence[tuple[str, bytes, bytes]]) -> list[str | None]:
-        """Return for each (label, model, vector) the id of a decision against it."""
+        """Return for each (label, model, vector) the id of a matching takedown, or
+        None.
+        """
         found = [self._texts.get(plain(label)) for label, _, _ in voices]
         for model in {meaning.model for meaning, _ in self._meanings}:
             meanings = [each for each in self._meanings if each[0].model == model]

@@ -14,7 +14,9 @@ def reasons_against(
     sponsor: bytes,
     voices: Sequence[tuple[str, bytes, bytes]],
 ) -> list[str | None]:
-    """Return for each (label, model, vector) the id of a decision against it."""
+    """Return for each (label, model, vector) the id of a takedown of that voice or of
+    its whole circle, or None.
+    """
     whole = takedowns.of_circle(public_id(circle), sponsor)
     return [whole] * len(voices) if whole else takedowns.of_voices(voices)
 
@@ -25,7 +27,9 @@ async def mark_due(
     circle: bytes,
     sponsor: bytes,
 ) -> None:
-    """Mark the voices that have to leave the map or to come back."""
+    """Flag a circle's voices for placing again if `takedowns` removes or
+    restores them.
+    """
     rows = await connection.fetch(
         "SELECT node_key, taken_down_by, label, model, centroid::real[] AS centroid"
         " FROM consensus_node AS node JOIN circle_voice AS voice"

@@ -28,14 +28,14 @@ _MATCHES: Final = 100
 
 
 class ConcernedVoice(msgspec.Struct, frozen=True):
-    """A voice that may have to leave the map, or to come back."""
+    """A voice that a takedown, or its undoing, may remove from the map or restore."""
 
     circle: bytes | None
-    """None if it is gone already, and only the nodes of its cells still show it."""
+    """The id of the voice's circle; None if only its cells need recomputing."""
     cells: Collection[int]
     """The cells that currently contain the voice."""
     node_key: bytes | None = None
-    """Given if it was taken down."""
+    """The key of the voice's topic, if the voice is currently taken down."""
 
 
 async def concerned_voices(

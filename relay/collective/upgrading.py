@@ -21,7 +21,7 @@ _AT_ONCE: Final = 10_000
 
 
 async def upgrade(max_children: int, connection: PostgresConnection, _: bytes) -> None:
-    """Do the job `UPGRADE`."""
+    """Put the cells of 0.5.0 into trees, and queue all circles for recomputation."""
     for model in MAP_PRESETS:
         if await adopt_cells(connection, model):
             await branching.split_upwards(connection, root_of(model), max_children)

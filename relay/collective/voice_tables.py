@@ -30,7 +30,7 @@ _DECODER: Final = msgspec.msgpack.Decoder(_StoredVoice)
 async def remove_voices(
     connection: PostgresConnection, cells: Collection[int], references: Sequence[bytes]
 ) -> None:
-    """Take voices out of some cells."""
+    """Delete the voices with the ids `references` from `cells`."""
     await connection.execute(
         "DELETE FROM cell_voice WHERE cell_id = ANY($1::integer[])"
         " AND reference = ANY($2::bytea[])",
@@ -50,7 +50,7 @@ async def remove_copies(
 async def add_copies(
     connection: PostgresConnection, circles: Sequence[bytes], voices: Sequence[Voice]
 ) -> None:
-    """Put each voice into its cells; `circles` has the id of its circle."""
+    """Store each voice in all its cells; `circles` has one circle id per voice."""
     rows = [
         (cell, voice.record.reference, cell == voice.cells[0], packed, circle)
         for voice, packed, circle in zip(
@@ -104,7 +104,7 @@ async def count_at_home(connection: PostgresConnection, cell: int) -> int:
 async def some_circles_in(
     connection: PostgresConnection, cell: int, most: int
 ) -> list[bytes]:
-    """Return the ids of some circles that have a voice in a cell."""
+    """Return the ids of up to `most` circles that have a voice in a cell."""
     rows = await connection.fetch(
         "SELECT circle_id FROM cell_voice WHERE cell_id = $1 LIMIT $2", cell, most
     )

@@ -26,7 +26,7 @@ _CELL_BYTES: Final = 4
 ENTRY_BYTES: Final = 1 + REFERENCE_BYTES + _CELL_BYTES
 
 _Indexed = tuple[bytes, frozenset[str]]
-"""The entry of a node, and its texts."""
+"""A collective node's entry in the word index, and its searchable texts."""
 
 
 def entry_of(cell: int, node: CollectiveNode) -> bytes:
@@ -108,7 +108,9 @@ async def read_entries(
 
 
 def _reach(batch: Sequence[bytes]) -> tuple[int, bytes]:
-    """Return a rarity sort key: ids are random, so a rare word's batch ends later."""
+    """Return a sort key for a word's batch of index entries, larger for rarer words:
+    ids are random, so a rare word's batch is shorter or ends later.
+    """
     return -len(batch), batch[-1] if batch else b""
 
 

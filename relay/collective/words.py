@@ -36,7 +36,7 @@ def phrases_of(query: str) -> list[Phrase]:
 
 
 def index_keys(texts: Iterable[str]) -> set[int]:
-    """Return the keys under which some texts are found."""
+    """Return the word index's keys for the stems and bigrams of `texts`."""
     words: set[str] = set()
     for stems in map(_stems, texts):
         words.update(stems, _bigrams(stems))
@@ -85,7 +85,7 @@ def _stems(text: str) -> Phrase:
 
 
 def _stem(form: str) -> str:
-    """Return a word without a plural's `s`; `movies` and `cities` end alike."""
+    """Strip a plural `s`, and turn a final `ie` into `y`; short words are unchanged."""
     if len(form) >= _LEAST_PLURAL and form.endswith("s") and not form.endswith("ss"):
         form = form[:-1]
     is_long = len(form) >= _LEAST_PLURAL

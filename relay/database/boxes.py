@@ -55,7 +55,7 @@ class NewBoxItems(msgspec.Struct, frozen=True):
 
 
 class BoxReservation(msgspec.Struct, frozen=True):
-    """A request to reserve room for one box, and to empty its predecessors."""
+    """A request to let a box use its full quota, and to empty its `former` boxes."""
 
     place: BoxPlace
     former: Sequence[bytes]
@@ -79,7 +79,7 @@ class BoxListing(msgspec.Struct, frozen=True):
 
 
 class ArrivedItem(msgspec.Struct, frozen=True):
-    """An item of a box, and its number."""
+    """An item of a box, and its sequence number in order of arrival."""
 
     arrival: int
     item: SealedItem
@@ -323,7 +323,9 @@ async def _update_totals(
     arrived: int,
     size: int,
 ) -> int:
-    """Update a box's digest and counters; return its last arrival number."""
+    """XOR `names` into a box's checksum, and add `arrived` items and `size` bytes to
+    its counters; return its last arrival number.
+    """
     digest = await connection.fetchval(
         "SELECT digest FROM box WHERE space_id = $1 AND box_id = $2",
         place.account,

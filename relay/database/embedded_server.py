@@ -34,7 +34,7 @@ _SOCKET: Final = ".s.PGSQL.5432"
 _MAX_SOCKET_BYTES: Final = 103
 """The limit for a Unix socket path on macOS; Linux allows a few more bytes."""
 RESERVE_BYTES: Final = 256 * 1024 * 1024
-"""Room on the disk that stays free: more than one transaction of the mailbox takes.
+"""Disk space to leave free, which is more than one transaction needs.
 
 If its disk were really full, PostgreSQL would end, and could not even be read.
 """

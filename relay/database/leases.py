@@ -52,7 +52,7 @@ class _Claim(msgspec.Struct):
 
 
 class Leases(RunningPart):
-    """The leases of this process."""
+    """Manages the leases by which one relay process owns in-memory state."""
 
     def __init__(
         self, writer: DatabaseWriter, reader: DatabaseReader, relay_key: bytes

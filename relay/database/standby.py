@@ -39,7 +39,7 @@ class StandbyOptions(Confidential, frozen=True):
 
 
 class LogPosition(msgspec.Struct, frozen=True):
-    """How far a server has written or replayed a log."""
+    """A position in PostgreSQL's write-ahead log."""
 
     log: str
     """The log's id: a standby has its primary's, unless either was rolled back."""

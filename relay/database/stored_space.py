@@ -31,14 +31,14 @@ class StoredSpace(msgspec.Struct, frozen=True):
 
     person_public_key: bytes
     statements: tuple[bytes, ...]
-    """In the order in which they arrived."""
+    """The roster's encoded statements, in order of arrival."""
     heads: Mapping[DeviceId, ChainHead]
     """The last envelope of each device, even if it was pruned."""
     checkpoint: StoredCheckpoint | None
     acknowledged: Mapping[DeviceId, VersionVector]
     """By device, which envelopes it has."""
     confirmations: Mapping[DeviceId, bytes]
-    """The last one of each device, sealed."""
+    """The latest encrypted confirmation of each device."""
     bytes: int
     """What counts against the quota: statements, envelopes and the checkpoint."""
     quota_bytes: int

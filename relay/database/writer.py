@@ -37,7 +37,7 @@ Request = TypeVar("Request")
 Refusals: TypeAlias = Mapping[int, RefusedError]
 """The refused requests, by their place in the sequence."""
 Kind: TypeAlias = Callable[[PostgresConnection, Sequence[Request]], Awaitable[Refusals]]
-"""Carries out requests of one kind in the present transaction."""
+"""A handler that writes a batch of requests within the current transaction."""
 Preparation: TypeAlias = Callable[[PostgresConnection], Awaitable[None]]
 
 MAY_WRITE: Final[ContextVar[Callable[[], bool]]] = ContextVar(
@@ -84,7 +84,7 @@ def one_by_one(
 
 
 class DatabaseWriter(RunningPart):
-    """A connection that writes; it shares the lock of the relay."""
+    """Commits queued write requests in batches, on one database connection."""
 
     def __init__(
         self, dsn: str, has_room: Callable[[], bool], patience_seconds: float

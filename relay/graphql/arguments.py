@@ -53,7 +53,9 @@ def page_size(first: int) -> int:
 
 
 def model_in(text: str) -> bytes:
-    """Return the tag of a model that is given by its name or by its tag."""
+    """Return an embedding model's identifying hash, given its name or the hash
+    in hex.
+    """
     if text in PUBLISHED:
         return PUBLISHED[text].tag
     try:

@@ -68,7 +68,9 @@ class CollectiveLoader:
     async def evolution(
         self, node: bytes, since_ms: int, limit: int
     ) -> Sequence[CollectiveMoment]:
-        """Return a node's hourly history; `limit` applies to the whole batch."""
+        """Return a node's hourly history. `limit` bounds the total rows of all
+        histories that are loaded together.
+        """
 
         async def read(ids: list[bytes]) -> list[Sequence[CollectiveMoment]]:
             found = await self._reader.read(

@@ -134,12 +134,12 @@ class CollectiveNodeObject:
         " Votes have no part in it."
     )
     def score(self, info: AskingInfo) -> float:
-        """Return its resonance, halved for each 13 weeks without a change."""
+        """Return the node's resonance, halved for each 13 weeks without a change."""
         return self.placed.node.decayed(info.context["now_ms"]) / _ONE
 
     @described("How many more circles count for it than a week before.")
     def gained(self, info: AskingInfo) -> int:
-        """Return how many circles it has gained of late."""
+        """Return how many circles the node gained; 0 if the gain is over a week old."""
         return self.placed.gained_at(info.context["now_ms"])
 
     @described(
@@ -147,7 +147,7 @@ class CollectiveNodeObject:
         " most 20, those with most people first."
     )
     def holders(self, info: AskingInfo, first: First = 5) -> list[HoldingCircleObject]:
-        """Return its circles with most people, 20 at most."""
+        """Return up to `first` of the node's 20 circles with most people."""
         holders = self.placed.node.holders[: page_size(first)]
         _loader(info).count(len(holders))
         return [
@@ -164,14 +164,14 @@ class CollectiveNodeObject:
 
     @strawberry.field
     async def neighbours(self, info: AskingInfo) -> "list[CloseNodeObject]":
-        """Return the nodes that are closest to it, eight at most."""
+        """Return up to eight nodes that are most similar to this one."""
         return [_close(*each) for each in await _loader(info).neighbours(self.placed)]
 
     @strawberry.field
     async def evolution(
         self, info: AskingInfo, hours: Hours = 168
     ) -> list[CollectiveMomentObject]:
-        """Return its states by hour, the oldest first."""
+        """Return the node's hourly states in the last `hours`, the oldest first."""
         since_ms = int(since_of(info, hours).timestamp() * 1000)
         found = await _loader(info).evolution(
             self.placed.node.id, since_ms, MAX_ROWS + 1
@@ -190,7 +190,9 @@ class CollectiveNodeObject:
     async def tree(
         self, info: AskingInfo, steps: int = 2, decay: float = 0.7, first: First = 20
     ) -> "list[CollectiveBranchObject]":
-        """Return the nodes around it, each by a shortest path, nearest first."""
+        """Return the nodes within `steps` hops between similar nodes, each by a
+        shortest path, nearest first.
+        """
         limits = walk_limits(steps, decay, page_size(first))
         return await _tree(_loader(info), self.placed, limits)
 
@@ -242,12 +244,12 @@ class CollectiveMapObject:
 
     @described("Cells of similar meaning into which it is divided.")
     async def cells(self, info: AskingInfo) -> int:
-        """Return into how many cells it is divided."""
+        """Return the number of cells of the collective map."""
         return await _loader(info).count_cells()
 
     @described("How much the operator has taken off the map.")
     async def removed(self, info: AskingInfo) -> RemovedObject:
-        """Return how much was taken down."""
+        """Return the counts of the operator's takedowns."""
         found = await _loader(info).takedowns()
         return RemovedObject(
             texts=found.texts,

@@ -85,7 +85,7 @@ class MapLoader:
     async def members(
         self, circle: CircleId, key: bytes, first: int
     ) -> Sequence[MapContribution]:
-        """Return the first contributions of a node."""
+        """Return up to `first` posts of the topic `key`, ordered by id."""
         self.count(first)
         loads = self._of(map_reader.read_members, (), circle, first)
         answer: Sequence[MapContribution] = await loads.load(key)
@@ -146,7 +146,9 @@ class MapLoader:
         circle: CircleId,
         *arguments: object,
     ) -> DataLoader[bytes, Any]:
-        """Return a loader that batches a circle's nodes into one call of `read`."""
+        """Return a loader that batches topic keys into one call of `read`; a key that
+        is not found yields `missing`.
+        """
         return self._loader(
             (read, circle, *arguments),
             lambda keys: self._reader.read(read, circle, keys, *arguments),

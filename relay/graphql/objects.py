@@ -188,7 +188,7 @@ class ConsensusNodeObject:
     async def members(
         self, info: AskingInfo, first: First = 5
     ) -> list[ContributionObject]:
-        """Return its first contributions."""
+        """Return up to `first` posts of the topic, ordered by id."""
         found = await loader(info).members(
             CircleId(self.node.circle_id), self.node.node_key, page_size(first)
         )
@@ -198,7 +198,7 @@ class ConsensusNodeObject:
     async def evolution(
         self, info: AskingInfo, hours: Hours = 168
     ) -> list[MomentObject]:
-        """Return its states by hour, the oldest first."""
+        """Return the topic's hourly states in the last `hours`, the oldest first."""
         circle, since = CircleId(self.node.circle_id), since_of(info, hours)
         (found,) = await loader(info).evolution(circle, [self.node.node_key], since)
         return [MomentObject.of(each) for each in found]
@@ -222,7 +222,9 @@ class ConsensusNodeObject:
     async def tree(
         self, info: AskingInfo, steps: int = 2, decay: float = 0.7, first: First = 20
     ) -> "list[TreeNodeObject]":
-        """Return the nodes around it, each by a shortest path, nearest first."""
+        """Return the topics within `steps` hops between similar topics, each by a
+        shortest path, nearest first.
+        """
         return await _tree(loader(info), self.node, steps, decay, page_size(first))
 
 
@@ -238,7 +240,7 @@ class TreeNodeObject:
 
 @strawberry.type(name="Pattern")
 class PatternObject:
-    """A change of a node: more or fewer people, another resonance, or a burst."""
+    """A topic's trend: a rise or fall in authors or score, or a sudden influx."""
 
     node: ConsensusNodeObject
     kind: str = strawberry.field(description="rising, falling or burst")
@@ -330,9 +332,8 @@ class CircleObject:
         first: First = 20,
         excluding: str = "",
     ) -> list[CloseContributionObject]:
-        """Return the contributions closest to a vector: its signed bytes, in hex.
-
-        `excluding` is an author.
+        """Return the posts closest to `vector` (signed bytes, in hex), except those by
+        the author `excluding`.
         """
         query = SimilarityQuery(
             circle_of(self.id),
@@ -352,7 +353,7 @@ class CircleObject:
     async def patterns(
         self, info: AskingInfo, hours: Hours = 168, first: First = 20
     ) -> list[PatternObject]:
-        """Return the nodes that rise, fall or burst."""
+        """Return the topics whose authors or score rose or fell in the last `hours`."""
         circle, loads = circle_of(self.id), loader(info)
         since = since_of(info, hours)
         window_ms, now_ms = hours * 3_600_000, info.context["now_ms"]

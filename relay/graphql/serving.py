@@ -18,7 +18,7 @@ MAX_WATCHED: Final = 16
 
 
 class MapView(GraphQLView[dict[str, Any], None]):
-    """The view of aiohttp that knows the open circles of this relay."""
+    """The aiohttp handler for GraphQL queries and subscriptions."""
 
     def __init__(
         self,
@@ -45,7 +45,7 @@ class MapView(GraphQLView[dict[str, Any], None]):
 def context_of(
     circles: OpenCircles, wall_ms: Callable[[], int], cells: CellDirectory | None = None
 ) -> dict[str, Any]:
-    """Return the context from which each request makes its own (`begun`)."""
+    """Return the base GraphQL context, which `begun` copies for each request."""
     return {
         "circles": circles,
         "wall_ms": wall_ms,

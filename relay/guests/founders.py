@@ -34,7 +34,9 @@ _REFUSED: Final = SharingRefused(RefusalCause.UNKNOWN)
 
 
 class FounderVisit:
-    """One connection of a member who may be a founder."""
+    """Serves guests' data on a member's connection; all but a public report requires
+    proof of being a founder.
+    """
 
     def __init__(self, guests: Guests, founding: bytes) -> None:
         self._guests = guests

@@ -57,7 +57,7 @@ class ListedText(msgspec.Struct, frozen=True):
 
 
 class GuestRoundDocument(msgspec.Struct, frozen=True):
-    """What a guest needs in order to vote."""
+    """The response that gives a guest a circle's question and the texts to vote on."""
 
     round: str
     name: str
@@ -82,7 +82,9 @@ class _AskedRound(msgspec.Struct, frozen=True):
     def request_of(
         self, guest: Author
     ) -> tuple[CircleId, Author, frozenset[bytes], bool]:
-        """Return the fields with which each request for the database begins."""
+        """Return (circle, guest, valid code hashes, whether a code is required), the
+        first fields of a `_GuestRequest`.
+        """
         needs_code = self.settings.access is GuestAccess.CODES
         hashes = self.view.records.moderation.code_hashes
         return self.held.circle, guest, hashes, needs_code
@@ -111,7 +113,7 @@ class Guests(RunningPart):
         parts.callback(self._threads.shutdown, wait=False, cancel_futures=True)
 
     async def held(self, link: str) -> HeldRound:
-        """Return the round at a link, even if no founder has opened it."""
+        """Return the cached voting round for a guest link, even if it is not open."""
         if link not in self._rounds:
             circle = await self.reader.read(reading.find_circle, link)
             if circle is None:
@@ -123,7 +125,7 @@ class Guests(RunningPart):
         return self._rounds[link]
 
     async def describe(self, link: str, limit: int) -> GuestRoundDocument:
-        """Return the question and the first texts of a round."""
+        """Return the question and up to `limit` texts of the voting round at `link`."""
         found = await self._find(link)
         records, settings = found.view.records, found.settings
         texts = await found.held.order(found.view) if settings.is_open else ()
@@ -140,7 +142,9 @@ class Guests(RunningPart):
         )
 
     async def vote(self, link: str, items: Sequence[bytes]) -> list[bytes]:
-        """Store the signed votes of one guest; return the texts that are gone."""
+        """Store one guest's signed votes; return the ids of their texts that can no
+        longer be voted on.
+        """
         found = await self._find_open(link)
         async with self._turns:
             votes = await _verified(found.round_id, items)

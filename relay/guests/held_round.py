@@ -37,7 +37,7 @@ MAX_LISTED: Final = 2_000
 """The maximum number of texts that are listed for a guest."""
 FRESH_MS: Final = 1_000
 ORDER_MS: Final = 5_000
-"""How old the counts may be by which the texts are ordered."""
+"""The maximum age of the vote counts that decide the order of a guest's texts."""
 _OF_TEXTS: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.MODERATION)
 
 
@@ -68,7 +68,7 @@ class _Records(msgspec.Struct, frozen=True):
     tree: InviteTree
     votes: Sequence[Vote]
     text_sums: object
-    """Changes whenever other texts may be visible."""
+    """Checksums of the record sets that decide which posts are visible."""
     revision: object
 
 
@@ -80,7 +80,7 @@ class RoundView(msgspec.Struct, frozen=True):
     texts: Mapping[bytes, ToldText]
 
     def opinions(self, method: int = METHOD) -> Opinions:
-        """Count the votes of the members."""
+        """Analyse the members' votes; `method` is the version of the analysis rules."""
         records = self.records
         return Opinions(
             self.contributions,
@@ -100,7 +100,9 @@ class _Made(msgspec.Struct, frozen=True):
 
 
 class HeldRound:
-    """The round of one circle. Its methods raise `NotFoundError` or `StoreError`."""
+    """A cache of one circle's guest voting round: its texts and reports. Its methods
+    raise `NotFoundError` or `StoreError`.
+    """
 
     def __init__(self, circle: CircleId, deps: RoundDeps) -> None:
         self.circle: Final = circle
@@ -123,7 +125,7 @@ class HeldRound:
             return self._view
 
     async def order(self, view: RoundView) -> Sequence[ToldText]:
-        """Return the texts in an order that is drawn by weight for one guest."""
+        """Return the texts for one guest to vote on, in a weighted random order."""
         async with self._ordering:
             if not self._is_recent(self._order[0], view, ORDER_MS):
                 read = self._deps.reader.read
@@ -139,7 +141,9 @@ class HeldRound:
     async def report(
         self, view: RoundView, max_age_ms: int = 0, method: int = METHOD
     ) -> GuestReport:
-        """Return the report; votes younger than `max_age_ms` may be missing."""
+        """Return the report on members' and guests' votes, by analysis version
+        `method`. Votes younger than `max_age_ms` may be missing.
+        """
         deps, known = self._deps, self._reports.get(method)
         if known and self._is_recent(known[0], view, max_age_ms):
             return known[1]
@@ -189,7 +193,9 @@ def _records_of(held: HeldCircle) -> _Records:
 def _weighted(
     view: RoundView, of_guests: Mapping[bytes, StanceCount], people: Mapping[bytes, int]
 ) -> tuple[list[ToldText], list[float]]:
-    """Return the texts that guests get, and their weights."""
+    """Return the texts to list for guests, and their sampling weights. `of_guests` has
+    the guests' vote counts, and `people` the topic sizes, both by text id.
+    """
     members = view.opinions()
     counts = {
         id_: members.count(id_) + of_guests.get(id_, StanceCount())

@@ -31,7 +31,7 @@ class PackedVotes(msgspec.Struct, frozen=True):
     """The hash of each guest's code."""
 
     def unpacked(self, code_hashes: Collection[bytes]) -> GuestStances:
-        """Return the votes by text, given the codes that are valid."""
+        """Return the votes by text, and the guests whose code is in `code_hashes`."""
         stances: defaultdict[bytes, dict[Author, Stance]] = defaultdict(dict)
         for guest, packed in self.votes:
             for end in range(_VOTE_BYTES, len(packed) + 1, _VOTE_BYTES):

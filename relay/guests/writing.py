@@ -50,7 +50,7 @@ class NewGuestVotes(_GuestRequest, frozen=True):
 
 
 class UsedCode(_GuestRequest, frozen=True):
-    """A request to give a valid code to a guest."""
+    """A request to redeem a valid one-time voting code for a guest."""
 
     code_hash: bytes
 

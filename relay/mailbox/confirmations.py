@@ -29,7 +29,7 @@ class KeptConfirmations:
         mailbox: Mailbox,
         exchanges: Mapping[DeviceId, Exchange],
     ) -> None:
-        """Continue from those that are `stored`; `exchanges` are the live sessions."""
+        """Start with the `stored` confirmations; `exchanges` are the live sessions."""
         self._state = state
         self._space = space
         self._stored = dict(stored)

@@ -35,10 +35,12 @@ PRUNED_AT_ONCE: Final = 256
 
 
 class KnownSpace:
-    """The members, chains and readers of one space."""
+    """A relay's in-memory state of a space: roster, chain heads
+    and acknowledgements.
+    """
 
     def __init__(self, relay: DeviceId, space: SpaceId, stored: StoredSpace) -> None:
-        """Continue from what is `stored`; `relay` is the id of this relay."""
+        """`relay` is the id of this relay."""
         statements = [read_statement(each) for each in stored.statements]
         self._relay = relay
         self.anchor: Final = SpaceAnchor(space, stored.person_public_key)
@@ -89,7 +91,7 @@ class KnownSpace:
 
     @property
     def _can_give_checkpoint(self) -> bool:
-        """Whether a member made the checkpoint: devices refuse those of others."""
+        """Whether a checkpoint exists whose author may write; devices refuse others."""
         if self.checkpoint is None:
             return False
         giver = self.roster.member(self.checkpoint.giver)

@@ -62,7 +62,7 @@ class OpenSpace:
         mailbox: Mailbox,
         clocks: RelayClocks,
     ) -> None:
-        """Continue from what is `stored`; `relay` is the id of this relay."""
+        """`relay` is the id of this relay."""
         self.id: Final = space
         self.state: Final = KnownSpace(relay, space, stored)
         self._relay = relay

@@ -94,7 +94,7 @@ class RelayPort:
         return space.state.holdings
 
     def admit_checkpoint(self) -> bool:
-        """Accept a checkpoint if it will cover the present one."""
+        """Whether the device may upload a checkpoint: it must cover the current one."""
         self._awaits_checkpoint = not covers(self._held, self._space.state.has_to_cover)
         self._covered = self._held
         return not self._awaits_checkpoint

@@ -43,7 +43,7 @@ MAX_GUESTS: Final = 8
 """Devices that may try to join by one invitation at the same time."""
 GUEST_SECONDS: Final = 30.0
 INVITATION_SECONDS: Final = 1200.0
-"""An invitation lasts ten minutes, and a device that joins has some more."""
+"""How long an inviter may stay at a rendezvous: ten minutes, plus time to finish."""
 
 IsMember: TypeAlias = Callable[[SpaceId, DeviceId], Awaitable[bool]]
 

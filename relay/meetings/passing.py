@@ -52,9 +52,13 @@ class PassedLinks:
         self.bytes_in_all = 0
         self._expected: dict[bytes, _Pass] = {}
         self._counts: Counter[bytes] = Counter()
-        """By account, the streams that are expected or run."""
+        """The number of expected or running streams of each space or
+        circle (account).
+        """
         self._paid_until: dict[bytes, float] = {}
-        """By account, until when the bytes that were relayed use up its rate."""
+        """Per account, the time at which its rate limit has paid off its
+        relayed bytes.
+        """
 
     @property
     def links(self) -> int:

@@ -15,7 +15,7 @@ from relay.database.connecting import OPEN_SCHEMA, PostgresConnection
 from relay.open_circles.result_tables import has_months, month_of
 
 KEPT_DAYS: Final = 92
-"""Three months."""
+"""How long the detailed history of topics stays in the database before archiving."""
 
 
 async def oldest_month(
@@ -86,5 +86,5 @@ def _whole_file(path: Path) -> Iterator[BinaryIO]:
 
 
 def next_month(month: datetime) -> datetime:
-    """Return the start of the month after `month`."""
+    """Return the start of the next month; `month` must be the first day of a month."""
     return month_of(month + timedelta(days=32))

@@ -46,7 +46,7 @@ class NewChange(msgspec.Struct, frozen=True):
     before: CircleRevision
     after: CircleRevision
     former_members: Sequence[AuthorKey] = ()
-    """Their contributions are deleted; members bring them again if they return."""
+    """Departed members whose posts are deleted; they are uploaded again on a return."""
     former_votes: Sequence[bytes] = ()
     former_decisions: Sequence[bytes] = ()
 
@@ -86,7 +86,9 @@ async def store_changes(
 
 
 async def _append(connection: PostgresConnection, change: NewChange) -> bool:
-    """Note a change if it follows the last one; return whether it does."""
+    """Log a change if it is based on the circle's last revision; return whether
+    it is.
+    """
     records, after = change.records, change.after
     is_new = await connection.fetchval(
         "INSERT INTO circle_change (circle_id, serial, stamp, kind, entered,"

@@ -28,9 +28,9 @@ if TYPE_CHECKING:
     from consensus.rule.result import Result
 
 MAX_WEIGHT: Final = 72_000
-"""Contributions in the memory of a worker: a full circle, and some small ones."""
+"""The most records that a worker caches: a full circle, and some small ones."""
 LARGE_WEIGHT: Final = 2_000
-"""From this size on, a circle's job prefers the worker that has it in memory."""
+"""From this many records on, a circle's job prefers the worker that has it cached."""
 
 
 class _Computed:
@@ -39,12 +39,12 @@ class _Computed:
     def __init__(self, held: HeldCircle, records: Sequence[Contribution]) -> None:
         self.held: Final = held
         self.stamp = b""
-        """The stamp of the result that was stored last."""
+        """The random id of the result that this worker stored last."""
         self.preferred_by: PostgresConnection | None = None
         self.comparer = MapComparer(held.circle, {})
         self._resonance = Resonance(held.circle, held.preset)
         self._last: tuple[int, Result] | None = None
-        """The consensus and its epoch, as long as only votes have come since."""
+        """The cached (week number, consensus); any change but a vote clears it."""
         self._hidden = held.sets.moderation.hidden
         self._withheld: dict[bytes, Contribution] = {}
         """Hidden contributions, which may be shown again."""
@@ -110,7 +110,9 @@ class CircleJob:
         self._circles: OrderedDict[CircleId, _Computed] = OrderedDict()
 
     def jobs(self) -> dict[WorkKind, QueuedJob]:
-        """Return the jobs that keep the tables of circles."""
+        """Return the job handlers that compute a circle's topics and index
+        its posts.
+        """
         return {WorkKind.CIRCLE: self._compute, WorkKind.INDEX: _index}
 
     async def _compute(self, connection: PostgresConnection, key: bytes) -> None:
@@ -167,7 +169,9 @@ class CircleJob:
     async def _make_room(
         self, connection: PostgresConnection, circle: CircleId, weight: int
     ) -> None:
-        """Evict other circles, the oldest first, and large ones only if necessary."""
+        """Evict other cached circles until `circle` fits with `weight` records: the
+        oldest first, and large ones only if necessary.
+        """
         others = {
             key: each.held.weight
             for key, each in self._circles.items()
@@ -190,7 +194,7 @@ class CircleJob:
 
 
 async def _store(connection: PostgresConnection, result: NewResult) -> bytes:
-    """Store a result and notify its subscribers; return its stamp."""
+    """Store a circle's result and notify its subscribers; return its new random id."""
     stamp, circle = os.urandom(STAMP_BYTES), result.circle
     async with connection.transaction():
         await connection.execute(

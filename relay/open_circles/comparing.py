@@ -20,7 +20,7 @@ from relay.open_circles.result_tables import NewResult, NodeState
 NEAR: Final = 8
 """How many similar nodes are noted for each node."""
 LEAST_NEAR: Final = 5000
-"""Basis points; below it, similarity has no meaning (BASE of the rule)."""
+"""The least similarity of related topics, in basis points (the rule's BASE)."""
 
 
 class MapComparer:
@@ -47,7 +47,9 @@ class MapComparer:
         members: int,
         now: datetime,
     ) -> NewResult:
-        """Return the changes since the last result; `standing` has the post ids."""
+        """Return the changes since the last result. `standing` has the ids of visible
+        posts, and `held` the count and checksum of all posts.
+        """
         former = nodes = self._stored
         if result is not self._result:
             self._result, nodes = result, _node_states(result, self._related)
@@ -88,7 +90,9 @@ def _node_states(result: Result, related: RelatedNodes) -> dict[bytes, NodeState
 def _with_votes(
     nodes: Collection[NodeState], votes: Collection[Vote], standing: Container[bytes]
 ) -> dict[bytes, NodeState]:
-    """Return nodes with the votes counted; `standing` has the contributions' ids."""
+    """Return topics by key, with votes counted; `standing` has the visible
+    posts' ids.
+    """
     place = {id_: node.key for node in nodes for id_ in node.members}
     by_node = votes_by_node(votes, place, standing)
     on_labels = stances_of(votes, {node.label_id for node in nodes})

@@ -25,7 +25,9 @@ _PRESETS: Final = {preset.value.byte: preset for preset in Preset}
 _OBSERVER: Final = new_paired_identity(
     "relay", bytes(KEY_BYTES), bytes(KEY_BYTES), bytes(DEVICE_RANDOMNESS_BYTES), "relay"
 )
-"""A roster is read from somebody's view. A relay is no member and is given no key."""
+"""A dummy identity for reading a circle's roster: a relay is no member and has
+no key.
+"""
 _EMPTY_WEIGHT: Final = 50
 
 
@@ -58,7 +60,9 @@ class HeldCircle:
         )
 
     def sorted_names(self, kind: ItemKind) -> SortedNames:
-        """Return the names of a set; they are sorted again only after it changed."""
+        """Return the sorted names of the records of one kind, cached until
+        they change.
+        """
         total, known = self.sets.sum(kind), self._sorted.get(kind)
         if known is None or known[0] != total:
             known = self._sorted[kind] = total, SortedNames.of(self._names(kind))
@@ -105,7 +109,9 @@ class HeldCircle:
         votes: Iterable[bytes],
         moderation: Iterable[bytes],
     ) -> None:
-        """Add records; earlier releases left some of former members in the tables."""
+        """Cache stored votes, moderation records and entries of posts (`places`). Skips
+        former members' posts, which earlier releases left in the tables.
+        """
         members = self.sets.members
         self.sets.load_places(each for each in places if each.author in members)
         self.sets.load(_stored(ItemKind.VOTE, each) for each in votes)

@@ -184,7 +184,9 @@ class OpenCircle:
     async def _store(
         self, held: HeldCircle, records: NewRecords, former: Sequence[AuthorKey] = ()
     ) -> None:
-        """Store records; raise `ConflictError` if `held` is behind the database."""
+        """Store records, and delete the records of `former` members. Raises
+        `ConflictError` if the cache `held` is behind the database.
+        """
         votes, decisions = (
             [x.name.id for who in former for x in held.sets.maps[kind].entries_of(who)]
             for kind in (ItemKind.VOTE, ItemKind.MODERATION)

@@ -34,7 +34,7 @@ logger = logging.getLogger(__name__)
 
 ARCHIVE_SECONDS: Final = 86_400.0
 MAX_WEIGHT: Final = 200_000
-"""Contributions in memory; the circle that was used least recently is dropped first."""
+"""The most records to cache; the least recently used circle is evicted first."""
 MAX_SUMS: Final = 50_000
 """Circles whose set checksums are cached, so a poll need not load their records."""
 

@@ -30,20 +30,20 @@ class NodeState(msgspec.Struct, frozen=True):
     label_id: bytes
     label: str
     score: int
-    """Basis points, as people are shown it."""
+    """The topic's displayed score, in basis points."""
     counted_authors: int
     contributor_count: int
     members: tuple[bytes, ...]
     affirm: int
     dissent: int
-    """These two count votes on the node, which it keeps when its label changes."""
+    """The number of votes against the topic; they survive a change of its label."""
     centroid: bytes
-    """Rounded, as the tables have it."""
+    """The topic's centroid, rounded to half precision as in the database."""
     near: tuple[tuple[bytes, int], ...]
     """(key, similarity in basis points) of the nodes most similar to it."""
     label_affirm: int = 0
     label_dissent: int = 0
-    """These two count votes on the text of the label, as the report does."""
+    """The number of votes against the label's own text, as the report counts them."""
 
     @property
     def figures(self) -> tuple[int, int, int, int]:

@@ -21,7 +21,7 @@ from relay.open_circles.map_reader import TEXT_COLUMNS, MapContribution
 INDEX_FROM: Final = 10_000
 """The posts per circle from which an index is used; a scan then takes about 30 ms."""
 INDEX_AT_ONCE: Final = 200
-"""So that one transaction takes less than a second, and envelopes do not wait."""
+"""Posts indexed per transaction: under a second, so that envelopes do not wait."""
 _SETTINGS: Final = (
     "SET LOCAL citus.propagate_set_commands = 'local'",  # without Citus it does nothing
     "SET LOCAL hnsw.iterative_scan = 'relaxed_order'",
@@ -88,7 +88,7 @@ def _matches(dimension: int) -> str:
 async def _count(
     connection: PostgresConnection, dimension: int, filters: tuple[object, ...]
 ) -> int:
-    """Return how many contributions an answer without a limit would have."""
+    """Count the posts that match the `filters` of a similarity query."""
     count: int = await connection.fetchval(
         f"SELECT count(*) FROM contribution WHERE {_matches(dimension)}", *filters
     )

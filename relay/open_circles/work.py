@@ -18,7 +18,7 @@ from relay.open_circles.slices import slice_of
 QueuedJob: TypeAlias = Callable[[PostgresConnection, bytes], Awaitable[None]]
 """Does the work for a key; it begins its transactions itself."""
 PREFERENCE_SECONDS: Final = 15.0
-"""How long work waits for a busy worker that prefers it."""
+"""How long a job waits for the worker with affinity for it, before any may run it."""
 CHANNEL: Final = "relay_work"
 """The NOTIFY channel for new jobs. A payload has their kind and slices, in hex."""
 _RETRY_SECONDS: Final = 5.0
@@ -116,7 +116,9 @@ async def try_job(
     key: bytes,
     waited_seconds: float,
 ) -> bool:
-    """Run a job, unless another worker runs or prefers it; return whether it ran."""
+    """Run a job; return False instead if another worker runs it, or has affinity for it
+    and `waited_seconds` is below `PREFERENCE_SECONDS`.
+    """
     lock = _lock(kind, key)
     if not await connection.fetchval(
         "SELECT CASE WHEN $2 OR pg_try_advisory_xact_lock_shared(-$1::bigint)"

@@ -50,7 +50,7 @@ class _PassedVisit(msgspec.Struct, frozen=True, array_like=True, tag=0):
 
 
 class _PassedEnd(msgspec.Struct, frozen=True, array_like=True, tag=1):
-    """Asks a process whether it expects the end of a relayed link."""
+    """Asks a process whether it awaits the relayed stream with the token `number`."""
 
     number: bytes
 
@@ -108,7 +108,9 @@ class Dispatcher:
         socket: MessageSocket,
         here: Callable[[], Awaitable[None]],
     ) -> bool:
-        """Serve a client in the process with the lease `key`; return success."""
+        """Run `here` if this process gets the lease `key`, or else forward the client
+        to the lease's holder; return success.
+        """
         for _ in range(_TRIES):
             async with self._leases.holding(key) as holder:
                 if holder is None:
@@ -122,7 +124,9 @@ class Dispatcher:
         return False
 
     async def pass_elsewhere(self, number: bytes, socket: MessageSocket) -> None:
-        """Bring the end of a relayed link to the process that expects it, if any."""
+        """Forward `socket` to the process that awaits the stream token `number`, if
+        any.
+        """
         with suppress(StoreError):
             others, request = await self._leases.others(), _PassedEnd(number)
             await asyncio.gather(*(self._offer(x, request, socket) for x in others))

@@ -84,7 +84,6 @@ class GuestWeb:
         self._waiting_at = Counter[str]()
 
     def routes(self) -> Routes:
-        """Return the routes to add to those of the relay."""
         path = "/v1/rounds/{link}"
         return [
             web.get(path, self._limited(self._describe)),

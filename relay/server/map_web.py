@@ -57,7 +57,6 @@ class MapWeb:
         self._drawn: tuple[MapOverview, str] | None = None
 
     def routes(self) -> Routes:
-        """Return the routes to add to those of the relay."""
         handlers: dict[str, tuple[_Handler, int]] = {
             "/": (self._front, 1),
             "/map": (self._whole, 1),
@@ -170,7 +169,9 @@ class MapWeb:
         return html_response(page, status)
 
     async def _inputs(self, request: web.Request) -> web.Response:
-        """Return the voices of the node's cell on which the rule has run."""
+        """Respond with the voices from which a node's cell is computed, as
+        JSON lines.
+        """
         placed = await self._named(request)
         if placed is None:
             is_gone = await self._is_taken_down(request)

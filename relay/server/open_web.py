@@ -90,7 +90,6 @@ class OpenWeb:
         self._cells = CellDirectory()
 
     def routes(self, wall_ms: Callable[[], int]) -> Routes:
-        """Return the routes to add to those of the relay."""
         view = MapView(self._circles, wall_ms, self._cells)
         self._map = MapForDevices(self._circles.tables.maps, wall_ms)
         pages = MapWeb(
@@ -115,7 +114,7 @@ class OpenWeb:
         ]
 
     async def figures(self) -> dict[str, float]:
-        """Return counts about the work of all processes. Raises `StoreError`."""
+        """Return the job queue's length and age as metrics. Raises `StoreError`."""
         length, age = await self._circles.tables.reader.read(measure_queue)
         return {"relay_work_waiting": length, "relay_work_age_seconds": round(age, 3)}
 

@@ -58,7 +58,7 @@ class RelayOptions(msgspec.Struct, frozen=True):
     """Whether members may bring circles that the relay can read."""
     pass_limits: PassLimits = PassLimits()
     stun_host: str | None = None
-    """Where it answers STUN; None for `host`."""
+    """The address on which the relay answers STUN; None for `host`."""
     stun_port: int | None = None
     """None uses the same number as `port`; 0 disables STUN."""
     workers: int = 1

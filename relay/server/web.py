@@ -52,7 +52,7 @@ MAX_REQUEST_BYTES: Final = 16 * 1024
 STOP_SECONDS: Final = 5.0
 HEALTH_SECONDS: Final = 5.0
 NOBODY: Final = bytes(32)
-"""The public key of no person: the query for it is cheap."""
+"""A dummy public key, for the health check's cheap database query."""
 
 
 class MoreWeb(msgspec.Struct, frozen=True):
@@ -178,7 +178,7 @@ class RelayWeb:
                 await self._serve_phone(socket, place)
 
     async def _inner(self, request: web.Request) -> web.StreamResponse:
-        """Receive a visitor whom another process has admitted."""
+        """Accept a client that another process of this relay forwards."""
         token, given = (
             inner_token(self._access_control.keys),
             request.match_info["token"],

@@ -45,7 +45,7 @@ class BackupContents(msgspec.Struct, frozen=True):
     """The last migration of each schema."""
     tables: dict[str, SavedTable]
     months: list[datetime]
-    """The months of which there is a detailed history."""
+    """The months for which the tables have a detailed history of topics."""
     files: dict[str, str]
     """SHA-256 of each file, by its path in the backup."""
     format: int = _FORMAT
@@ -64,7 +64,7 @@ class RowSum:
         self._rest = b""
 
     def add(self, part: bytes) -> None:
-        """Take the next bytes; they may end inside a row."""
+        """Count and hash the next bytes of COPY output, which may end inside a row."""
         *rows, self._rest = (self._rest + part).split(b"\n")
         self.rows += len(rows)
         self._total += sum(int.from_bytes(hashlib.sha256(row).digest()) for row in rows)

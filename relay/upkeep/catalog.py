@@ -24,11 +24,11 @@ COLUMNS: Final = (
     "node_id",
     "word_id",
 )
-"""A table is distributed by the first column of its key, which is one of these."""
+"""Citus distributes a table by its first key column, if that is listed here."""
 FIRST_MACHINE: Final = frozenset({"process", "lease", "takedown"})
-"""Small tables that are asked as a whole. They are not distributed."""
+"""Small tables that are queried whole, and so stay on the Citus coordinator."""
 LONG_SECONDS: Final = 30 * 86_400.0
-"""The limit for a statement on a whole table; others have a minute."""
+"""The timeout of an SQL statement on a whole table; others have a minute."""
 
 _TABLES: Final = """
 SELECT nspname, relname, relkind = 'p',

@@ -22,7 +22,7 @@ _COPY: Final = re.compile(
     rb"COPY (relay|open_circles)\.\"?([a-z_]+?)(?:_(\d{4})(\d\d))?\"?"
     rb" \((.*)\) FROM stdin;"
 )
-"""The schema, the table, the year and month of a partition, and the columns."""
+"""Matches a dump's COPY line: schema, table, a partition's year and month, columns."""
 
 
 def convert(backup: Path, pg_restore: Path, folder: Path) -> None:
@@ -54,7 +54,7 @@ def convert(backup: Path, pg_restore: Path, folder: Path) -> None:
 def _blocks(
     backup: Path, pg_restore: Path
 ) -> Iterator[tuple[re.Match[bytes], Iterable[bytes]]]:
-    """Yield the head of each table in the dumps, and its rows."""
+    """Yield the matched COPY line and the rows of each table in a backup's dumps."""
     for dump in (backup / MAILBOX_DUMP, backup / _OPEN_DUMP):
         if not dump.exists():
             continue
