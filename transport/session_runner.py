@@ -106,7 +106,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         self._readings: asyncio.Queue[Work[Action]] = asyncio.Queue()
         self._is_due = asyncio.Event()
         self._timer: asyncio.TimerHandle | None = None
-        """Sets `_is_due`."""
+        """The timer for the session's next deadline."""
         self._timer_ms: int | None = None
         """The time for which the timer is set."""
         self._has_ended = asyncio.Event()

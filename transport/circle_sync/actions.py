@@ -121,7 +121,9 @@ class Progress(msgspec.Struct, frozen=True):
 
 
 class Stalled(msgspec.Struct, frozen=True):
-    """The peer has owed an answer for a minute. None: the stall is over."""
+    """The peer has not answered for a minute; `since_ms` is None when the
+    stall ends.
+    """
 
     since_ms: int | None
 
@@ -137,7 +139,7 @@ class Send(msgspec.Struct, frozen=True):
 
 
 class LoadNames(msgspec.Struct, frozen=True):
-    """Load the names of a set; answer with `names_loaded`."""
+    """Load the names of all records of one kind; answer with `names_loaded`."""
 
     kind: ItemKind
 
@@ -170,7 +172,9 @@ class Report(msgspec.Struct, frozen=True):
 
 
 class ResultsDiffer(msgspec.Struct, frozen=True):
-    """Equal sets gave different results: report it, because a program has a fault."""
+    """Report a bug: two devices computed different consensus hashes from
+    equal records.
+    """
 
     here: bytes
     there: bytes
@@ -194,7 +198,7 @@ FAREWELLS: Final = {
     CircleEnd.DISK_FULL: CircleFarewell.DISK_FULL,
     CircleEnd.STALLED: CircleFarewell.STALLED,
 }
-"""The farewell that the peer is told. For all other causes it is `BROKEN_RULES`."""
+"""The reason sent to the peer for each cause of ending; by default `BROKEN_RULES`."""
 
 END_CAUSES: Final = {
     CircleFarewell.REMOVED: CircleEnd.REMOVED_HERE,

@@ -36,7 +36,9 @@ MAX_WITHHELD: Final = 8
 _NEVER_MS: Final = -(10**9)
 
 Difference: TypeAlias = tuple[int, int]
-"""The differences of count and sum: equal as long as the sets lack the same items."""
+"""By how much two record sets differ in count and in sum of ids. Adding an item to both
+sets does not change it.
+"""
 
 
 def difference_of(
@@ -117,7 +119,9 @@ class SetComparison:
         self.note_change(kind, now_ms)
 
     def retry_soon(self, *, after: ItemKind | None = None) -> None:
-        """End the backoff: items that were refused may be accepted now."""
+        """End the comparison backoff of all sets, or of the kinds that follow `after`:
+        refused items may be accepted now.
+        """
         for kind in ItemKind:
             if after is None or kind > after:
                 self._history[kind] = replace(
@@ -148,7 +152,10 @@ class SetComparison:
         refusals: Mapping[ItemKind, int],
         now_ms: int,
     ) -> tuple[list[CircleAction], int | None]:
-        """Begin a comparison if one is due; otherwise return when the next one is."""
+        """Return the actions that begin a due set comparison, or else the next due
+        time. `busy` marks sets with items in transit, and `refusals` counts refused
+        items.
+        """
         next_ms: int | None = None
         for kind in ItemKind:
             differs_by = difference_of(here, there, kind)
@@ -196,7 +203,9 @@ class SetComparison:
         return [LoadNames(kind)]
 
     def receive(self, frame: Compare) -> list[CircleAction] | CircleEnd:
-        """Take the ranges of the peer; `take_turn` answers them."""
+        """Record the peer's turn of a comparison, for `take_turn` to answer. A frame
+        out of turn ends the session.
+        """
         running = self._running
         if running is None:
             if self._begins or frame.number <= self._number or not frame.ranges:
@@ -213,7 +222,8 @@ class SetComparison:
     def names_loaded(
         self, names: SortedNames, received: Mapping[ItemKind, int]
     ) -> CircleEnd | None:
-        """Take the names of the set, and how many payloads of each set were received.
+        """Give the running comparison its local item `names`. `received` counts the
+        peer's payloads per set.
 
         Returns the cause that ends the session if the peer has listed items again and
         again without sending any.
@@ -231,7 +241,8 @@ class SetComparison:
     def take_turn(
         self, there: CircleSetState, now_ms: int, *, may_compare: bool
     ) -> tuple[list[CircleAction], ItemKind, list[bytes]] | CircleEnd | None:
-        """Take this device's turn: return the frame, the set, and the keys to send.
+        """Take this device's turn in a comparison; return the actions, the set's kind,
+        and the keys of items to send. Without `may_compare`, end the comparison.
 
         Returns None if it is not this device's turn. Raises `MalformedError` if the
         peer's ranges are malformed.

@@ -61,7 +61,9 @@ class CirclePort(Protocol):
         """
 
     async def names(self, kind: ItemKind) -> SortedNames:
-        """Return the sorted names of a set. Sort many of them off the event loop."""
+        """Return the sorted names of all records of one kind, without blocking the
+        loop.
+        """
 
     def lacking(self, kind: ItemKind, names: Sequence[ItemName]) -> list[ItemName]:
         """Return the items that this device neither holds nor refuses for good."""

@@ -72,7 +72,7 @@ class ModerationState(_Frame, frozen=True):
 
     summary: SetSummary
     result: Bytes32 | None = None
-    """Hash of the consensus while texts are hidden, which 0.5.0 must not compare."""
+    """The consensus hash while posts are hidden; sent here so that 0.5.0 ignores it."""
 
 
 class CircleSetState(_Frame, frozen=True):
@@ -117,7 +117,7 @@ class Split(_Frame, frozen=True, tag=0):
 
 
 class Listed(_Frame, frozen=True, tag=1):
-    """The ids of all names that the sender has in a range, or their last bytes."""
+    """The sender's item ids in a range, each shortened to its last `id_bytes` bytes."""
 
     lower: _Bound
     upper: _Bound

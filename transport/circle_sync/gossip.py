@@ -65,7 +65,9 @@ class Gossip:
     def receive_announcement(
         self, kind: ItemKind, keys: Iterable[bytes], now_ms: int
     ) -> None:
-        """Note names that the peer has. A comparison finds those beyond the limit."""
+        """Queue up to `MAX_ANNOUNCED` announced items, to request them later if
+        missing. A set comparison finds the rest.
+        """
         announced = self._announced[kind]
         for key in keys:
             if len(announced) < MAX_ANNOUNCED:

@@ -134,5 +134,5 @@ class StallWatch:
         return [Report(Stalled(self._since_ms if is_long else None))]
 
     def has_given_up(self, now_ms: int) -> bool:
-        """Whether another link should be tried."""
+        """Whether the session has made no progress for `GIVE_UP_MS`."""
         return now_ms - self._since_ms >= GIVE_UP_MS

@@ -44,7 +44,8 @@ class CircleRateLimit:
         return self._frames.take(now_ms)
 
     def admits_items(self, count: int, here: CircleSetState, now_ms: int) -> bool:
-        """Return whether the peer may request `count` more items. If not, it is greedy.
+        """Count `count` more requested items; return whether the peer is within its
+        limit.
 
         Each `PORTION_SECONDS` it may request as many items as a circle has.
         """

@@ -52,7 +52,9 @@ class Receiver:
     def kept(
         self, kind: ItemKind, size: int, *, new: int, refused: int
     ) -> list[CircleAction] | CircleEnd:
-        """Acknowledge a payload that was stored or refused."""
+        """Acknowledge a processed payload of `size` bytes, given its counts of `new`
+        and `refused` items. End the session after too many bytes with nothing new.
+        """
         self._waiting[kind] -= 1
         self._waiting_bytes -= size
         self._received_bytes += size

@@ -58,7 +58,9 @@ class ReconciliationStep(msgspec.Struct):
 def opening_ranges(
     names: SortedNames, id_bytes: int = SHORT_ID_BYTES
 ) -> list[NameRange]:
-    """Return the ranges that begin a comparison: together they cover all names."""
+    """Return the first ranges of a set reconciliation, which cover all names. Listed
+    ids are shortened to `id_bytes`.
+    """
     return [_describe(names, (b"", b""), 0, len(names), id_bytes)]
 
 

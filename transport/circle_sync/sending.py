@@ -101,7 +101,7 @@ class Sender:
             waiting.clear()
 
     def pump(self) -> list[CircleAction]:
-        """Load the next items if there is credit for them."""
+        """Return a `Load` of the next queued items, if flow control allows it."""
         in_flight_bytes = self._sent_bytes - self._acknowledged_bytes
         has_room = in_flight_bytes <= WINDOW_BYTES - MAX_PAYLOAD_BYTES
         if not self.may_send or self._loading is not None or not has_room:

@@ -216,7 +216,9 @@ class CircleSession:
         *,
         is_own: bool,
     ) -> list[CircleAction]:
-        """Note our new state, and the items that are new here."""
+        """Record our new set `state`. Send the new items `names` if this device made
+        them (`is_own`), and otherwise only announce them.
+        """
         self._update_state(state, now_ms)
         keys = [key_of(name) for name in names] if self._may_name(kind) else []
         if is_own:
@@ -232,7 +234,9 @@ class CircleSession:
         return self.greeted is not None and self._status.there.summary(kind) is not None
 
     def recheck(self, now_ms: int) -> list[CircleAction]:
-        """Compare refused items again soon."""
+        """End the backoff of set comparisons, since refused items may be
+        accepted now.
+        """
         self._comparison.retry_soon()
         return self._follow_up([], now_ms)
 
@@ -316,7 +320,9 @@ class CircleSession:
         return [Send(Bye(farewell)), End(cause)]
 
     def _follow_up(self, answer: ActionsOrEnd, now_ms: int) -> list[CircleAction]:
-        """Add the actions that have become possible by the last input."""
+        """Return `answer` plus all actions that are now due; end if it is a
+        `CircleEnd`.
+        """
         self._wake(now_ms)
         if self.phase is not CirclePhase.OPEN:
             return [] if isinstance(answer, list) else self.end(answer)

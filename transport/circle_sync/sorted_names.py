@@ -24,7 +24,7 @@ _MODULUS: Final = 1 << (8 * ID_BYTES)
 
 
 def key_of(name: ItemName) -> bytes:
-    """Return the 36 bytes by which a name is sorted."""
+    """Return an item's sort key: its week number in 4 bytes, then its 32-byte id."""
     return name.epoch.to_bytes(4) + name.id
 
 

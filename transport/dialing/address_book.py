@@ -196,7 +196,9 @@ def _rank(entry: _Entry) -> tuple[AddressOrigin, int]:
 
 
 def _lasting(known: Mapping[Address, _Entry]) -> set[Address]:
-    """Return the newest outer IP address and the newest name at first hand."""
+    """Return the addresses exempt from eviction: the newest outer IP address and the
+    newest host name, ignoring reports by third devices.
+    """
     newest = {
         each.ip is None: each
         for each in sorted(known, key=lambda each: known[each].last_ms)

@@ -27,7 +27,7 @@ MAX_WAIT_MS: Final = 30_000
 """The longest wait between two dials."""
 FIRST_BETTER_MS: Final = 20_000
 MAX_BETTER_MS: Final = 300_000
-"""The longest wait after a failed dial for a better link."""
+"""The longest wait between attempts to replace a working link by a better transport."""
 MIN_GAP_MS: Final = 500
 """The shortest time between the starts of two dials to one device."""
 NEWS_GAP_MS: Final = 2_000
@@ -72,7 +72,9 @@ class PeerState(msgspec.Struct):
     is_suspect: bool = False
     """Whether the device does not answer on its link."""
     has_news: bool = False
-    """Whether news of the device came during the running dial."""
+    """Whether a reason to redial, such as a new address, came during the
+    running dial.
+    """
     was_held: bool = False
     """Whether an offer by the device itself has postponed the next dial."""
 
@@ -96,7 +98,9 @@ class PeerState(msgspec.Struct):
         self.due_ms = self._after_gap(at_ms, MIN_GAP_MS)
 
     def note_news(self, at_ms: int) -> None:
-        """Dial at this time if that is sooner than planned."""
+        """Move the next dial up to `at_ms`, but `NEWS_GAP_MS` after the last at the
+        earliest, unless the peer's own offer has postponed it.
+        """
         self.has_news = self.attempt is not None
         if not self.was_held:
             self.due_ms = min(self.due_ms, self._after_gap(at_ms, NEWS_GAP_MS))
@@ -107,7 +111,8 @@ class PeerState(msgspec.Struct):
         self.was_held = self.has_news = False
 
     def fail(self, failure: FailedDial, tried: int, now_ms: int, jitter: float) -> None:
-        """Note a failed dial and double the wait, up to the longest one.
+        """Record a dial that failed at `tried` addresses; double the wait, up to a
+        limit.
 
         `jitter`, from 0 to below 1, shortens the wait by up to a half, so that two
         devices do not dial each other at the same moment every time.

@@ -41,7 +41,7 @@ STAGGER_MS: Final = 300
 DIAL_MS: Final = 20_000
 """A dial that takes longer has failed. The caller's own timeout should be shorter."""
 HEAD_START_MS: Final = 250
-"""The device with the higher id dials later by this: the lower id's offer would win."""
+"""The dial delay of the device with the higher id, whose offer would lose a race."""
 HOLD_MS: Final = 15_000
 """While we answer an offer of the device, our own dial waits for this time."""
 STABLE_MS: Final = 10_000
@@ -49,7 +49,7 @@ STABLE_MS: Final = 10_000
 RETRY_MS: Final = 1_000
 """The delay from a stream link's start to a WebRTC retry with the full timeout."""
 HANDOVER_MS: Final = 3_000
-"""If a link ends this soon after a better one was dialled, that dial may replace it."""
+"""When a link ends, a running dial to upgrade it is abandoned if older than this."""
 
 
 class DialStep(msgspec.Struct, frozen=True):
@@ -348,7 +348,7 @@ class DialPolicy:
         return running < places or self._is_relay(peer)
 
     def _give_up_better(self, peer: DeviceId, begun_ms: int) -> list[DialAction]:
-        """Abandon a dial for a better link begun by `begun_ms`: any link will do."""
+        """Abandon a dial to upgrade the peer's link, if it began by `begun_ms`."""
         attempt = self._peers[peer].attempt
         is_late = attempt and attempt.is_for_better and attempt.started_ms <= begun_ms
         return self._abandon(peer) if is_late else []

@@ -179,7 +179,7 @@ class Discovery(RunningPart):
         await run_with(parts, self._run())
 
     def reopen(self) -> None:
-        """Open the network again: its addresses changed, or the machine slept."""
+        """Reopen the mDNS sockets, after an address change or the machine's sleep."""
         self._reopening.set()
 
     def refresh_tokens(self) -> None:

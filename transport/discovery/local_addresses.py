@@ -46,7 +46,7 @@ _VPN_MAKERS: Final = (
 ones count as VPNs: they come last, but one of them may be the real network."""
 _NEWS_AT_ONCE: Final = 64
 _SETTLE_SECONDS: Final = 0.2
-"""Addresses and routes of a new network come one after the other."""
+"""The pause after a network change, whose addresses and routes arrive one by one."""
 
 
 class LocalNetwork(msgspec.Struct, frozen=True):
@@ -91,7 +91,7 @@ def local_addresses() -> tuple[IpAddress, ...]:
 
 
 def is_any_nearby(addresses: Iterable[IpAddress]) -> bool:
-    """Whether one of the addresses is in a network of this machine, or may be."""
+    """Whether any address is in a subnet of this machine; True if that is unknown."""
     try:
         own = [each for adapter in ifaddr.get_adapters() for each in adapter.ips]
     except OSError:

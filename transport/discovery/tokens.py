@@ -53,12 +53,12 @@ def token_secrets(
 
 
 def slot_at(now_ms: int) -> int:
-    """Return the slot of a time, which is in milliseconds since 1970."""
+    """Return the number of the hour since 1970; discovery tokens rotate hourly."""
     return max(now_ms, 0) // SLOT_MS
 
 
 def token(secret: bytes, device: DeviceId, slot: int) -> bytes:
-    """Return the token of `device` during `slot`."""
+    """Return the pseudonym under which `device` announces itself in the hour `slot`."""
     message = _CONTEXT + device + slot.to_bytes(8)
     return hmac.digest(secret, message, hashlib.sha256)[:TOKEN_BYTES]
 

@@ -53,7 +53,7 @@ class WantedFile(msgspec.Struct, frozen=True):
     hash: FileHash
     size: int
     root: bytes
-    """The root of the tree over its pieces."""
+    """The Merkle root of the file's pieces."""
 
 
 class Prepare(msgspec.Struct, frozen=True):
@@ -94,7 +94,7 @@ class _File(msgspec.Struct):
     device can be asked: most files that are wanted are not open."""
     is_preparing: bool = False
     place: int = 0
-    """Where the next missing piece is looked for first."""
+    """The index at which the search for a missing piece begins."""
 
     @property
     def lacks_more(self) -> bool:
@@ -162,7 +162,9 @@ class Fetching:
     def prepared(
         self, file: FileHash, kept: Iterable[int], now_ms: int
     ) -> list[FetchAction]:
-        """Ask for the pieces of a file, except those that are `kept` already."""
+        """Handle the result of `Prepare`: request the pieces not in the
+        indexes `kept`.
+        """
         self._preparing -= 1
         known = self._files.get(file)
         if known is None or not known.is_preparing:
@@ -344,7 +346,7 @@ class Fetching:
         return self.told_dropped(peer, FilesDropped((piece.file,)), now_ms)
 
     def _take_out(self, peer: DeviceId, piece: PieceGiven) -> None:
-        """Make room in the window of a device for another piece."""
+        """Free a processed piece's slot in its sender's flow-control window."""
         if peer in self._peers:
             self._peers[peer].storing.discard((piece.file, piece.index))
 
@@ -421,7 +423,9 @@ class Fetching:
             yield Ask(name, PiecesWanted(hash_, first, count))
 
     def _open_file(self, file: _File) -> Iterator[FetchAction]:
-        """Find out which pieces of a file are here."""
+        """Yield `Prepare` for a download, first suspending an idle one
+        at `MAX_OPEN`.
+        """
         if len(self._open) >= MAX_OPEN and (idle := self._idle()) is not None:
             self._open.remove(idle.wanted.hash)
             idle.pieces = None

@@ -69,7 +69,7 @@ class PieceGiven(_Frame, frozen=True, tag=3):
 
 
 class PipeOpened(Confidential, _Frame, frozen=True, tag=4):
-    """The sender connects to the receiver's endpoint, to get pieces there."""
+    """Announces a TCP connection (pipe) on which the sender wants to receive pieces."""
 
     name: Bytes16
     key: Bytes32

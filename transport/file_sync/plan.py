@@ -16,7 +16,9 @@ from transport.file_sync.frames import MAX_TOLD, FileHash
 MAX_LEFT_BYTES: Final = 64 * 1024 * 1024
 """The largest file for a mailbox or folder; larger ones need a connection."""
 ROOM_BYTES: Final = 256 * 1024 * 1024
-"""The limit per request and per transfer folder: cloud storage is scarce."""
+"""The total size of attachments that a device requests at once, or that a transfer
+folder stores: cloud storage is scarce.
+"""
 
 
 class FileNeeds(msgspec.Struct, frozen=True):

@@ -26,7 +26,7 @@ _LEAST_BYTES: Final = 4096
 
 
 class LeftKind(IntEnum):
-    """The kind of an item that is left for other devices."""
+    """The kind of an item in a relay's attachment mailbox."""
 
     HELD = 0
     """`FilesHeld`: files that a device got lately."""

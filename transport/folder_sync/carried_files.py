@@ -67,7 +67,9 @@ def part_count(size: int) -> int:
 
 
 def part_nonce(keys: FolderKeys, file: bytes, index: int) -> bytes:
-    """Return the nonce with which the name of a part begins."""
+    """Return the file name prefix for part `index` of the attachment with
+    hash `file`.
+    """
     context = file + index.to_bytes(4)
     return derive(keys.name_secret, "attachment in a folder", context=context)[
         :NONCE_BYTES
@@ -82,9 +84,8 @@ def by_nonce(names: Iterable[bytes]) -> dict[bytes, bytes]:
 def found_parts(
     names: Mapping[bytes, bytes], keys: FolderKeys, file: bytes, size: int
 ) -> list[bytes | None]:
-    """Return the name of each part of a file, None for those that are not there.
-
-    `names` are those of the folder, see `by_nonce`.
+    """Return the file name of each part of an attachment, None for missing parts.
+    `names` is the transfer folder's listing, indexed by `by_nonce`.
     """
     return [names.get(part_nonce(keys, file, at)) for at in range(part_count(size))]
 

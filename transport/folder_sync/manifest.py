@@ -72,12 +72,14 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
     space: Bytes16
     public_key: Bytes32
     number: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
-    """Larger in each later manifest of the device: the time in ms, or one more."""
+    """The manifest's version: the time in ms, but at least the previous number
+    plus 1.
+    """
     held: HeldVector
     """The envelopes that the device has durably in its own store."""
     epoch: Bytes16
     digest: Bytes32 | None
-    """`digest_tag` of its graph by the key of `epoch`; None if changes are unsealed."""
+    """The graph's digest, keyed for `epoch`; None while changes are in no envelope."""
     roster: Bytes32
     """Fingerprint of the statements in the files `statements`."""
     statements: Annotated[

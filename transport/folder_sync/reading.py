@@ -23,10 +23,11 @@ def next_statements(
     roster: bytes,
     tried: Collection[bytes],
 ) -> tuple[DeviceId, StoredFile] | None:
-    """Return a file with statements that may be new here, and its writer.
+    """Return the writer and file of roster statements that may be new here, if any.
 
-    `manifests` can also be of devices that are not in the roster yet. `found` has name
-    and size of the files that are there, `roster` is the fingerprint of what is known.
+    `manifests` may include devices not yet in the roster. `found` has each present
+    file's name and size, `roster` is our roster's fingerprint, and `tried` has names to
+    skip.
     """
     for manifest in manifests:
         if manifest.roster != roster:
@@ -39,7 +40,9 @@ def next_statements(
 def next_envelopes(
     view: FolderView, held: VersionVector, tried: Collection[bytes]
 ) -> tuple[DeviceId, EnvelopeFile] | None:
-    """Return the writer and file that advance the vector `held` furthest, if any."""
+    """Return the writer and file that advance the version vector `held` furthest, if
+    any, skipping the file names in `tried`.
+    """
     wanted = [
         (each.last - held.get(DeviceId(each.device), 0), each.name, writer, each)
         for writer, manifest in view.manifests.items()

@@ -31,7 +31,7 @@ _NAME_LENGTH: Final = 26
 
 
 class FileKind(IntEnum):
-    """The kind of a file, as its content says it."""
+    """The kind of a file in a transfer folder."""
 
     MANIFEST = 0
     STATEMENTS = 1
@@ -51,7 +51,7 @@ class FolderKeys(Confidential, frozen=True):
 
 
 class FileName(msgspec.Struct, frozen=True):
-    """A name that a device of this person gave to a file."""
+    """The parsed name of a transfer folder's file from one of this person's devices."""
 
     name: bytes
     is_manifest: bool

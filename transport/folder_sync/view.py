@@ -35,7 +35,9 @@ class FolderView(msgspec.Struct, frozen=True):
     """Names of other devices' files that are long overdue."""
 
     def is_here(self, file: StoredFile | EnvelopeFile) -> bool:
-        """Whether the file is there in its full size."""
+        """Whether the transfer folder has the file in full size, and it is
+        not `lost`.
+        """
         return (file.name, file.size) in self.found and file.name not in self.lost
 
     def is_kept(self, file: StoredFile | EnvelopeFile) -> bool:

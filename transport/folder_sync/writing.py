@@ -24,7 +24,9 @@ MANY_BYTES: Final = 4 * 1024 * 1024
 SMALL_BYTES: Final = 4 * 1024
 """A smaller file costs the disk and the sync service as much as one of this size."""
 PATIENCE: Final = 4
-"""The factor on the envelope limit before another device's checkpoint is replaced."""
+"""A device that is not in charge of a folder's checkpoint writes a new one only after
+this many times the usual amount of envelopes.
+"""
 
 
 class ErasedFiles(msgspec.Struct, frozen=True):
@@ -55,7 +57,7 @@ class ErasedFiles(msgspec.Struct, frozen=True):
 
 
 def is_covered(view: FolderView, vector: VersionVector) -> bool:
-    """Whether the best checkpoint has arrived whole, and covers these envelopes."""
+    """Whether the folder's best checkpoint has arrived whole, and covers `vector`."""
     best = view.checkpoint()
     is_here = best is not None and all(map(view.is_here, best.files))
     return best is not None and is_here and covers(covered(best), vector)
@@ -72,7 +74,9 @@ def lacking(view: FolderView, held: VersionVector) -> Mapping[DeviceId, int]:
 
 
 def is_checkpoint_due(view: FolderView, me: DeviceId) -> bool:
-    """Whether the envelopes take so much room that a new checkpoint is better."""
+    """Whether `me` should write a checkpoint, as the envelopes after the last are
+    large.
+    """
     checkpoint = view.checkpoint()
     start = {} if checkpoint is None else covered(checkpoint)
     later = sum(
@@ -95,7 +99,7 @@ def kept_checkpoint(view: FolderView, own: Manifest) -> CheckpointFiles | None:
 def kept_envelopes(
     view: FolderView, own: Manifest, readers: Sequence[VersionVector]
 ) -> tuple[EnvelopeFile, ...]:
-    """Return which of its files with envelopes a device keeps.
+    """Return the envelope files of the manifest `own` that must not be deleted yet.
 
     `readers` are the version vectors of all devices that read. Covered envelopes stay
     for those that lack them, unless reading the checkpoint is cheaper.
@@ -117,7 +121,8 @@ def kept_envelopes(
 def mergeable(
     files: Sequence[EnvelopeFile], device: DeviceId, after: int, new_bytes: int
 ) -> tuple[EnvelopeFile, ...]:
-    """Return a device's newest envelope files to merge with `new_bytes` of new ones.
+    """Return a device's newest envelope files, ending at sequence `after`, to merge
+    with `new_bytes` of new envelopes.
 
     A file is joined with newer ones as soon as these are half as large. So their number
     grows only with the logarithm of their size, and each envelope is seldom rewritten.

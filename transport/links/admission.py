@@ -56,7 +56,9 @@ class OfferAdmission:
         times.append(now_ms)
 
     def _forget(self, now_ms: int) -> None:
-        """Forget peers with only old offers; refuse a new peer if there are none."""
+        """Forget peers with only old offers; raise `TooManyError` if `MAX_PEERS`
+        remain.
+        """
         for peer, sessions in list(self._sessions.items()):
             if all(arrived < now_ms - REMEMBERED_MS for arrived in sessions.values()):
                 del self._sessions[peer], self._times[peer]

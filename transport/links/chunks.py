@@ -21,7 +21,7 @@ CHUNK_BYTES: Final = MAX_MESSAGE_BYTES - 1
 CREDIT_STEP_BYTES: Final = 256 * 1024
 """The receiver reports to the sender each time it has consumed this much."""
 WINDOW_BYTES: Final = MAX_FRAME_BYTES + 2 * CREDIT_STEP_BYTES
-"""The largest frame always fits, even if the last reports are still missing."""
+"""The flow-control window: the largest frame fits even while credits are in flight."""
 BIND_BYTES: Final = 64
 
 
@@ -157,13 +157,13 @@ class ReceiveWindow:
         return frame
 
     def abandon(self) -> Credit | None:
-        """Drop the unfinished frame; return the report to the sender, if one is due."""
+        """Drop the unfinished frame; return a `Credit` to send, if one is due."""
         size = self._size
         self._payloads, self._size = [], 0
         return self.take(size)
 
     def take(self, size: int) -> Credit | None:
-        """Note consumed bytes; return the report to the sender, if one is due."""
+        """Record `size` consumed bytes; return a `Credit` to send, if one is due."""
         self._taken += size
         if self._taken - self._reported < CREDIT_STEP_BYTES:
             return None

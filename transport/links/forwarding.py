@@ -103,7 +103,7 @@ class Forwarder(msgspec.Struct, eq=False):
     _return_paths: OrderedDict[bytes, _ReturnPath] = msgspec.field(
         default_factory=OrderedDict
     )
-    """By the id of the offer."""
+    """The route back for each offer's answer, by offer id."""
     _offer_times: dict[DeviceId, deque[int]] = {}
 
     def send_offer(

@@ -158,7 +158,7 @@ class IceLiteListener(RunningPart):
         self._certificate = public_certificate()
         self._tasks = asyncio.TaskGroup()
         self._calls: dict[str, _Call] = {}
-        """By the hash of the browser's certificate, which it gives as our user name."""
+        """Connections by the browser's certificate hash, sent as our ICE user name."""
         self._sources: dict[_Source, _Call] = {}
 
     async def _start(self, parts: AsyncExitStack) -> None:

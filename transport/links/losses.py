@@ -30,7 +30,7 @@ class Losses:
 
     def __init__(self) -> None:
         self._sent: deque[tuple[float, int, DataChunk]] = deque()
-        """The time of each sending, its number, and the packet."""
+        """For each transmission: (time, the packet's send count then, packet)."""
         self._arrived_sent = 0.0
         """The latest send time among the packets that have arrived."""
         self._lost_share = 0.0

@@ -98,7 +98,8 @@ class Ice(aioice.ice.Connection):
     """Handles a packet now and returns True, or leaves it to the task that reads."""
 
     def data_received(self, data: bytes, component: int) -> None:
-        """Hand over a packet, at once if no earlier one waits.
+        """Pass a packet to `take_packet` if none is queued; else queue it. Drop empty
+        ones.
 
         Anybody can send an empty one, on which aiortc would end the connection.
         """
@@ -232,7 +233,9 @@ class Dtls(RTCDtlsTransport):
         await self._read(await self.transport._recv())  # noqa: SLF001 - as aiortc does
 
     def _take_packet(self, data: bytes) -> bool:
-        """Read a packet with data now; return whether it was one."""
+        """Process a packet now if it is DTLS application data; return whether
+        it was.
+        """
         if data[:1] != _APPLICATION_DATA or self.state != "connected":
             return False
         with suppress(StopIteration):  # it never waits

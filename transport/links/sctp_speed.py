@@ -107,7 +107,7 @@ class FastSctp(Sctp):
     _unacknowledged = 0
     _acknowledging: asyncio.Task[None] | None = None
     _delayed: asyncio.TimerHandle | None = None
-    """Acknowledges a single small packet."""
+    """The timer for the delayed acknowledgement of a single small packet."""
     _is_last_small = False
     """Whether the last packet was not full."""
 

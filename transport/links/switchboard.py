@@ -201,7 +201,9 @@ class Switchboard:
     def offer(
         self, peer: DeviceId, description: Description
     ) -> tuple[SignallingMember, Sealed]:
-        """Return a member, and a new offer to it. Raises `StrangerError`."""
+        """Return a peer's roster entry and a sealed offer to it. Raises
+        `StrangerError`.
+        """
         member = self.member(peer)
         return member, seal_offer(
             self.me,
@@ -459,7 +461,7 @@ async def _either(
     connecting: Coroutine[None, None, Link],
     stream: DialStream,
 ) -> Link:
-    """Return the link by WebRTC, or one over a stream if that is late or fails."""
+    """Await the WebRTC link `connecting`; dial `stream` if WebRTC is slow or fails."""
     direct = asyncio.create_task(connecting)
     direct.add_done_callback(lambda done: done.cancelled() or done.exception())
     try:
@@ -486,7 +488,7 @@ class _WebRtc(msgspec.Struct, frozen=True):
 
 
 _loading: Final = Lock()
-"""Each space and circle has a switchboard, and may load the libraries in a thread."""
+"""Serialises the WebRTC import, which each space and circle may start in a thread."""
 
 
 def load_webrtc() -> _WebRtc:

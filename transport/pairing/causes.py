@@ -20,7 +20,6 @@ class PairingError(ConflictError):
             )
         )
         self.cause = cause
-        """The reason."""
 
 
 _NEW_CODE: Final = Message(

@@ -37,9 +37,11 @@ from transport.pairing.circle_ticket import Ticket
 
 MAX_PERSONS: Final = 128
 MAX_RESTARTS: Final = 3
-"""How often the data may change while it is fetched before the attempt fails."""
+"""How often the provisioning data may change during its download before
+joining fails.
+"""
 MAX_CACHED: Final = 4
-"""How many versions of the data the inviter keeps in memory, the latest ones."""
+"""How many recent versions of the provisioning data the inviter caches."""
 
 
 class ApplicantStatus(Enum):
@@ -84,7 +86,9 @@ def verdict(
     circle: InvitingCircle,
     now_ms: int,
 ) -> ApplicantVerdict | CircleJoinFault:
-    """Decide about a request. `ticket` is the one with its secret, None if unknown."""
+    """Decide on a request to join a circle; `ticket` is None if its secret
+    is unknown.
+    """
     if ticket is None:
         return ApplicantVerdict.SILENCE
     if not circle.is_open:

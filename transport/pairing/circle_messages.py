@@ -59,7 +59,7 @@ class CircleJoinFault(StrEnum):
 class CircleJoinRequest(
     Confidential, frozen=True, array_like=True, forbid_unknown_fields=True, kw_only=True
 ):
-    """The applicant, the secret of the ticket, and the requested piece."""
+    """A request to join a circle, and for one piece of its roster and cards."""
 
     secret: Annotated[
         bytes, msgspec.Meta(min_length=SECRET_BYTES, max_length=SECRET_BYTES)

@@ -21,9 +21,9 @@ VERSION: Final = 1
 ATTEMPT_BYTES: Final = 16
 CONFIRMATION_BYTES: Final = 32
 MAX_REQUEST_BYTES: Final = 4096
-"""Per message of a joiner. Limits what a stranger can make the inviter read."""
+"""The size limit of a joiner's message, which any stranger can send."""
 MAX_ANSWER_BYTES: Final = 16 * 1024
-"""Per answer of an inviter. An endpoint carries no more."""
+"""The size limit of an inviter's answer; an endpoint carries no more."""
 PIECE_BYTES: Final = 12 * 1024
 MAX_PIECES: Final = 128
 """Pieces per joiner: 1.5 MiB, enough for a roster of thousands of statements."""
@@ -161,7 +161,7 @@ class Proposal(msgspec.Struct, frozen=True, array_like=True):
     """The inviter's software version."""
     role: OfferedRole = ""
     member: Annotated[str, msgspec.Meta(max_length=MAX_NAME_BYTES)] = ""
-    """With a role: the name of the invited person. `person_name` is the space's."""
+    """For a shared space, the invitee's name; `person_name` then names the space."""
 
 
 class Newcomer(msgspec.Struct, frozen=True, array_like=True):
@@ -245,7 +245,7 @@ def split_provisioning(sealed: bytes) -> list[bytes]:
 def encode_content(
     content: Proposal | Newcomer | DeviceProvisioning | Receipt,
 ) -> bytes:
-    """Return the bytes of a content, to be sealed."""
+    """Encode the payload of a pairing message, before encryption."""
     fields = [*msgspec.structs.astuple(content)]
     while fields[-1] == "":  # texts that later releases have added
         fields.pop()

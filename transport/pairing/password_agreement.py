@@ -14,7 +14,7 @@ from crdt.errors import MalformedError
 from crdt.keys.crypto import Randomness
 
 AGREEMENT_BYTES: Final = 33
-"""A letter for the side, and a point of the Ed25519 group."""
+"""The size of a SPAKE2 message: a letter for the side, and an Ed25519 point."""
 _JOINER: Final = b"fractality/1 joiner"
 _INVITER: Final = b"fractality/1 inviter"
 

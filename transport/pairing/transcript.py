@@ -26,7 +26,7 @@ class PairingTranscript:
         self._key = b""
 
     def agree(self, key: bytes) -> None:
-        """Take the key of the password agreement. It is not confirmed yet."""
+        """Set the key that SPAKE2 produced; it is not confirmed yet."""
         self._key = key
 
     def add(self, part: bytes) -> None:

@@ -50,7 +50,7 @@ class PhoneStanding(Confidential, frozen=True, omit_defaults=True):
     state: Literal["asking", "paired", "ended"]
     check: str = ""
     secret: bytes = b""
-    """Only for a phone that has just been confirmed."""
+    """The phone's shared secret, sent only when its pairing has just been confirmed."""
     addresses: tuple[str, ...] = ()
     relays: dict[str, bytes] = msgspec.field(default_factory=dict)
     """The phone's mailbox address by relay URL; empty while it is unknown."""

@@ -45,7 +45,9 @@ class LinkCipher:
     """The daemon's end of one link."""
 
     def __init__(self, secret: bytes, hello: bytes, fresh: bytes) -> None:
-        """Derive keys from the phone's `hello`; `ForgedError` if it is no valid key."""
+        """Derive keys from the shared `secret`, the phone's one-time public key `hello`
+        and `fresh` random bytes. Raises `ForgedError` if `hello` is no valid key.
+        """
         self.welcome: Final = seal_to(hello, _WELCOME, fresh)
         self._transcript = sha256(hello + self.welcome).digest()
         self._key = derive(secret, "phone link", context=self._transcript, salt=fresh)
@@ -53,7 +55,7 @@ class LinkCipher:
 
     @property
     def check(self) -> str:
-        """Six digits that both ends show to the person."""
+        """A six-digit verification code, which the user compares on both ends."""
         return f"{int.from_bytes(self._transcript[:4]) % 1_000_000:06}"
 
     def seal(self, plain: bytes) -> bytes:

@@ -73,7 +73,7 @@ def read_pcp(asked: PortRequest, answer: bytes) -> MappedPort | None:
 
 
 def pmp_request(asked: PortRequest) -> bytes:
-    """Return a request that maps a port."""
+    """Encode a NAT-PMP mapping request."""
     outer_port = asked.outer_port if asked.seconds else 0
     kind = _PMP_MAPS[asked.protocol]
     return _PMP_REQUEST.pack(_PMP, kind, asked.port, outer_port, asked.seconds)

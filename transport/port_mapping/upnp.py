@@ -103,7 +103,9 @@ class UpnpGateway:
             raise MappingError(OuterCause.SILENT) from None
 
     async def _carry_out(self, asked: PortRequest) -> MappedPort:
-        """Ask the service that is online: a router may list others, too."""
+        """Add or remove a mapping at the router's first WAN service with a public
+        address. Raises `MappingError` if there is none.
+        """
         cause = OuterCause.OFFLINE if self._services else OuterCause.SILENT
         for service in self._services:
             ip = await _outer_ip(service)

@@ -30,7 +30,7 @@ class BoxPlace(msgspec.Struct, frozen=True):
 
 
 class SpaceDevice(Confidential, frozen=True):
-    """A device, as its relays know it."""
+    """The space and identity with which this device authenticates to a relay."""
 
     space: SpaceId
     identity: Identity

@@ -24,7 +24,7 @@ from transport.frame_codec import decode_message, encode_message
 MAX_NAMES: Final = 4096
 """Item names per frame."""
 MAX_RELEASED: Final = 256
-"""Former boxes in one frame; a relay keeps no more boxes of an allowance."""
+"""The most former boxes that one `ReserveRoom` can name."""
 MAX_ITEM_BYTES: Final = MAX_STATEMENT_BYTES + 2 * PADDED_BYTES
 """The largest item is a sealed statement."""
 MAX_PIECE_BYTES: Final = FULL_BYTES + SEAL_BYTES
@@ -40,7 +40,7 @@ _Names: TypeAlias = Annotated[
 
 
 class ListItems(msgspec.Struct, frozen=True, array_like=True, tag=0):
-    """Asks for the names of the items that arrived after a number."""
+    """Asks for the names of a box's items with an arrival number above `after`."""
 
     after: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 

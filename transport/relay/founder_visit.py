@@ -32,7 +32,7 @@ if TYPE_CHECKING:  # it loads OpenSSL
 Answer = TypeVar("Answer")
 
 _MAX_PAGES: Final = MAX_GUEST_VOTES // VOTES_OF_A_PAGE + 1
-"""So that no relay can fill the memory of a device."""
+"""The most pages of guest votes to fetch, so that no relay can exhaust memory."""
 
 
 async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) -> None:
@@ -45,7 +45,9 @@ async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) 
 
 
 async def fetch_report(relay: "OpenRelay", method: int = 1) -> bytes:
-    """Return the report of members and guests, in JSON."""
+    """Fetch the JSON report on members' and guests' votes, by analysis version
+    `method`.
+    """
     first = await _ask(relay, AskGuestReport(method), GuestReportHeld)
     rest = [
         await _ask(relay, AskGuestReport(method, part), GuestReportHeld)

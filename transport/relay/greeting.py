@@ -27,7 +27,7 @@ MAX_PAGE_BYTES: Final = 4 * MAX_STATEMENT_BYTES
 """The total size of the statements in one `StatementPage`."""
 MAX_PAGE_STATEMENTS: Final = 1024
 MAX_ANSWER_BYTES: Final = MAX_PAGE_BYTES + 16 * 1024
-"""The largest answer of a relay: a full page, and the sizes in it."""
+"""The size limit of a relay's answer: a full `StatementPage` with its framing."""
 _Nameplate: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=99)]
 
 
@@ -150,7 +150,9 @@ class SpaceEntered(Confidential, frozen=True, array_like=True, tag=0):
     """The answer to `EnterSpace`: from now on the connection is a link."""
 
     allowances: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=ALLOWANCES)] = ()
-    """The person's circles may keep boxes at this relay by them; see `allowances`."""
+    """The allowances with which the person's circles may use mailboxes at
+    this relay.
+    """
 
 
 class RelayConsent(msgspec.Struct, frozen=True, array_like=True, tag=1):
@@ -177,7 +179,9 @@ class BoxEntered(msgspec.Struct, frozen=True, array_like=True, tag=5):
     """Admits a device to a mailbox: from now on the connection is a link."""
 
     is_own: bool = False
-    """Whether the proof is valid, so that the visitor may reserve room for the box."""
+    """Whether the device belongs to the allowance's owner, and may
+    send `ReserveRoom`.
+    """
 
 
 class VisitRefused(msgspec.Struct, frozen=True, array_like=True, tag=4):
@@ -213,11 +217,9 @@ class Signer(IntEnum):
 def sign_exporter(
     key: SigningKey, signer: Signer, exporter: bytes, space: bytes = b""
 ) -> bytes:
-    """Return the signature by which `signer` proves to be at this connection.
+    """Sign a connection's TLS `exporter` value (32 bytes) in the role `signer`.
 
-    `exporter` is what only the two ends of the connection can derive (32 bytes). A
-    device also signs the space that it wants to enter, and who enters a box signs with
-    the key of the box.
+    A device also signs the `space` that it enters. To enter a box, use the box's `key`.
     """
     return key.sign(Domain.RELAY, _statement(signer, exporter, space))
 

@@ -44,7 +44,7 @@ class AskProposals(msgspec.Struct, frozen=True, array_like=True, tag=11):
     """Deletes some proposals, and asks for those that still wait."""
 
     dropped: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_PROPOSALS)] = ()
-    """The ids of their texts."""
+    """The text ids of the proposals to delete."""
 
 
 class AskGuestVotes(msgspec.Struct, frozen=True, array_like=True, tag=12):
@@ -64,7 +64,7 @@ class GuestReportHeld(msgspec.Struct, frozen=True, array_like=True, tag=10):
     """The answer to `AskGuestReport`."""
 
     report: bytes
-    """A part of its JSON."""
+    """One part of the report's JSON."""
     parts: Annotated[int, msgspec.Meta(ge=1, le=MAX_REPORT_PARTS)] = 1
 
 
@@ -78,7 +78,7 @@ class ProposalsHeld(msgspec.Struct, frozen=True, array_like=True, tag=11):
 
 
 class SentGuestVote(msgspec.Struct, frozen=True, array_like=True):
-    """A guest's vote; the signed record follows from it."""
+    """A guest's vote, with the fields from which its signed record is rebuilt."""
 
     guest: Bytes32
     text_id: Bytes32

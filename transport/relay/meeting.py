@@ -97,7 +97,9 @@ class Attendance:
             )
 
     async def call(self, peer: DeviceId, name: str, body: bytes) -> bytes | None:
-        """Return the answer of a device, None if it gives none."""
+        """Send the request `name` to `peer` via the relay; return its answer,
+        or None.
+        """
         return await self._call(MeetingCall(peer, os.urandom(CALL_BYTES), name, body))
 
     async def open_stream(self, peer: DeviceId, offer: bytes) -> "MessageSocket | None":

@@ -64,7 +64,7 @@ from transport.streams.wire import open_link
 GREETING_SECONDS: Final = 10
 """The time in which a client must identify itself and send its request."""
 RECOVERY_SECONDS: Final = 120
-"""A person has this time to receive all statements."""
+"""The timeout for sending all roster statements to a person during recovery."""
 
 
 class RelayKeys(Confidential, frozen=True):

@@ -72,7 +72,7 @@ IDLE_SECONDS: Final = 60
 """A member has this time for the next request."""
 MAX_CELL_PAGES: Final = MAX_LISTED_CELLS // MAP_PAGE
 MAX_NODE_PAGES: Final = 16
-"""So that no relay can fill the memory of a device."""
+"""The most pages of a cell's nodes to fetch, so that no relay can exhaust memory."""
 
 
 class BroughtItems(msgspec.Struct, frozen=True):
@@ -83,7 +83,7 @@ class BroughtItems(msgspec.Struct, frozen=True):
 
 
 class MapRoot(msgspec.Struct, frozen=True):
-    """The top of a tree of centres. An empty map has no children."""
+    """The root of the collective map's tree of cells; childless if the map is empty."""
 
     height: int
     children: Mapping[int, bytes]

@@ -38,11 +38,11 @@ MAX_ITEMS_BYTES: Final = 256 * 1024
 MAX_REQUEST_BYTES: Final = MAX_ITEMS_BYTES + MAX_STATEMENT_BYTES + 16 * 1024
 MAX_ANCHOR_BYTES: Final = 256
 MAX_ANCHORS: Final = 128
-"""One of each person of a circle."""
+"""The most anchors in one answer: one per person of a circle."""
 MAP_PAGE: Final = 400
 """Cells or nodes in one answer."""
 MAX_LISTED_CELLS: Final = 64 * MAP_PAGE
-"""A device of 0.5.0 fetches a list of all cells, if they are fewer."""
+"""The number of cells from which a map is too large for 0.5.0, which lists them all."""
 MAX_BRANCHES: Final = 32
 """Branches per request."""
 MAX_HEIGHT: Final = 12
@@ -110,7 +110,7 @@ class AskCells(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
 
 class AskBranches(msgspec.Struct, frozen=True, array_like=True, tag=7):
-    """Asks for branches of the tree of centres, by ascending id. Anybody may."""
+    """Asks for branches of the collective map's tree, by ascending id. Anybody may."""
 
     ids: Annotated[tuple[_Cell, ...], msgspec.Meta(max_length=MAX_BRANCHES)]
 
@@ -125,7 +125,7 @@ class AskNodes(msgspec.Struct, frozen=True, array_like=True, tag=5):
 
 
 class HolderOnMap(msgspec.Struct, frozen=True, array_like=True):
-    """A circle that holds a collective node, its own text, and the votes on that."""
+    """A circle's topic within a collective node, and the votes on its label."""
 
     name: Annotated[str, msgspec.Meta(max_length=280)]
     label: Annotated[str, msgspec.Meta(min_length=1, max_length=280)]
@@ -141,12 +141,12 @@ class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
     label: Annotated[str, msgspec.Meta(min_length=1, max_length=280)]
     vector: _Vector
     score: Annotated[int, msgspec.Meta(ge=0, le=10_000)]
-    """Basis points, decayed until now."""
+    """The node's resonance in basis points, decayed since its last change."""
     circles: _Count
     people: _Count
     affirm: _Count
     dissent: _Count
-    """The votes on `label`. Relays before 0.6.0 add up those on different texts."""
+    """The votes against `label`. Relays before 0.6.0 sum them over different texts."""
     holders: Annotated[
         tuple[HolderOnMap, ...], msgspec.Meta(max_length=MAX_HOLDERS)
     ] = ()
@@ -162,7 +162,7 @@ class CellsHeld(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
 
 class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
-    """A branch of the tree of centres."""
+    """An inner node of the tree that indexes the collective map's cells."""
 
     id: _Cell
     height: Annotated[int, msgspec.Meta(ge=1, le=MAX_HEIGHT)]
@@ -171,7 +171,7 @@ class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
         tuple[tuple[_Cell, _Vector], ...],
         msgspec.Meta(min_length=1, max_length=MAP_PAGE),
     ]
-    """Their ids and centres."""
+    """The id and centre vector of each child branch or cell."""
 
 
 class BranchesHeld(msgspec.Struct, frozen=True, array_like=True, tag=7):
@@ -214,7 +214,9 @@ class SharingDone(Confidential, frozen=True, array_like=True, tag=1):
     sums: SharedSums | None = None
     """The relay's current set checksums; releases up to 0.5.0 send none."""
     refused: _Count = 0
-    """Items of the request that it has neither stored nor replaced by newer ones."""
+    """How many items of the request the relay neither stored nor has newer
+    versions of.
+    """
     receipt: _Code = ""
     """After `OpenCircleHere`: the code with which the relay readmits this circle."""
 

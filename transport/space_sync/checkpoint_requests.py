@@ -26,11 +26,15 @@ class CheckpointRequests:
 
     @property
     def is_pending(self) -> bool:
-        """Whether a request follows unless something changes."""
+        """Whether a checkpoint request is scheduled, because envelopes cannot be
+        merged.
+        """
         return self._reason is not None
 
     def pump(self, here: Holdings, there: VersionVector, now_ms: int) -> list[Action]:
-        """Return a request if one is due. `there` is what the peer has acknowledged."""
+        """Request a checkpoint, at most every `REQUEST_MS`, while the peer's envelopes
+        cannot be merged. `there` is the peer's acknowledged vector.
+        """
 
         def has_more_of(author: DeviceId) -> bool:
             # A device does not acknowledge its own envelopes.

@@ -101,7 +101,9 @@ class ReplicaPort(Protocol):
         """
 
     def hand(self, frame: SideFrame) -> None:
-        """Handle a frame that does not concern the session."""
+        """Handle a frame that is not part of graph sync, such as presence or
+        signalling.
+        """
 
     def report(self, news: News) -> None:
         """Handle news about the session."""
@@ -137,7 +139,8 @@ class Exchange:
     async def run(
         self, wall_ms: int, partial: PartialCheckpoint | None = None
     ) -> EndCause:
-        """Run the session until it ends, and return the reason.
+        """Run the session until it ends, and return the reason. The Hello carries the
+        time `wall_ms`, and `partial`, an interrupted checkpoint to resume.
 
         Closes the link. Raises `LinkClosedError` if the link ended first.
         """
@@ -156,7 +159,9 @@ class Exchange:
         return self._session.has_agreed
 
     def tell(self, frame: SideFrame | CheckpointWanted) -> None:
-        """Send a frame that does not concern the session; drop it if many wait."""
+        """Send a frame directly; drop it if the session is not open, or many are
+        queued.
+        """
         is_over = self._session.state in {State.GREETING, State.ENDED}
         if not is_over and self.waiting_bytes < MAX_WAITING_BYTES // 2:
             self._runner.put(encode(frame))

@@ -209,7 +209,7 @@ class GraphDigest(_Frame, frozen=True, tag=8):
 
 
 class Changed(_Frame, frozen=True, tag=9):
-    """The condition of the sender changed."""
+    """Says that the sender has stopped or resumed accepting envelopes."""
 
     condition: Condition
 
@@ -337,7 +337,7 @@ class EmbeddingState(_Frame, frozen=True, tag=74):
     """The sender's embedding model, and whether it computes vectors now."""
 
     tag: Bytes8 | None
-    """The tag of the model; None if the sender shares no vectors."""
+    """The hash that identifies the embedding model; None if no vectors are shared."""
     is_computing: bool
     computed: _Counter
     """How many texts it has embedded by that model since it started."""
@@ -361,7 +361,7 @@ class VectorsGiven(_Frame, frozen=True, tag=76):
         tuple[Annotated[bytes, msgspec.Meta(max_length=MAX_VECTOR_BYTES)], ...],
         msgspec.Meta(max_length=MAX_VECTORS),
     ]
-    """One for each hash; empty if the sender has none."""
+    """One embedding per requested text hash; empty bytes where the sender has none."""
 
 
 BulkFrame: TypeAlias = FilePiece | VectorsGiven

@@ -137,7 +137,7 @@ class DigestComparison:
 
 
 class Conditions(msgspec.Struct):
-    """The conditions of both devices."""
+    """The readiness of this device and of the peer to accept envelopes."""
 
     here: Condition
     there: Condition

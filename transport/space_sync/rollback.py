@@ -14,8 +14,9 @@ from crdt.ids import DeviceId
 from crdt.vectors import VersionVector
 
 DOUBT_MS: Final = 5000
-"""How long the difference must last. A peer may acknowledge an envelope before the
-session here has heard of the commit."""
+"""How long a peer must report more of our own envelopes than we have before a rollback
+is assumed: it may acknowledge one before this session hears of the commit.
+"""
 
 
 class RollbackWatch:

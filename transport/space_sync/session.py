@@ -93,7 +93,7 @@ TICK_MS: Final = 1000
 REST_MS: Final = 60_000
 """The timer interval, instead of `TICK_MS`, while the session is in sync and idle."""
 _NEEDS_PROOF: Final = (Farewell.FORKED, Farewell.ROLLED_BACK)
-"""A device is believed when it claims these. A relay must send a signed envelope."""
+"""Farewells that are believed from a device; a relay must send a signed envelope."""
 _LIMITED: Final = (Presence, Addresses, Forward, AnnouncedCircles, Confirmed)
 """Side frames that are dropped when they exceed the rate limit."""
 
@@ -121,7 +121,9 @@ class SyncSession:
         is_relay_here: bool = False,
         is_relay_there: bool = False,
     ) -> None:
-        """A relay authors no envelopes, and its claims are not trusted."""
+        """`is_relay_here` and `is_relay_there` mark this side or the peer as a relay,
+        which authors no envelopes, and whose claims are not trusted.
+        """
         self.name: Final = name
         self.state = State.GREETING
         self.greeted: Greeted | None = None
@@ -492,7 +494,9 @@ class SyncSession:
         return [End(cause, farewell)]
 
     def _follow_up(self, answer: ActionsOrEnd, now_ms: int) -> list[Action]:
-        """Add the actions that the last input has made possible; runs after inputs."""
+        """Return `answer` plus all actions that are now due; end if it is an
+        `EndCause`.
+        """
         if self.state is State.ENDED:
             return []
         self._wake(now_ms)

@@ -122,7 +122,7 @@ FAREWELLS: Final = {
     EndCause.DISK_FULL: Farewell.DISK_FULL,
     EndCause.STALLED: Farewell.STALLED,
 }
-"""The farewell that the peer is told. For all other causes it is `BROKEN_RULES`."""
+"""The reason sent to the peer for each cause of ending; by default `BROKEN_RULES`."""
 
 END_CAUSES: Final = {
     Farewell.REMOVED: EndCause.REMOVED_HERE,

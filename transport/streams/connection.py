@@ -16,8 +16,7 @@ MAX_SOCKET_MESSAGE_BYTES: Final = 2 * SLICE_BYTES
 """A WebSocket refuses larger messages: a slice needs much less."""
 MAX_HANDSHAKE_BYTES: Final = 32 * 1024
 _LEAST_BYTES: Final = 512
-"""Each message of the WebSocket counts at least this much, so that their number is
-limited, too."""
+"""The least size charged per received message, so that their number is limited too."""
 
 
 class MessageSocket(Protocol):
@@ -75,7 +74,9 @@ class SecureConnection:
         await self.socket.aclose()
 
     async def _receive_some(self, allowance: int) -> int:
-        """Receive one message; return how many bytes may still come."""
+        """Receive one message; return the rest of the byte budget `allowance`. Raises
+        `MalformedError` if it is exceeded.
+        """
         if self.tls.is_closed:
             raise ConnectionError
         arrived = await self.socket.receive()

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 _SIGNATURE_BYTES: Final = 64
 _NO_ANSWER: Final = bytes(32)
-"""Stands for the hash of the answer: there is none."""
+"""The answer hash in a stream's `LinkTranscript`: a stream's offer gets no answer."""
 _NO_WEBRTC: Final = Description("none", "0" * 22, bytes(32), ())
 
 OpenStream: TypeAlias = Callable[[bytes], Awaitable["MessageSocket | None"]]
@@ -66,7 +66,9 @@ async def _bind(
     offered: tuple[SignallingMember, bytes],
     role: BindRole,
 ) -> Link | None:
-    """Prove who we are, and check who the peer is; close the stream if that fails."""
+    """Run TLS and mutual authentication; on failure, close the socket and return None.
+    `offered` is the peer and the hash of the offer.
+    """
     peer, offer_hash = offered
     try:
         async with asyncio.timeout(BIND_SECONDS):

@@ -42,7 +42,7 @@ def open_link(
 
 
 class _Wire:
-    """The wire of one link."""
+    """Carries a `ChunkedLink`'s messages over a TLS connection."""
 
     _link: ChunkedLink
     _tasks: tuple[asyncio.Task[None], asyncio.Task[None]]
