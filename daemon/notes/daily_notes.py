@@ -45,7 +45,9 @@ class DailyPlace(msgspec.Struct, frozen=True):
 
 
 def daily_place(graph: GraphView) -> DailyPlace | None:
-    """Return the place of daily notes, None without a choice and without a vault."""
+    """Return the source, folder and settings for daily notes: the person's choice, else
+    a vault's, else None.
+    """
     places, sources = NewFilePlaces(graph), known_sources(graph)
     chosen = [each for each in sources if each == places.chosen_source("daily")]
     vaults = {e: found for e in sources if (found := places.vault(e).daily_notes)}
@@ -72,9 +74,9 @@ def sample_names(
 
 
 def daily_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
-    """Return the template that the person has chosen, or else that of the vault.
+    """Return the daily note template that the person chose, or else the vault's.
 
-    Outside a vault, a note that is called like such a template counts.
+    Outside a vault, a note whose name suggests a daily template is used.
     """
     state, keys = any_node(graph, SHARED_STATE_KEY), graph.index.keys
     hashed = decode_pins(state.metadata).template if state else None
@@ -153,7 +155,9 @@ class DailyNote:
         return key, commands if origin else commands[:-1]
 
     def _origin(self, synced: Container[str]) -> Origin | None:
-        """Return where the note gets its file, None if it gets none."""
+        """Return the source and path for the daily note's file, None for no file.
+        Without a configured folder, it goes beside the last note if that is `synced`.
+        """
         if place := self._place:
             return Origin(
                 place.source, posixpath.join(place.folder, self._name + SUFFIX)
@@ -184,7 +188,7 @@ def _note_at(
 
 
 def _moved_from(graph: GraphView, source: str, item: str) -> Node | None:
-    """Return the note that had an item before it was moved or renamed."""
+    """Return the note that was moved or renamed away from the path `item`."""
     tag = item_tag(item)
     moved = graph.read_store(
         lambda store: [

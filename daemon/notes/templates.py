@@ -70,7 +70,9 @@ class Templates(msgspec.Struct, frozen=True):
     """The templates of all vaults."""
 
     keys_by_name: list[tuple[str, str]]
-    """A name is the path in the folder of templates, without `.md`."""
+    """(Name, node key) of each template. The name is its path in the templates folder,
+    without `.md`.
+    """
     settings: VaultSettings
     """The settings of the first vault that configures templates."""
 

@@ -151,7 +151,8 @@ class VaultFiles:
                 if former is None:
                     continue
                 target = new.get(former, former)
-                # A path from the top of the vault means nothing to the members.
+                # A vault-relative path does not resolve for the shared folder's
+                # members.
                 has_path = "/" in link.target or link.is_relative
                 needs_path = has_path and (
                     former in new or _is_exact(link, before, former)

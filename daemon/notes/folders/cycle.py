@@ -82,7 +82,9 @@ class CycleDeps(msgspec.Struct, frozen=True):
     is_read_only: Callable[[], bool]
     """Whether the graph is read-only, so that only files can be changed."""
     neighbours: Callable[[], Mapping[str, str]] = dict
-    """Returns the folders of other spaces, each with its `RemoveNode.moved_to`."""
+    """Returns the other spaces' folder paths, each with the `RemoveNode.moved_to` value
+    for files moved there.
+    """
 
 
 class FolderCycle:
@@ -157,12 +159,12 @@ class FolderCycle:
 
     @property
     def marked(self) -> list[str]:
-        """The subfolders of shared spaces, unless a pattern ignores them."""
+        """The subfolders that belong to shared spaces, except ignored ones."""
         return self._disk.ignore.rules.marked_only()
 
     @property
     def notes(self) -> int:
-        """The number of notes that both sides have."""
+        """The number of notes in the baseline."""
         return self._baseline.counts[SyncKind.NOTE]
 
     @property

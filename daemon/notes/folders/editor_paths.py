@@ -31,7 +31,7 @@ class EditorChoice(msgspec.Struct, frozen=True):
     plugins: bool = False
 
     def has_file(self, path: str) -> bool:
-        """Whether a file of the editor syncs; a copy does if its original does."""
+        """Whether a file in `.obsidian` syncs; a conflict copy follows its original."""
         while (original := original_name(path)) is not None:
             path = original
         folder, _, name = path.partition("/")
@@ -41,13 +41,13 @@ class EditorChoice(msgspec.Struct, frozen=True):
         )
 
     def enters(self, folder: str) -> bool:
-        """Whether a folder may have synced files: it is not hidden, or the editor's."""
+        """Whether to scan a folder: not hidden, or a synced part of `.obsidian`."""
         if "/." not in f"/{folder}":
             return True
         return (self.settings or self.plugins) and bool(_FOLDERS.fullmatch(folder))
 
     def covers(self, path: str) -> bool:
-        """Whether a path is that of a chosen file, or of a folder for such files."""
+        """Whether a path is a file or folder of `.obsidian` that this device syncs."""
         if not _FOLDERS.fullmatch(path):
             return self.has_file(path)
         if path == EDITOR_FOLDER:
@@ -67,5 +67,7 @@ def is_editor_json(path: str) -> bool:
 
 
 def is_settings(path: str) -> bool:
-    """Whether a file is merged by key. A manifest is not: it belongs to its code."""
+    """Whether a file is Obsidian JSON that merges key by key. A `manifest.json` does
+    not: it must match its plugin's code.
+    """
     return is_editor_json(path) and not path.endswith("/manifest.json")

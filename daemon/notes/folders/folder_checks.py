@@ -32,7 +32,7 @@ class FoundFolder(msgspec.Struct, frozen=True):
     path: str
     mount: str | None
     items: frozenset[str]
-    """The notes that are in it."""
+    """The relative paths of the folder's notes."""
 
 
 class OtherFolders(msgspec.Struct, frozen=True):

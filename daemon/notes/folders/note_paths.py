@@ -70,7 +70,7 @@ def is_kept_attachment(path: str) -> bool:
 
 
 def may_be_attachment(item: str) -> bool:
-    """Whether a node with this item is an attachment in this or an earlier release."""
+    """Whether a path syncs as an attachment, in this or an earlier release."""
     return _is_plain_attachment(item) and (is_helper(item) or not is_foreign(item))
 
 
@@ -147,7 +147,7 @@ def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
 
 
 def local_path(item: str) -> str:
-    """Return an item as it is, or a path like it if this system does not allow it."""
+    """Return the path `item`, or a portable variant if this system forbids it."""
     return item if platform.allows_path(item) else portable_path(item)
 
 

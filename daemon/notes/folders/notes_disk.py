@@ -293,7 +293,9 @@ class NotesDisk:
                 raise BlockedFileError(read_failure(error, whole)) from error
 
     def note_moved(self, path: str, to: str) -> None:
-        """Let `check_reachable` fail for a path as long as `to` cannot be read."""
+        """Record that a missing file may have moved to `to`, so that it does not count
+        as deleted while `to` is unreadable.
+        """
         self._moved[path] = to
 
     def why_unreadable(self, path: str) -> str | None:

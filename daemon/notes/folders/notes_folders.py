@@ -287,11 +287,11 @@ class NotesFolders(RunningPart):
                     self._begin(each)
 
     def number_of(self, path: str) -> int:
-        """Return the number of a folder in the store."""
+        """Return a notes folder's row id in the store."""
         return self._used[path].number
 
     def graph_of(self, path: str) -> "FolderGraph":
-        """Return the graph side of a folder, for a thread. Halt the folder first."""
+        """Return blocking access to a folder's nodes and baseline. Halt it first."""
         from daemon.notes.folders.graph.folder_graph import FolderGraph
 
         used, wall_ms = self._used[path], self._clocks.wall_ms
@@ -404,7 +404,7 @@ class NotesFolders(RunningPart):
             raise InvalidError("status_note", detail)
 
     async def reserve(self, path: str, shared_paths: tuple[str, ...]) -> None:
-        """Let a vault skip these subfolders, with or without their markers."""
+        """Make the vault at `path` skip `shared_paths`, even without marker files."""
         await self._restart(await self._find(path), shared_paths=shared_paths)
 
     async def release(self, path: str, shared_path: str) -> None:

@@ -69,7 +69,7 @@ class PathState(msgspec.Struct, frozen=True):
     pattern: tuple[str, str] | None = None
     """The absolute path of an ignore file, and its line that matches."""
     marked: str | None = None
-    """The absolute path of a folder around it that is left to a shared space."""
+    """The absolute path of the enclosing folder that belongs to a shared space."""
 
 
 OUTSIDE: Final = PathState(

@@ -98,7 +98,7 @@ class RenamedFiles:
     def _likely(
         self, gone: Mapping[NodeKey, bytes], paths: Iterable[str]
     ) -> dict[str, NodeKey]:
-        """Return which new files hold most of the lines of notes that are gone."""
+        """Map new `paths` to the `gone` notes whose lines they mostly contain."""
         found = self._disk.contents(paths, MAX_NOTE_BYTES)
         before = {key: _text(content) for key, content in gone.items()}
         now = {path: _text(content) for path, content in found.items()}
@@ -117,9 +117,9 @@ def _identities(path: str, mark: FileMark) -> list[object]:
 
 
 def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
-    """Return the notes whose bytes are at no path any more.
+    """Return the entries of missing notes whose content no scanned file has.
 
-    A note whose name another one got is gone, too.
+    This includes a note that another one was renamed over.
     """
     new = defaultdict[bytes, list[BaselineEntry | None]](list)
     missing: list[BaselineEntry | None] = []

@@ -176,7 +176,7 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     is_missing: bool = False
     """Whether the folder or its marker is missing or was replaced."""
     marked: Sequence[str] = ()
-    """Subfolders that it leaves to shared spaces."""
+    """The subfolders that are skipped because they belong to shared spaces."""
     shared_paths: Sequence[str] = ()
     has_status_note: bool = False
 

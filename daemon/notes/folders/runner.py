@@ -43,7 +43,7 @@ class Scan(msgspec.Struct, eq=False):
     unread: Collection[str] = ()
     """Files that could not be read."""
     has_failed: bool = False
-    """Whether the folder has a fault, or waits for an answer."""
+    """Whether the sync step failed, or a mass deletion awaits confirmation."""
     is_over: bool = False
 
 
@@ -70,7 +70,7 @@ class CycleRunner:
         self.left_out: Mapping[str, str] = {}
         """Files that are not in step, with the reasons."""
         self.marked: Sequence[str] = ()
-        """Subfolders that are left to shared spaces."""
+        """The subfolders that are skipped because they belong to shared spaces."""
 
     @property
     def is_idle(self) -> bool:

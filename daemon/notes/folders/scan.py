@@ -119,13 +119,13 @@ class FolderScanner(SettlingFiles):
         return {**dict.fromkeys(sorted(missing)), **changed}
 
     def add_again(self, files: Scanned) -> None:
-        """Queue files again that `take` has just returned."""
+        """Requeue scanned files; if unchanged, they are read without another wait."""
         self.add_settled(
             {at: file.mark if file else None for at, file in files.items()}
         )
 
     def recheck(self, entry: BaselineEntry) -> None:
-        """Stop reporting a file that matches the baseline again."""
+        """Remove a file from `left_out` if its stat matches the baseline again."""
         if entry.path in self.left_out and entry.file.proves(
             self._disk.mark(entry.path)
         ):

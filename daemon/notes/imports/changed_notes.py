@@ -114,8 +114,8 @@ class SourceNotes:
         return self._take(file, own)
 
     def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
-        """Return the command that records `file` as the note's content before the
-        version `later`.
+        """Return the command that records `file` as a note's last imported version, the
+        base for importing `later`.
         """
         if later is not None and (stored := self._stored_version(file, later)):
             return stored
@@ -128,7 +128,8 @@ class SourceNotes:
         )
 
     def _stored_version(self, file: ArchivedFile, later: TakenNote) -> SaidItem | None:
-        """Return the result of `said` without parsing, if this file was read last.
+        """Build the `SaidItem` for `file` from the record of its last import, without
+        parsing; None if that record does not match.
 
         Its stored links must still be the node's edges: a name may have changed since.
         """
@@ -234,7 +235,7 @@ class SourceNotes:
         return self._keys.of_item(item)
 
     def keys(self) -> Mapping[str, NodeKey]:
-        """Return the node of each item."""
+        """Return the node key for each path in the source."""
         self._refresh()
         return self._keys.by_item
 

@@ -41,7 +41,9 @@ def _links(
     ranks: Sequence[SiblingRank],
     places: Mapping[NodeKey, int],
 ) -> Iterator[OutlineLink]:
-    """Yield the links of a topic; `ranks` are those of its subtopics in the tree."""
+    """Yield a mind map topic's cross links for export. `places` maps keys to outline
+    indexes; links to further children are ordered among the subtopics' `ranks`.
+    """
     children = [link for link in links if link.type == DEFAULT_EDGE_TYPE]
     for count, link in enumerate(sorted(children, key=lambda each: each.rank), 1):
         order = bisect_left(ranks, link.rank) + count / (len(children) + 1)

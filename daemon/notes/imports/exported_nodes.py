@@ -70,7 +70,7 @@ class ExportedNodes:
 
     def __init__(self) -> None:
         self.notes: set[NodeKey] = set()
-        """New nodes with an origin. The export has their edges."""
+        """The new nodes that have an origin. Their edges come from the export."""
         self.files: set[str] = set()
         """The hash or label (`told_by`) of each attachment. Some formats lack the bytes
         of files.
@@ -242,7 +242,7 @@ class ExportedNodes:
     def _is_free(
         self, replica: Replica, item: ReadItem, origin: Origin | None, key: NodeKey
     ) -> bool:
-        """Whether an item can have a key, as no other file has it."""
+        """Whether an imported item may use `key`: unused, or its own node's."""
         if key in self._taken and key != self.key(item.node.key):
             return False
         node = visible_node(replica, key)
@@ -275,7 +275,7 @@ def _as_file(item: ReadItem) -> ReadItem:
 
 
 def _is_same(item: ReadItem, node: Node) -> bool:
-    """Whether a node began as the exported one, and was not made from its file anew."""
+    """Whether `node` is the one that was exported as `item`, by its creation time."""
     exported = item.node
     return isinstance(exported, ImportNode) and exported.created_ms == node.created_ms
 

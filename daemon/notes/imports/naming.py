@@ -110,9 +110,10 @@ def chosen_source(
 
 
 def source_for_empty(name: str, sources: Collection[str], taken: Container[str]) -> str:
-    """Return which of the sources an empty folder shall get.
+    """Choose the source name for an empty folder called `name`.
 
-    Raises `UnclearSourceError` unless there is none, or one alone is named after it.
+    Raises `UnclearSourceError` unless `sources` is empty, or its only namesake is
+    `name`.
     """
     namesakes = sorted(each for each in sources if is_named_after(each, name))
     if not sources or namesakes == [name]:

@@ -39,7 +39,7 @@ class ReadItem(msgspec.Struct, frozen=True):
     text_digest: str = ""
     """The digest of the text from which its key is derived, if it has no id."""
     known_as: str = ""
-    """The name that `daemon.notes.imports.unnamed_items` found for it."""
+    """For an item without an id, its name after matching with the last import."""
 
     @property
     def name(self) -> str:
@@ -83,11 +83,11 @@ class ItemLinks(msgspec.Struct, frozen=True):
 
 
 class WholeDigest(msgspec.Struct, frozen=True, omit_defaults=True):
-    """The end of a folder that another program read, with a digest of its files."""
+    """The last record of a folder that the client parsed, with a hash of its files."""
 
     digest: str
     ignored: str = ""
-    """See `KnownNotes.ignored`."""
+    """The text of the folder's ignore file. Ignored files are not deletions."""
 
 
 Part: TypeAlias = (

@@ -175,9 +175,9 @@ class SourceReading:
         self._full_group = _FOLDER_GROUP if options.has_only_notes else _GROUP
         self._group = self._full_group
         self._exported: set[str] = set()
-        """Nodes that were there before notes of an export were read."""
+        """The keys of exported notes whose nodes existed before this import."""
         self._unlinked: set[str] = set()
-        """Nodes to which an item links no longer."""
+        """The targets of links that this import removed, to clean up if unused."""
         self._links = SourceLinks(self._nodes)
         self._first_edges: list[tuple[str, str]] = []
 
@@ -237,7 +237,7 @@ class SourceReading:
         return self.steps_of(parts(imported))
 
     def steps_of(self, found: Iterable[Part]) -> Iterator[ImportStep]:
-        """Yield the steps for the parts of a file, as `steps` does."""
+        """Yield import steps for parsed items and links; a parse error is last."""
         try:
             yield from self._reading_steps(found)
         finally:
@@ -295,7 +295,9 @@ class SourceReading:
             self._parents[edge.target] = self._parents[edge.target] or edge.source
 
     def _look_up(self, replica: Replica) -> ImportProgress:
-        """Find out which notes need not be read again, and which files are known."""
+        """First import step: fill `known` with the source's notes and attachments, so
+        that unchanged files can be skipped.
+        """
         options = self._options
         self._group = self._full_group if replica.totals.nodes else _FIRST_GROUP
         self._linker = self._get_linker(replica)
@@ -526,9 +528,9 @@ class SourceReading:
         )
 
     def _add_others(self, replica: Replica, links: Sequence[EdgeCommand]) -> int:
-        """Add edges that begin at nodes which are no items; return how many are new.
+        """Add edges that start at nodes outside the source; return how many changed.
 
-        No item gave them, so they stay if the source loses them.
+        They belong to no item, so a later import does not remove them.
         """
         if self._options.is_trial or not links:
             return 0

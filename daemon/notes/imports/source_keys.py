@@ -47,7 +47,7 @@ class SourceKeys:
 
     @cached_property
     def given(self) -> dict[str, int]:
-        """The items that this device read last, and the numbers of their nodes."""
+        """The node row number of each item in this device's last import, by name."""
         return self._replica.read_store(partial(given_names, source=self.source))
 
     def of_item(self, item: ReadItem) -> NodeKey:

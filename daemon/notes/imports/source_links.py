@@ -36,7 +36,7 @@ class SourceLinks:
         self.notes: set[NodeKey] = set()
         """The nodes of the items that are notes."""
         self.merged: set[str] = set()
-        """Nodes that have another text than their item."""
+        """The keys of nodes whose text differs from the imported one."""
         self._links = HeldLinks()
 
     def hold(self, part: IfAbsent | GoneEdge | EdgeCommand | ItemLinks) -> None:

@@ -42,7 +42,7 @@ class ReadTable(msgspec.Struct, frozen=True):
     is_read_again: bool
     items: Sequence[ReadItem]
     edges: Sequence[tuple[str, str]]
-    """The ends of its first edges."""
+    """The (source id, target id) of the table's first edges."""
 
 
 def is_other_table(replica: Replica, source: str, items: Sequence[ReadItem]) -> bool:

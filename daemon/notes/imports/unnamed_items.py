@@ -72,7 +72,7 @@ class _Matching:
         for key, item in self._items.items():
             self._equal[item.text_digest].append(key)
         self._digests = dict(self._former_names())
-        """The digest of each known item that has one of these texts, by its name."""
+        """The text hash of each earlier item whose text the file has, by name."""
         self._names: dict[str, str] = {}
         self._unused: dict[str, Iterator[str]] = {}
 

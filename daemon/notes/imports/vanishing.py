@@ -26,4 +26,4 @@ class LossLimits(msgspec.Struct, frozen=True):
 
 IN_IMPORTS: Final = LossLimits(share=2, at_least=1)
 IN_FOLDERS: Final = LossLimits(share=4, at_least=10)
-"""The limits for notes folders, whose unannounced deletions add up over a minute."""
+"""The mass deletion thresholds for notes folders; deletions within a minute add up."""

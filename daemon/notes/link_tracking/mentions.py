@@ -50,10 +50,9 @@ def first_mention(names: GraphNames, writer: Node, key: NodeKey) -> list[str] | 
 def first_sentence(
     names: GraphNames, writer: Node, is_match: Callable[[MarkdownLink], bool]
 ) -> list[str] | None:
-    """Return the first sentence of a text that has a certain link, in four parts.
+    """Return the sentence around the first link in `writer` that `is_match` accepts.
 
-    These are the words before the link, its own, those after it, and the link as it is
-    written. None if the text has no such link.
+    The list is [text before, link text, text after, link markup]; None without a match.
     """
     text = body_text(names.graph, writer.key)
     places = link_places(text, is_match, dialect_in(writer))

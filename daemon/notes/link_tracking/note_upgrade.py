@@ -55,7 +55,7 @@ class NoteUpgrade(RunningPart, MeshListener):
         self._roster: object = None
         self._changed = asyncio.Event()
         self.advice: list[str] = []
-        """What the person must do so that notes get the present rules, in sentences."""
+        """Messages that name the devices to upgrade before new parsing rules apply."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         with suppress(FractalityError):  # a full disk; it is tried again
@@ -64,7 +64,7 @@ class NoteUpgrade(RunningPart, MeshListener):
         run_apart(parts, self._follow())
 
     def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
-        """Note which version a device runs."""
+        """Record a peer's release from a `ProgramVersion` frame; recheck the rules."""
         if isinstance(frame, ProgramVersion):
             self._seen[peer] = is_upgraded(frame.version)
             self._changed.set()

@@ -69,7 +69,9 @@ class LinkRequest:
     def lift_front(
         self, key: NodeKey, former: str, *, may_replace: bool = True
     ) -> None:
-        """Make new front matter in a body the note's properties."""
+        """Move front matter that the `former` body lacked into the note's properties.
+        Unless `may_replace`, do nothing if an existing value would change.
+        """
         graph = self.linker.replica
         if commands := lifting_front(graph, key, former, may_replace=may_replace):
             with suppress(RefusedError):  # the properties do not fit: the text stays

@@ -33,7 +33,9 @@ _ANY_NAME: Final = MarkdownLink("name", is_relative=False)
 
 
 class LinkingNotes(msgspec.Struct, frozen=True):
-    """The nodes of one space that have links with the names of a file."""
+    """One space's nodes that link to a file's name, split by whether the link resolves
+    to that file.
+    """
 
     meaning_it: Sequence[NodeKey]
     meaning_others: Collection[NodeKey]
@@ -131,7 +133,7 @@ class VaultLinks:
     async def mentions(
         self, file: PartFile, space: str, keys: Sequence[NodeKey]
     ) -> list[tuple[Node, list[str] | None]]:
-        """Return some nodes of a space, each with its `first_sentence` about a file."""
+        """Return the nodes `keys`, each with its first sentence linking to `file`."""
         vault = await self.names(file.file.last_names())
 
         def sentence(names: GraphNames, writer: Node) -> list[str] | None:

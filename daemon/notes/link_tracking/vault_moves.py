@@ -60,7 +60,7 @@ async def follow_moves(
 
 
 class _Relinking(msgspec.Struct, frozen=True):
-    """A vault before and after a move."""
+    """Rewrites one space's links, given the vault's names before and after a move."""
 
     space: str
     before: VaultNames

@@ -13,7 +13,7 @@ class VaultPart(msgspec.Struct, frozen=True):
     vault: str
     """The source of the personal notes folder."""
     path: str = ""
-    """Empty for the personal notes folder itself."""
+    """The folder's path in the vault; empty for the personal notes folder itself."""
 
     def path_of(self, item: str) -> str:
         """Return the path in the vault for a path in this folder."""

@@ -89,7 +89,7 @@ class Wikilinks(RunningPart):
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()
         self._heard = 0
-        """How many events there have been."""
+        """A running count of commit events, used to detect bulk changes."""
         self._typing: set[NodeKey] = set()
         self._editing: dict[NodeKey, _Editing] = {}
         self._editors = Counter[NodeKey]()
@@ -101,7 +101,7 @@ class Wikilinks(RunningPart):
         parts.push_async_callback(lambda: asyncio.gather(*self._tasks))
 
     def committed(self, committed: Committed) -> None:
-        """Note which nodes a commit has changed."""
+        """Queue a commit's changed nodes and open texts, to update their edges."""
         self.upgrade.committed(committed)
         self._heard += len(committed.events)
         for each in committed.bodies if self._editing else ():
@@ -177,7 +177,7 @@ class Wikilinks(RunningPart):
         await self._attempt(link, within)
 
     async def link_reverted(self, keys: Sequence[NodeKey]) -> None:
-        """Let derived edges follow texts that an undo has changed."""
+        """Derive edges again after an undo, for nodes that ever had derived edges."""
         for key in keys:
             types = await self._owner.run(partial(_linked_types, key=key))
             if types:
@@ -185,7 +185,9 @@ class Wikilinks(RunningPart):
 
     @asynccontextmanager
     async def edited(self, key: NodeKey, text: str) -> AsyncIterator[None]:
-        """Follow the links of a node while an editor has it open, from `text` on."""
+        """Keep a node's edges in sync with its links while an editor has it open.
+        `text` is its initial body.
+        """
         self._editors[key] += 1
         try:
             if key not in self._editing:
@@ -265,7 +267,9 @@ def _linked_types(replica: Replica, key: NodeKey) -> set[str]:
 
 
 def _is_needed(replica: Replica, keys: Sequence[NodeKey]) -> bool:
-    """Whether changes of some nodes may change an edge."""
+    """Whether changes to `keys` need the linker: the graph has note files, or an
+    unresolved link may name one of them.
+    """
     return replica.read_store(has_notes) or _may_be_linked(replica, keys[:_MANY])
 
 

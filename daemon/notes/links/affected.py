@@ -47,7 +47,7 @@ class AffectedTexts:
         self._graph = names.graph
         self._current = current
         self.found: dict[NodeKey, bool] = {}
-        """The nodes, and whether a link of each may have lost its target."""
+        """Maps each affected node to whether a link may have lost its target."""
 
     def add(self, changes: Mapping[NodeKey, NameChange], *, has_more: bool) -> None:
         """Add the texts affected by `changes`, which are incomplete if `has_more`."""
@@ -103,7 +103,7 @@ class AffectedTexts:
                 self.found[node.key] = False
 
     def _file_of(self, node: Node | None) -> tuple[str, SourceFile | None]:
-        """Return the source of a note or file, and its names there."""
+        """Return the source and link names of a node's file, or ("", None)."""
         origin = None if node is None else origin_of(node)
         if node and origin and (notes.is_note(origin.item) or node.type == FILE_TYPE):
             return origin.source, self._names.source(origin.source).files.get(node.key)
@@ -181,12 +181,11 @@ class AffectedTexts:
         is_local: bool,
         names: set[str] | None = None,
     ) -> None:
-        """Add the notes that name some files, but have no edge to them.
+        """Add the notes whose links resolve to the files `keys`, but have no edge yet.
 
-        Such a note has one of the `names` in it, by default one of those of the files.
-
-        If another device made the files, these are only notes that were written here.
-        The edges of others may still be on their way.
+        They are found by searching for `names`, by default those of the files. Unless
+        `is_local`, only notes written here count: the edges of others may be on their
+        way.
         """
         known = self._names.source(source)
         candidates: Collection[NodeKey] = known.files

@@ -56,7 +56,7 @@ class LinkOptions(msgspec.Struct, frozen=True):
     links: bool = True
     """Whether any new edges are created."""
     within: NodeScope | None = None
-    """If a program asks: its scope, which new edges and nodes must be in."""
+    """The requesting program's scope, if any, which limits new edges and nodes."""
 
 
 class Deriver:

@@ -19,9 +19,11 @@ class ExpectedFiles:
     def __init__(self, names: GraphNames) -> None:
         self._names = names
         self._files = defaultdict[str, dict[str, str]](dict)
-        """By source: the `last_name` of each item that is no note."""
+        """The base name of each expected attachment, by source and path."""
         self._file_names: set[tuple[str, str]] = set()
-        """(source, name). Only `take_released` removes any, so no import does."""
+        """(Source, base name) of expected attachments. They stay during an import,
+        until `take_released`.
+        """
         self._notes = defaultdict[str, set[str]](set)
         self._waiting = defaultdict[tuple[str, str], set[NodeKey]](set)
         self.has_changed = False

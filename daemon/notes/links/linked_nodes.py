@@ -28,7 +28,7 @@ class LinkedNodes:
         return self._former_notes.get(folded(name))
 
     def deleted(self, name: str) -> NodeKey | None:
-        """Return the node in the trash that has a name."""
+        """Return the linked node in the trash whose base name is that of `name`."""
         return self._deleted.get(last_name(name))
 
     @cached_property

@@ -66,11 +66,11 @@ class Linker:
         self._written: set[NodeKey] = set()
         """Nodes that this device has changed since it derived their edges."""
         self._moved: dict[NodeKey, str] = {}
-        """The former paths of notes that this device has only moved since then."""
+        """The former paths of notes only moved here since edges were derived."""
         self._unlinked: set[str] = set()
         """Nodes to which another device has deleted an edge."""
         self._current: set[NodeKey] = set()
-        """Notes of an import that has ended."""
+        """Notes whose edges a finished import wrote, so they need no deriving."""
         self._queue: dict[NodeKey, bool] = {}
         replica.observe(self.names.note_events)
         replica.observe(self.note_events)

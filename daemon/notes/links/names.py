@@ -58,7 +58,9 @@ class NameChange(msgspec.Struct, frozen=True):
     is_local: bool
     before: SourceFile | None = None
     had_links: bool = False
-    """Whether it was a placeholder or in the trash, or nothing is known of it."""
+    """Whether links may already lead to the node: it was a placeholder or in the trash,
+    or its former names are unknown.
+    """
 
 
 class GraphNames:
@@ -81,10 +83,10 @@ class GraphNames:
         self._has_overflowed = False
         self._assumed: Mapping[str, Node] = {}
         self.foreign: Collection[NodeKey] = ()
-        """The keys of the files that `including` has added."""
+        """The synthetic keys of other spaces' files, within an `including` block."""
 
     def note_events(self, events: Sequence[Event]) -> None:
-        """Note which nodes have changed, for `take_changes` too."""
+        """Mark changed nodes, so their names are reloaded and reported as changes."""
         self._clear_caches()
         for event in events:
             if event.type.startswith("node."):
@@ -96,7 +98,7 @@ class GraphNames:
             self.forget()
 
     def update(self, changed: Iterable[NodeKey]) -> None:
-        """Read the names of some nodes again."""
+        """Reload the link names of the `changed` nodes."""
         self._clear_caches()
         for key in changed:
             self._read(key, is_local=False)
@@ -156,7 +158,7 @@ class GraphNames:
                 self.foreign = ()
 
     def source(self, name: str) -> SourceNames:
-        """Return the files of a source."""
+        """Return the up-to-date index of link names for the source `name`."""
         self._refresh()
         sources = self._known_sources()
         found = sources[name] = sources.get(name) or SourceNames(self.graph, name)
@@ -223,7 +225,7 @@ class GraphNames:
         return min(keys, key=lambda key: (len(key), key), default=None)
 
     def deleted(self, name: str, scope: LinkScope) -> NodeKey | None:
-        """Return the node in the trash to which a link by this name has its edge."""
+        """Return the trashed node `name` to which the linking note has an edge."""
         return self._linked(scope.key).deleted(name)
 
     def link_to(self, node: Node, scope: LinkScope) -> str | None:

@@ -37,14 +37,14 @@ class TextEdges(msgspec.Struct):
 
 
 class AddedNodes(msgspec.Struct):
-    """The placeholders and tags that `EdgeFinder` asks for, by its keys for them."""
+    """The placeholder and tag nodes that parsed texts need, by provisional key."""
 
     nodes: dict[str, PutNode] = {}
     above: dict[str, list[PutEdge]] = {}
     """The edge from each nested tag to its parent tag."""
 
     def add_edges(self, edges: Iterable[EdgeCommand]) -> None:
-        """Add edges that begin at the placeholders and tags."""
+        """Record the edges from nested tags to their parents."""
         for edge in edges:
             if isinstance(edge, PutEdge):
                 self.above.setdefault(edge.source, []).append(edge)

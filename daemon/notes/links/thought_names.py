@@ -14,7 +14,7 @@ from daemon.formats.records import ExportedNode
 
 
 def file_name_of(node: Node) -> str:
-    """Return the name that the file of a thought gets, without `.md`."""
+    """Return the file name that a fileless note would get, without `.md`."""
     return note_paths([ExportedNode(node)]).get(node.key, node.label)
 
 
@@ -35,7 +35,7 @@ def name_forms(name: str) -> Iterator[str]:
 def thoughts_named(
     graph: GraphView, name: str, *, with_files: bool = False
 ) -> list[Node]:
-    """Return the thoughts with a name as their label, or as that of their future file.
+    """Return the fileless notes whose label or future file name is `name`.
 
     With `with_files`, also those that have a file. A topic of a mind map counts only if
     it has a text, and nothing else has the name.
@@ -47,5 +47,5 @@ def thoughts_named(
 
 
 def is_named(node: Node, name: str) -> bool:
-    """Whether a name is the label of a thought, or that of its future file."""
+    """Whether `name` is a node's label or future file name, ignoring case."""
     return folded(name) in (folded(node.label), folded(file_name_of(node)))

@@ -22,7 +22,7 @@ from crdt.store.settings import read_folders
 from crdt.store.sources.note_rules import NoteRules, read_note_rules, write_note_rules
 
 _UPGRADED: Final = "upgraded."
-"""The prefix of a device's id in the fields of the shared state node."""
+"""The prefix of the shared state fields that mark a device as 0.6.0 or later."""
 
 
 def has_legacy_rules(graph: GraphView) -> bool:
@@ -86,7 +86,7 @@ def update_rules(
 
 
 def is_due(rules: NoteRules) -> bool:
-    """Whether all notes are to be read again."""
+    """Whether all notes must be reparsed, because the applicable rules changed."""
     if not rules.waiting:
         return rules.applied != "present" or rules.is_mixed
     has_older = False in rules.seen.values()

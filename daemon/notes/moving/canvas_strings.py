@@ -21,12 +21,12 @@ class CardString(msgspec.Struct, frozen=True):
     field: str
     value: str
     start: int
-    """Where `written` begins in the canvas."""
+    """The character offset in the canvas just after the opening quote."""
     written: str
-    """The JSON between its quotes."""
+    """The value as JSON source, with escapes and without quotes."""
 
     def edited(self, changes: Iterable[tuple[int, int, str]]) -> tuple[int, int, str]:
-        """Turn (start, end, new text) in the value into one change of the canvas."""
+        """Convert edits (start, end, text) of the decoded value to one of the JSON."""
         starts = [each.start() for each in _CHARACTER.finditer(self.written)]
         starts.append(len(self.written))
         encoded = (

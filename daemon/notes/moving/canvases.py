@@ -36,7 +36,7 @@ class CanvasFiles(Protocol):
         """Store a file durably; return the metadata for its node."""
 
     def held(self, hash_: str, max_bytes: int) -> bytes | None:
-        """Return a small file, None if it is not here."""
+        """Return a file's bytes; None if not stored here, or over `max_bytes`."""
 
 
 def relink_canvases(
@@ -96,7 +96,7 @@ def _text_of(node: Node, files: CanvasFiles) -> str | None:
 
 
 class _Canvas:
-    """One canvas, and what its links mean before the move."""
+    """A canvas, with the targets that its links had before a move."""
 
     def __init__(
         self,

@@ -54,14 +54,16 @@ class FolderTree:
         return sorted(each for each in self.folders if "/" not in each)
 
     def existing_folder(self, path: str) -> str | None:
-        """Return a folder as it is spelled, None if there is none."""
+        """Look up a folder ignoring case; return its actual path, or None."""
         found = path if path in self.folders else self._spelled.get(folded(path))
         return found if found in self.folders else None
 
     def chosen(
         self, keys: Iterable[str], paths: Iterable[str]
     ) -> tuple[list[NodeKey], set[str]]:
-        """Return the nodes and the folders that a request names."""
+        """Resolve a request's keys and paths to (node keys, folder paths). Raises if a
+        path is missing or out of scope.
+        """
         files = dict(self.files)
         found, folders = [*map(NodeKey, keys)], set[str]()
         for each in paths:
@@ -131,7 +133,7 @@ class FolderTree:
         self, made: Iterable[str], removed: Iterable[str], more: Metadata | None = None
     ) -> list[Executable]:
         """Return commands that create and remove empty folders, and unlist those that
-        have files now.
+        have files now. `more` are further shared state fields to write.
         """
         change: Metadata = {}
         for path in (*self._outdated, *removed):
@@ -144,7 +146,9 @@ class FolderTree:
     def emptied(
         self, paths: Mapping[NodeKey, str], follow: Callable[[str], str]
     ) -> list[str]:
-        """Return the folders that a move leaves behind empty."""
+        """Return the folders that a move leaves empty. `paths` has the files' new
+        paths, and `follow` maps a folder's old path to its new one.
+        """
         moved = {at: paths.get(key, at) for at, key in self.files}
         after = (*moved.values(), *map(follow, self.empty))
         filled = {each for path in after for each in folders_of(path)}

@@ -37,7 +37,7 @@ from fractality_client.messages import Message
 
 
 class GivenNote:
-    """A whole text, with properties that the caller gives beside it."""
+    """A submitted Markdown text, with extra `metadata` merged into its front matter."""
 
     def __init__(self, text: str, metadata: Metadata) -> None:
         """Raise `InvalidError` if the text is too large, or cannot get `metadata`."""
@@ -128,7 +128,7 @@ def _label(graph: GraphView, item: str, text: NoteText) -> str:
 
 
 def _named(text: NoteText) -> Metadata:
-    """Return the properties that can be metadata."""
+    """Return a text's properties with valid metadata names; none if unreadable."""
     fields = {} if text.fault else text.fields
     return {name: value for name, value in fields.items() if is_metadata_name(name)}
 
@@ -184,7 +184,7 @@ def _with_front(
 
 
 def _joined(front: str, given: NoteText) -> str:
-    """Return a front matter with the lines of the given properties that it lacks."""
+    """Append to the front matter `front` the properties of `given` that it lacks."""
     present = fields_of(front)
     new = {name: value for name, value in given.fields.items() if name not in present}
     added = with_fields(given.form.front, new, given.fields) if new else ""

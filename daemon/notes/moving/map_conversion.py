@@ -176,7 +176,7 @@ class MapAsNote:
                     self._lost_properties.add(name)
 
     def _links(self, node: Node) -> Iterator[str]:
-        """Yield its edges as tags and links; cross links come last."""
+        """Yield a node's edges as Markdown tags and links; cross links come last."""
         for edge in sorted(
             self._edges[node.key], key=lambda e: e.target in self._block_ids
         ):

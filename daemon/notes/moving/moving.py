@@ -50,7 +50,7 @@ class WantedMove(msgspec.Struct, frozen=True):
 
     keys: Sequence[str] = ()
     paths: Sequence[str] = ()
-    """Notes, with or without `.md`, other files, and folders."""
+    """The paths of the notes (`.md` is optional), files and folders to move."""
     to: str | None = None
     """The new folder, which need not exist; None leaves each in its own."""
     name: str | None = None

@@ -102,7 +102,9 @@ class NewNotePlace:
         return FolderTree(self._graph)
 
     def named(self, text: str) -> tuple[str, str] | None:
-        """Return label and path for a text like `Projects/Shed`; raise for a clash."""
+        """Return (label, path) for a title like `Projects/Shed`; None if it names no
+        usable folder. Raises a `RefusedError` if the path is in use.
+        """
         folder, _, name = text.rpartition("/")
         parts = [*folder.split("/"), name]
         if any(name_fault(each) for each in parts):
@@ -118,7 +120,9 @@ class NewNotePlace:
         return None
 
     def usual(self, node: Node) -> str | None:
-        """Return the path for a new thought, None to leave it to a notes folder."""
+        """Return a free path in the folder for new notes; None if a notes folder should
+        choose it.
+        """
         if not self._sources:
             return None
         source, near = self._sources[0], self._beside

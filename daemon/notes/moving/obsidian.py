@@ -35,7 +35,7 @@ class DailySettings(msgspec.Struct, frozen=True, omit_defaults=True):
     """The settings of the plugin that makes a vault's daily notes."""
 
     folder: str | None = None
-    """None for the folder of new notes."""
+    """The folder for daily notes; None means the folder for new notes."""
     format: str = ""
     template: str = ""
     is_periodic: bool = False
@@ -50,11 +50,11 @@ class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
     notes: str = ""
     attachments: str = ""
     daily: str | None = None
-    """None if the core plugin for daily notes has no settings."""
+    """The core plugin's folder for daily notes; None if it has no settings."""
     daily_format: str = ""
     """The name of a daily note, in the notation of Moment.js; it may have folders."""
     daily_template: str = ""
-    """The path of a note, without `.md`."""
+    """The path of the template for daily notes, without `.md`."""
     unusable: tuple[str, ...] = ()
     """Files and settings that were ignored, because they are not valid."""
     templates: str = ""
@@ -63,7 +63,9 @@ class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
     """The format of `{{date}}` in a template, in the notation of Moment.js."""
     time_format: str = ""
     daily_plugin: DailySettings | None = None
-    """None if no device of 0.9.0 or later has read the plugins' files."""
+    """The settings of the active daily notes plugin; None if no device of 0.9.0 or
+    later has read the plugins' files.
+    """
     unusable_in_plugins: tuple[str, ...] = ()
     excluded: tuple[str, ...] = ()
     """Obsidian's excluded files: beginnings of paths, or `/regular expressions/`."""
@@ -193,7 +195,7 @@ def _format(value: object) -> str:
 
 
 def folder_setting(value: object) -> str | None:
-    """Return a folder in the vault or beside a note, None if the value is neither."""
+    """Normalise a folder setting, keeping a leading `./`; None if it is invalid."""
     path = inner_path(value)
     if path is None or not isinstance(value, str):
         return None

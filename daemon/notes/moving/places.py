@@ -106,7 +106,7 @@ class NewFilePlaces:
 
 
 def new_note_folder(graph: GraphView, source: str) -> str:
-    """Return the folder in a source for a thought that has no file yet."""
+    """Return the default folder for new notes in a source."""
     return NewFilePlaces(graph).folder("notes", source)
 
 

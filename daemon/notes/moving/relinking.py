@@ -45,14 +45,14 @@ from daemon.notes.moving.within_scope import is_hidden
 from fractality_client.messages import Message
 
 _MOST_SOUGHT: Final = 500
-"""Beyond this many names, texts are not searched for them."""
+"""If a move changes more names, all notes are checked instead of searched."""
 
 
 class LinkLostError(ConflictError):
     """A move would change what a link means."""
 
     def __init__(self, key: str | None) -> None:
-        """`key` is the node with the link; None if it must not be named."""
+        """`key` is the node with the link; None keeps it out of the message."""
         hidden = Message(
             "tree.hidden_link_lost",
             "A link in another note could not keep its meaning. Nothing was changed.",
@@ -195,7 +195,9 @@ class KeptLinks:
         *,
         within: NodeScope = EVERYTHING,
     ) -> None:
-        """Resolve the links; those out of `within` have no target."""
+        """Record each link's target before a move; one outside `within` counts as none.
+        `follow` maps old paths to new ones.
+        """
         self._names, self._follow = names, follow
         self._former = self._scope = scope
         links = {
@@ -239,7 +241,7 @@ class KeptLinks:
         return place in (None, link_paths.joined(link.target, self._scope.path))
 
     def _place_of(self, link: MarkdownLink) -> str | None:
-        """Return where a relative path leads that has no file, None for other links."""
+        """Return the path that a `./` or `../` link names after the move; else None."""
         source = self._former.source
         if not source or not link_paths.is_dotted(link.target):
             return None

@@ -51,7 +51,7 @@ class EmptyFolders:
         self.remarks: Mapping[str, str] = {}
 
     def are_affected(self, actions: Iterable[FileAction]) -> bool:
-        """Whether some actions may empty a folder, or fill an empty one."""
+        """Whether any of `actions` may empty a folder, or fill an empty one."""
         return any(
             isinstance(each, FileMoved | RemoveNode | MoveFile | RemoveFile)
             or (
@@ -64,7 +64,9 @@ class EmptyFolders:
     def sync(
         self, actions: Sequence[FileAction], *, is_read_only: bool, may_unlist: bool
     ) -> None:
-        """Sync empty folders between disk and graph, before `actions` are applied."""
+        """Sync empty folders between disk and graph, before `actions` are applied.
+        Unless `may_unlist`, a folder missing on disk stays listed in the graph.
+        """
         folders, spelt = self._folders, self._disk.spelt
         before, all_listed = self._graph.read()
         agreed, listed = ({*filter(self._is_synced, e)} for e in (before, all_listed))
@@ -95,7 +97,7 @@ class EmptyFolders:
         self._graph.write(set(), {})
 
     def _left(self, actions: Sequence[FileAction]) -> set[str]:
-        """Return the folders that lose their last files here, but are not removed."""
+        """Return the existing folders that local moves and deletions leave empty."""
         keys = [
             each.node for each in actions if isinstance(each, FileMoved | RemoveNode)
         ]

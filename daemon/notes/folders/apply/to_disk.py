@@ -61,7 +61,7 @@ class DiskChanges:
         self._handlers = handlers
         self.permissions: Final = Permissions(disk, graph.intake.modes)
         self.refused: dict[str, NodeKey] = {}
-        """Paths that the disk does not allow."""
+        """The paths whose names the file system rejected, each with its node."""
         self.blocked: dict[NodeKey, tuple[str, str]] = {}
         """The path of each file that cannot be updated, and the reason, by node."""
 
@@ -93,7 +93,7 @@ class DiskChanges:
     def move(
         self, actions: Sequence[MoveFile], nodes: FolderNodes, then: Followup
     ) -> None:
-        """Move files to the paths of their items, after storing the new items."""
+        """Move files to the new paths of their nodes, storing the baseline first."""
         entries = self._baseline.entries
         moved = [(entries[e.node], nodes.visible[e.node].item) for e in actions]
         self._graph.mend_links([each for each in moved if is_note(each[1])])

@@ -105,7 +105,9 @@ class GraphChanges:
     def pair(
         self, given: Sequence[GiveItem], renamed: Sequence[NodeRenamed], then: Followup
     ) -> None:
-        """Give clashing nodes distinct items, and pair files with rekeyed nodes."""
+        """Assign distinct paths to clashing nodes, and move the baseline entries of
+        `renamed` nodes to their new keys.
+        """
         self._graph.give_items(given)
         then.nodes |= {key for each in given for key in (each.node, each.first) if key}
         for each in renamed:

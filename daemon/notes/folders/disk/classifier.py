@@ -67,7 +67,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
     editor: EditorChoice
     mounts: InnerMounts
     is_wanted: Callable[[str], bool]
-    """Whether a file that is not hidden itself is to be read."""
+    """Whether to sync the file at a path; not asked for dot files."""
     is_withheld: Callable[[str], bool]
 
     def of_entry(self, path: str, kind: EntryKind) -> PathVerdict:

@@ -39,7 +39,7 @@ def ignore_stamp(root: Path) -> bytes | str:
 
 
 def _outer_folders(root: Path) -> Sequence[Path]:
-    """Return the folders whose rules apply too: those around that of a shared space."""
+    """Return the parent folders whose ignore files apply, if `root` is shared."""
     return root.parents if has_marker(root) else ()
 
 
@@ -113,7 +113,10 @@ def keep_ignoring(former: Path, folder: Path) -> None:
 
 
 def _part_below(line: str, before: Sequence[str], after: Sequence[str]) -> str | None:
-    """Return the part of a pattern below a folder, unless it also fits the new path."""
+    """Make an ignore pattern relative to a folder renamed from `before` to `after`.
+    Return None if it names nothing inside that folder, or still matches after the
+    rename.
+    """
     sign, names = _sign_and_pattern(line)
     parts = names.removeprefix("/").split("/")
     head, rest = parts[: len(before)], "/".join(parts[len(before) :])

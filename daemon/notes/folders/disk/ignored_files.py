@@ -28,7 +28,7 @@ _MISSING_MS: Final = 24 * 3_600_000
 """How long a missing ignored file is remembered: a git stash may bring it back."""
 
 OtherRecords = Callable[[], Iterable[tuple[str, IgnoreRecord]]]
-"""Returns the folders of other spaces, each with its record."""
+"""Returns the folder paths of other spaces, each with its record of ignored files."""
 
 
 class IgnoredFiles:
@@ -54,7 +54,7 @@ class IgnoredFiles:
         )
 
     def note(self, path: str) -> None:
-        """Record a file or subfolder that a pattern covers, or that is withheld."""
+        """Add the path and inode of a file or subfolder to the ignore record."""
         if (found := self._entry(path)) and (found.is_folder or is_synced(path)):
             self.is_unsaved |= self.record.by_path.get(path) != found
             self.record.by_path[path] = self.record.by_inode[found.inode] = found
@@ -127,7 +127,7 @@ class IgnoredFiles:
 
 
 def _is_moved(entry: IgnoredEntry, root: str, record: IgnoreRecord) -> bool:
-    """Whether a file or subfolder is one that was ignored at another place."""
+    """Whether `entry` was moved from an ignored path in `record`, judging by inode."""
     known = record.by_inode.get(entry.inode) if entry.inode else None
     if known is None or known.is_folder != entry.is_folder:
         return False

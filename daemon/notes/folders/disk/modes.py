@@ -22,7 +22,8 @@ def first_mode(replaced: int | None, shared: int) -> int:
 
 
 def changed_mode(mode: int, changed: int, shared: int, allowed: int) -> int:
-    """Return a mode in which the `changed` bits follow a shared mode.
+    """Return a file's `mode` with the `changed` bits taken from its node's mode
+    `shared`.
 
     It gets no bit that is not `allowed` by the umask.
     """

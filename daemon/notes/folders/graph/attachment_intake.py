@@ -66,7 +66,7 @@ class FileDescriptions(Protocol):
         """Return a file's last description, even if it is deleted."""
 
     def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
-        """Return the key that an item has, or else a free one."""
+        """Return the key of the node at the path `item`, or else an unused key."""
 
     def describing(
         self, replica: Replica, key: NodeKey, stored: StoredAttachment
@@ -74,7 +74,7 @@ class FileDescriptions(Protocol):
         """Yield commands that write a file's description."""
 
     def origin(self, stored: StoredAttachment) -> FileVersion:
-        """Return extra version counters for a file's first version."""
+        """Return the version vector entries with which a new file starts."""
 
 
 class AttachmentIntake:
@@ -222,7 +222,9 @@ class AttachmentIntake:
         known: Sequence[FileVersion],
         counter: str = "",
     ) -> DescribedFile:
-        """Return `file` with a version that follows the node's and all of `known`."""
+        """Return `file` with a version vector that descends from the node's and all of
+        `known`. `counter` is the suffix of this folder's entry in it.
+        """
         last = self._nodes.last_file(replica, key)
         after = partial(successor, folder=self._mark + counter, now_ms=self._wall_ms())
         if last is None:

@@ -48,7 +48,9 @@ class AttachmentNodes:
         self._modes = modes
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
-        """Return a node, None if it is no visible attachment of the source."""
+        """Return an attachment's state in the graph; None unless it is visible and
+        belongs to this source.
+        """
         node = visible_node(replica, key)
         file = None if node is None else described_file(node)
         if node is None or file is None or not (item := self._item_of(node)):
@@ -70,7 +72,7 @@ class AttachmentNodes:
         return None if node is None else described_file(node)
 
     def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
-        """Return the node that has an item, or else a free key."""
+        """Return the key of the node at the path `item`, or else an unused key."""
         notes = self._source.notes(replica)
         notes.find_untold(item)
         return notes.key_of(ReadItem(_new_node(item, item, file)))
@@ -87,7 +89,7 @@ class AttachmentNodes:
         return self._putting(replica, item, _new_node(key, item, stored.file), own)
 
     def origin(self, stored: StoredAttachment) -> FileVersion:
-        """Return no extra version counters: an attachment's creator is irrelevant."""
+        """Return an empty initial version vector: the creator is irrelevant."""
         return {}
 
     def repairing(self, replica: Replica, key: NodeKey) -> Iterator[Executable]:

@@ -111,7 +111,9 @@ class EditorEntries:
             yield PutUnlisted(key=node, metadata=marks)
 
     def origin(self, stored: StoredAttachment) -> FileVersion:
-        """Return the counter that says when this folder opted in to a file."""
+        """Return a new file's initial version vector, which records when this folder
+        opted in to syncing settings or plugins.
+        """
         folder = self._settings
         is_setting = EditorChoice(settings=True).has_file(stored.item)
         since_ms = folder.settings_since_ms if is_setting else folder.plugins_since_ms

@@ -50,10 +50,10 @@ class StoredAttachment(msgspec.Struct, frozen=True):
     mode: int
     file: DescribedFile
     item: str
-    """The item for a new node."""
+    """The path within the source, used if a new node is created."""
     entry: BaselineEntry | None
     node: NodeNow | None
-    """Its node, as the plan saw it."""
+    """The state of the file's node when the sync plan was made."""
     merged: MergedFile | None = None
 
     @property

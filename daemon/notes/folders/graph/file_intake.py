@@ -80,7 +80,7 @@ class _Transaction:
         self._keys: set[NodeKey] = set()
         self._items: set[str] = set()
         self._placeholders: dict[str, str] = {}
-        """The keys of their placeholders, by case-folded name."""
+        """The keys of the staged files' placeholders, by case-folded name."""
 
     def conflicts(self, staged: _Staged) -> bool:
         """Whether a file depends on this transaction's files, and must be staged after

@@ -119,7 +119,8 @@ class FolderGraph:
         """On a folder's first sync, pair old copies and exports with their nodes."""
         if not self._settings.is_joining:
             return
-        # A backup has no mark of a file that was just written. A given base has none.
+        # Restored entries have a file stat, unless the file was being written during
+        # the backup. Entries that were supplied as merge bases have none.
         backed_up = [
             each
             for each in self.load()
@@ -184,9 +185,10 @@ class FolderGraph:
     def follow_deletion(
         self, key: NodeKey, is_unedited: Callable[[bytes], bool], *edits: Executable
     ) -> None:
-        """Give a visible note the last edits of a deleted copy; trash it if unedited.
+        """Apply `edits` from a note's deleted copy, and trash the note if `is_unedited`
+        accepts its content. Do nothing unless the note is visible.
 
-        An edit wins over the deletion, also a later one, and then those edits count.
+        Any edit, even a later one, overrides the deletion; `edits` then still apply.
         """
 
         def delete(replica: Replica) -> None:
@@ -472,7 +474,7 @@ class FolderGraph:
         self._in_owner(rename)
 
     def give_items(self, actions: Sequence[GiveItem]) -> None:
-        """Give nodes new items, or their first ones."""
+        """Assign nodes their new or first paths within the source."""
         if actions:
             self._in_owner(
                 lambda replica: self._source.write(
@@ -511,7 +513,7 @@ class FolderGraph:
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
     def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
-        """Announce the files that are about to be read, and withdraw others."""
+        """Make links wait for the unread files `new`, and no longer for `gone`."""
         items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
         self._in_owner(
             lambda replica: self._source.linker(replica).expected.change(*items)

@@ -45,7 +45,9 @@ class ListedFolders:
         return self._in_owner(lambda replica: replica.read_store(read))
 
     def write(self, agreed: Set[str], changes: Mapping[str, bool]) -> None:
-        """List and unlist folders, and store the baseline in the same transaction."""
+        """Add (True) or remove (False) empty folders in the graph, and store `agreed`
+        as their baseline in the same transaction.
+        """
         fields = [
             field
             for path, exists in changes.items()

@@ -135,7 +135,9 @@ class NodeModes:
 def _merged(
     replica: Replica, mode: int, shared: int, before: AgreedModes
 ) -> tuple[int, int]:
-    """Return which bits a file must change, and the new shared mode."""
+    """Merge a file's `mode` with its node's mode `shared`, from the baseline `before`.
+    Return the bits that the file must change, and the node's new mode.
+    """
     of_node = shared ^ before.node
     of_file = 0 if replica.is_read_only else (mode ^ before.file) & SHARED & ~of_node
     shared = (shared & ~of_file) | (mode & of_file)

@@ -127,7 +127,9 @@ class NewNames:
         yield from self.renaming({key: item})
 
     def relabel(self, node: ExportedNode, agreed: BaselineEntry, folder: int) -> None:
-        """Make a node's label equal to the title, heading or name of its note."""
+        """Write a node's changed label to its note's title, heading or file name, or
+        else correct the label, so that both match.
+        """
         key = agreed.node
         origin = note_origin(node)
         if origin is None or origin.source != self._notes.source:

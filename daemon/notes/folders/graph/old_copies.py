@@ -133,7 +133,9 @@ def old_notes(
 def old_attachments(
     in_owner: InOwner, possible: Mapping[str, list[NodeKey]], disk: NotesDisk
 ) -> list[BaselineEntry]:
-    """Return entries for the attachments that are versions of their nodes."""
+    """Return baseline entries for the files that are old copies of renamed or deleted
+    attachments. `possible` has the candidate nodes by path.
+    """
     entries: dict[NodeKey, BaselineEntry] = {}
     for path, keys in possible.items():
         nodes = [*filter(None, (in_owner(partial(any_node, key=e)) for e in keys))]

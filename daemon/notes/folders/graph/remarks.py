@@ -37,7 +37,9 @@ class Remarks:
         self.by_path: Mapping[str, str] = {}
 
     def update(self, baseline: Baseline, nodes: Mapping[NodeKey, NodeNow]) -> None:
-        """Check the notes whose bytes or paths have changed. Blocks."""
+        """Recompute the warnings of the notes in `baseline.rewritten`, and clear that
+        set. Blocks.
+        """
         agreed, keys, baseline.rewritten = baseline.entries, baseline.rewritten, set()
         changed = [e for e in map(agreed.get, keys) if e and is_note(e.path)]
         self._faults |= {each.node: _other_name(each) for each in changed}

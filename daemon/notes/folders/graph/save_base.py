@@ -38,15 +38,17 @@ from crdt.yjs.text_difference import (
 _COMPARED: Final = 4
 """The number of most similar former texts that are compared word by word."""
 _SHORT_WORD: Final = 4
-"""Unrelated words often have fewer letters than this in common."""
+"""The fewest common letters for two words to count as related."""
 _FEW_LETTERS: Final = 30
-"""The size of a few words, such as a value, a link or a tag."""
+"""The most letters in a small edit, such as of a value, a link or a tag."""
 _PROOF_LETTERS: Final = 100
-"""This many equal new letters, in several lines, are no coincidence."""
+"""A save that has this many letters of a change, in several lines, has seen it."""
 _MARKUP_WEIGHT: Final = 1 / 8
 """Unrelated texts have markup in common, so it counts less than a letter."""
 _KEPT_WEIGHT: Final = 1 / 2
-"""A save may have some new words by chance, so these count less than missing ones."""
+"""The weight of new words that a save has, relative to those that it lacks: it may have
+some by chance.
+"""
 _WORD: Final = re.compile(r"\w+")
 _COMMON_LINE: Final = re.compile(
     r"#|```|~~~|\W*$|[-*+] (\[[xX]\]|DONE) |[\w -]{1,30}::?[\d\WTZ]*$"
@@ -119,7 +121,9 @@ def _is_stale(
 
 
 def _traces(note: _Versions, is_elsewhere: Callable[[str], bool]) -> int:
-    """Return how many new lines a save has; 0 if that may be a coincidence."""
+    """Count the lines that the change added and the save kept or moved to another file;
+    0 if so few could be a coincidence.
+    """
     old, new, saved = map(_lines, (note.old, note.new, note.saved))
     arrived = {_letters(e): e for e in sorted(new - old) if not _COMMON_LINE.match(e)}
     in_old = _shared_lengths(arrived, {*map(_letters, old)})
@@ -141,7 +145,7 @@ def _traces(note: _Versions, is_elsewhere: Callable[[str], bool]) -> int:
 
 
 def _shared_lengths(lines: Collection[str], others: Set[str]) -> Counter[str]:
-    """Return for each line the longest start plus end that one of `others` has too."""
+    """Map each line to its longest common prefix plus suffix with one of `others`."""
     # Sorting finds lines that begin or end alike without comparing all pairs.
     lengths: Counter[str] = Counter()
     for step in (1, -1):

@@ -56,7 +56,7 @@ class ShownNotes:
         self._names: NoteNames | None = None
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
-        """Return a node, None if it is not visible or of another source."""
+        """Return a note's graph state; None if not visible or of another source."""
         return self.states(replica, [key]).get(key)
 
     def states(
@@ -107,7 +107,7 @@ class ShownNotes:
         self._names = None
 
     def all_keys(self, replica: Replica) -> list[NodeKey]:
-        """Return the nodes of the source, and all others that may have a note."""
+        """Return the source's node keys; all visible keys if it receives new notes."""
         if self._has_new_thoughts:
             index = replica.index
             numbers = range(1, len(index.keys) + 1)
@@ -166,7 +166,7 @@ class ShownNotes:
         return written_note(exported, edges, path, self._names, removed).content
 
     def exported(self, replica: Replica, key: NodeKey) -> ExportedNode | None:
-        """Return a node as an export has it, None if it is not visible."""
+        """Return a visible node with its body, origin and public metadata."""
         node = visible_node(replica, key)
         if node is None:
             return None
@@ -222,7 +222,7 @@ def _shows_no_links(edges: Iterable[Edge]) -> bool:
 
 
 def _without_topics(replica: Replica, edges: Iterable[Edge]) -> list[Edge]:
-    """Leave out explicit edges to topics without a file: their keys are random."""
+    """Drop explicit edges to mind map topics without a file: their keys are random."""
 
     def is_left_out(edge: Edge) -> bool:
         node = None if is_derived(edge) else visible_node(replica, edge.target)
@@ -274,7 +274,9 @@ def _edges(replica: Replica, numbers: Iterable[int]) -> tuple[list[Edge], set[st
 
 
 def _is_removed(replica: Replica, edge: Edge) -> bool:
-    """Whether a person has deleted an edge that is not visible, or its target."""
+    """Whether an invisible edge, or its target, was deleted by a person rather than
+    automatically.
+    """
     if edge.is_deleted:
         return not is_derived(edge)
     target = any_node(replica, edge.target)

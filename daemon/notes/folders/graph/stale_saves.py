@@ -83,8 +83,8 @@ class StaleSaves:
             self._in_owner(lambda replica: replica.write_store(forget))
 
     def expire(self) -> None:
-        """Periodically drop old data that no later save needs. Call only when no file
-        awaits reading.
+        """Drop replaced texts and added lines older than `OPEN_MS`, at most once in
+        that interval. Call only when no file awaits reading.
         """
         until_ms = self._wall_ms() - OPEN_MS
         if abs(until_ms - self._expired_ms) < OPEN_MS:
@@ -100,7 +100,7 @@ class StaleSaves:
         self._in_owner(expire)
 
     def _former(self, replica: Replica, read: ReadNote) -> list[bytes]:
-        """Return the former texts that a program may have had when it saved a file."""
+        """Return a note's texts that were replaced within `OPEN_MS` before a save."""
         agreed = read.agreed
         if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
             return []

@@ -40,7 +40,7 @@ class SharedPath(msgspec.Struct, frozen=True):
 
     space: str
     vault: str
-    """The source of the vault."""
+    """The source name of the enclosing personal notes folder."""
     path: str
 
 
@@ -54,7 +54,7 @@ def twin_items(replica: Replica, place: SharedPath) -> dict[NodeKey, str]:
 
 
 def shared_hashes(folder: Path, paths: Iterable[str]) -> dict[str, bytes]:
-    """Return the SHA-256 of each shared file among `paths`; empty if it is deleted."""
+    """Return the SHA-256 of each file that is not ignored; empty bytes if missing."""
     disk, found = disk_at(folder), dict[str, bytes]()
     disk.ignore.read()
     for path in filterfalse(disk.is_ignored, paths):

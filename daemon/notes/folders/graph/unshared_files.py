@@ -68,7 +68,7 @@ class UnsharedFolder(msgspec.Struct, frozen=True):
 
 
 def outdated_versions(replica: Replica, source: str) -> list[str]:
-    """Return tags for a source's deleted notes and replaced attachment versions.
+    """Return short ids for a source's deleted notes and replaced attachment versions.
 
     These get no personal note when the folder is unshared, so other computers could not
     otherwise see that their files are outdated.
@@ -158,7 +158,9 @@ def personal_heirs(
 def _follow_deletions(
     vault: FolderGraph, folder: UnsharedFolder, heirs: Sequence[tuple[Node, Ancestry]]
 ) -> None:
-    """Delete the unedited notes whose ancestors this computer knows to be deleted."""
+    """Trash the unedited personal copies (`heirs`) of notes that were deleted in the
+    shared space.
+    """
 
     def last_edits(
         replica: Replica, key: NodeKey, of: Ancestry
@@ -239,7 +241,9 @@ def _add_notes(
 def personal_ancestries(
     replica: Replica, vault: int, path: str, space: str
 ) -> dict[str, Ancestry]:
-    """Return the notes in a vault's subfolder that come from a space, by path."""
+    """Return, by relative path, the `Ancestry` of each note below `path` that was
+    unshared from `space`. `vault` is the notes folder's row id.
+    """
     return {
         entry.path.removeprefix(f"{path}/"): found
         for entry in replica.read_store(partial(read_agreed, folder=vault))
@@ -258,7 +262,7 @@ def sources_of(replica: Replica, ancestries: Iterable[Ancestry]) -> Counter[str]
 def shared_bases(
     replica: Replica, source: str, ancestries: Mapping[str, Ancestry]
 ) -> list[BasedFile]:
-    """Return the baseline of files that are shared again, as far as it is known."""
+    """Pair files that are shared again with their former nodes and merge bases."""
     return [
         _based(path, node, each, [*past_contents(replica, each.key)])
         for path, each in ancestries.items()

@@ -61,7 +61,7 @@ class AttachmentHandler:
         self._lacking: set[str] = set()
 
     def find_lacking(self, kind: SyncKind) -> set[str]:
-        """Return the known files that the store lacks; `read` stores them."""
+        """Return the synced paths whose bytes the store lacks; `read` restores them."""
         known = self._baseline.entries.values()
         hashes = {e.path: e.digest.hex() for e in known if kind_at(e.path) is kind}
         with suppress(StoreError):  # notes go on without attachments
@@ -101,7 +101,7 @@ class AttachmentHandler:
                 )
 
     def render(self, nodes: Sequence[NodeNow]) -> Sequence[RenderedFile]:
-        """Return the files that some nodes describe."""
+        """Return the hash and time that each attachment node's file should have."""
         return [
             RenderedFile(each, bytes.fromhex(each.file.hash), each.time_ms)
             for each in nodes
@@ -109,7 +109,9 @@ class AttachmentHandler:
         ]
 
     def prepare(self, path: str, file: RenderedFile, group: FlushGroup) -> str:
-        """Return a temporary file that has all bytes, checked and flushed."""
+        """Copy an attachment from the store to a verified, flushed temporary file in
+        the worker; return the temporary's path.
+        """
 
         def write() -> str:
             chunks = self._to_write(path, checked_chunks(self._store, file.digest))
@@ -153,7 +155,9 @@ class AttachmentHandler:
     def _merged(
         self, stored: StoredAttachment, other: DescribedFile
     ) -> MergedFile | None:
-        """Return the merge of a file with that of its node, if it needs and has one."""
+        """Merge a canvas with its node's concurrent version `other`. Return None for
+        other files, or if no merge is needed or possible.
+        """
         if stored.order is not FileOrder.CONCURRENT or not can_merge(stored, other):
             return None
         if descends(self._intake.version_before(stored), version_of(other)):

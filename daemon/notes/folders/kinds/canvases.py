@@ -14,7 +14,7 @@ from daemon.notes.folders.kinds.file_bytes import (
 
 
 def can_merge(stored: StoredAttachment, other: DescribedFile) -> bool:
-    """Whether two versions of a file are canvases within the limit."""
+    """Whether a file is a canvas, and both versions fit `MAX_CANVAS_BYTES`."""
     return (
         is_canvas(stored.path) and max(stored.file.size, other.size) <= MAX_CANVAS_BYTES
     )
@@ -26,7 +26,9 @@ def merge_stored(
     bases: Sequence[str],
     other: DescribedFile,
 ) -> MergedFile | None:
-    """Merge a file into the one that its node describes; `bases` are hashes. Blocks."""
+    """Merge a canvas with its node's version `other`, and store the result; None if
+    that fails. `bases` are the hashes of candidate merge bases. Blocks.
+    """
     first = b"".join(checked_chunks(store, bytes.fromhex(other.hash)))
     before = read_base(store, bases, other, MAX_CANVAS_BYTES)
     second = store.held(stored.file.hash, MAX_CANVAS_BYTES)

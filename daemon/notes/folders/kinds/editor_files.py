@@ -95,7 +95,10 @@ class EditorFileHandler(AttachmentHandler):
         earlier: Sequence[str],
         precedence: _Precedence,
     ) -> MergedFile | None:
-        """Merge settings; `bases` and `earlier` are hashes. Blocks."""
+        """Merge a settings file with its node's version `other`. `bases` are the hashes
+        of common ancestors, `earlier` of versions that a stale save may be based on.
+        Blocks.
+        """
         store, is_new = self._store, other.hash in bases
 
         def held(hash_: str) -> bytes | None:

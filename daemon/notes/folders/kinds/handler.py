@@ -33,7 +33,9 @@ class TakenFile(msgspec.Struct, frozen=True):
 
 
 TakeResult: TypeAlias = TakenFile | NodeKey | FractalityError
-"""A key means that the file now belongs to that other node."""
+"""The outcome of merging a file into the graph: its baseline entry, the key of another
+node that now owns the file, or an error.
+"""
 
 
 class FileHandler(Protocol):

@@ -75,11 +75,11 @@ class NoteHandler:
         return self._graph.written([each.key for each in nodes], self._baseline.entries)
 
     def prepare(self, path: str, file: RenderedFile, group: FlushGroup) -> str:
-        """Write a temporary file, which is flushed with its group."""
+        """Write a note to a temporary file that `group` flushes; return its path."""
         return self._disk.prepare(path, [file.content or b""], file.now.mode, group)
 
     def expected(self, entry: BaselineEntry) -> bytes:
-        """Return the digest, as a note is small enough to be hashed again."""
+        """Return the hash that an unchanged note has; notes are cheap to rehash."""
         return entry.digest
 
     def _read(self, path: str) -> tuple[FileMark, bytes]:
@@ -106,7 +106,9 @@ class NoteHandler:
                 yield ReadNote(each.path, mark, content, each.entry, each.item, mode)
 
     def _look_ahead(self, files: Sequence[IncomingFile]) -> None:
-        """Detect lines that were moved between files of different transactions."""
+        """Record the added lines of all batches in advance, so that a line moved
+        between files is not mistaken for a stale save.
+        """
         stale_saves, groups = self._graph.intake.stale_saves, [*in_groups(files)]
         known = [each.entry.node for each in files if each.entry]
         if len(groups) > 1 and any(map(stale_saves.are_possible, in_groups(known))):

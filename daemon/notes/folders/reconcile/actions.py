@@ -14,7 +14,7 @@ class TakeFile(msgspec.Struct, frozen=True):
     path: str
     node: NodeKey | None
     item: str
-    """The item for a new node."""
+    """The path within the source, used if a new node is created."""
 
 
 class WriteFile(msgspec.Struct, frozen=True):
@@ -44,7 +44,9 @@ class RemoveNode(msgspec.Struct, frozen=True):
 
     node: NodeKey
     moved_to: str | None = None
-    """As in `TrashMoved`, if the file is in a folder of another space now."""
+    """The id of the space whose folder now has the file, if it moved there. Empty in a
+    shared space, to hide it from members.
+    """
 
 
 class FileMoved(msgspec.Struct, frozen=True):
@@ -61,16 +63,16 @@ class NodeRenamed(msgspec.Struct, frozen=True):
     node: NodeKey
     to: NodeKey
     item: str | None
-    """None if that node already has another item, to which the file will move."""
+    """The path to assign to `to`; None if it has one, to which the file will move."""
 
 
 class GiveItem(msgspec.Struct, frozen=True):
-    """Give a node its own item, because it has none or shares it with another."""
+    """Assign the path `item` to a node that has none, or shares another's."""
 
     node: NodeKey
     item: str
     first: NodeKey | None = None
-    """The node that keeps the item. If their files are equal, the nodes are merged."""
+    """The node that keeps the disputed path. Nodes with equal files are merged."""
 
 
 class UpdateEntry(msgspec.Struct, frozen=True):

@@ -245,7 +245,9 @@ class _Planner:
         return None if self._known.is_ignored(node.item) else path
 
     def _follows(self, node: NodeNow, present: str) -> bool:
-        """Whether an already synced helper file can move along with its folder."""
+        """Whether a synced helper file at `present`, such as `Thumbs.db`, may move to
+        its node's path, which must be free.
+        """
         return (
             is_device_file(present)
             and may_be_attachment(node.item)
@@ -253,7 +255,9 @@ class _Planner:
         )
 
     def _is_held_back(self, node: NodeNow, present: str) -> bool:
-        """Whether a file's new name is reserved for this device's own files."""
+        """Whether a file must stay at `present`, because its node's path is that of the
+        status note or of a helper file.
+        """
         return is_device_file(node.item) and not self._follows(node, present)
 
     def _take_path(self, wanted: str, node: NodeNow) -> str:

@@ -27,13 +27,13 @@ class NodeNow(msgspec.Struct, frozen=True):
     key: NodeKey
     item: str
     state: bytes
-    """See `BaselineEntry.state`."""
+    """A fingerprint of the node's content, compared with `BaselineEntry.state`."""
     is_new: bool = False
     """Whether the node does not belong to this folder's source yet."""
     is_born_as_file: bool = False
     """Whether its key was derived from a file, so no file is named after the key."""
     may_name_others: bool = True
-    """Whether it has edges that its properties may show as names of notes."""
+    """Whether the note's front matter may show edges as the names of other notes."""
     mode: int = READABLE
     file: DescribedFile | None = None
     """For an attachment, the description of its file."""
@@ -53,7 +53,7 @@ class Absence(Enum):
 
     DELETED = auto()
     MOVED = auto()
-    """It was moved to a shared space."""
+    """The node was moved to a shared space."""
     UNSEEN = auto()
     """It was deleted by a device that had not seen this version of the file."""
     MIXED = auto()
@@ -82,11 +82,11 @@ class FolderNodes:
             self.absent[key] = node
 
     def named(self, item: str) -> list[NodeNow]:
-        """Return the nodes that have this item, ignoring case."""
+        """Return the visible nodes at the path `item`, ignoring case."""
         return [self.visible[key] for key in self._by_name[folded(item)]]
 
     def with_item(self, item: str) -> list[NodeNow]:
-        """Return the nodes that have an item."""
+        """Return the visible nodes at exactly the path `item`."""
         return [each for each in self.named(item) if each.item == item]
 
 

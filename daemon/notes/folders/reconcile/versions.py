@@ -91,12 +91,14 @@ def successor(versions: Iterable[FileVersion], folder: str, now_ms: int) -> File
 
 
 def last_writer(version: FileVersion) -> str:
-    """Return the name of the highest counter of a version."""
+    """Return the writer with the highest counter in a version vector, or ""."""
     return max(joined(_writes(version)), key=version.__getitem__, default="")
 
 
 def opted_in(folder: str, since_ms: int, file_ms: int) -> FileVersion:
-    """Return the counter that says when a folder began to sync one of its files."""
+    """Return a version vector entry that records when `folder` opted in to editor
+    files, and whether the file (modified at `file_ms`) existed by then.
+    """
     prefix = _BROUGHT if file_ms <= since_ms else _OPTED_IN
     return {prefix + folder: since_ms} if since_ms else {}
 
@@ -136,7 +138,7 @@ def supersedes(file: DescribedFile, digest: bytes, version: FileVersion) -> bool
 
 
 def had_file(file: DescribedFile, digest: bytes) -> bool:
-    """Whether a file of unknown origin is known to be a version of an attachment."""
+    """Whether `digest` matches an attachment's current or known earlier content."""
     return supersedes(file, digest, first_version(digest.hex()))
 
 

@@ -47,7 +47,7 @@ class OpenedFile(NamedTuple):
     stream: IO[bytes]
     size: int
     changed: int
-    """Seconds since 1970."""
+    """The modification time, in seconds since 1970."""
 
 
 class FilesDigest:
@@ -261,7 +261,7 @@ def find_notes(folder: Path) -> Notes:
 
 
 def _ignore_marked(notes: Notes, rules: IgnoreRules, *, is_export: bool) -> None:
-    """Name the folders of shared spaces in the ignore file that is sent."""
+    """Add shared spaces' folders to the archive's ignore file, and report them."""
     notes.ignore_file = with_marked(rules).encode(errors="replace")
     if not rules.text:
         notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
@@ -314,7 +314,7 @@ def is_sent(file: Path, *, may_be_keep: bool = False) -> bool:
 
 
 def is_ignored(file: Path, rules: IgnoreRules) -> bool:
-    """Whether the rules leave out a file that `is_sent`."""
+    """Whether ignore rules exclude a file. Dot paths are exempt, except hidden JSON."""
     path = file.as_posix()
     return (is_hidden_json(path) or not path.startswith(".")) and rules.ignores(path)
 

@@ -34,7 +34,7 @@ from daemon.notes.imports.packing.folder import (
 from fractality_client.messages import Message
 
 _MAX_INNER_BYTES: Final = 512 * 1024 * 1024
-"""ZIP files inside a ZIP file are held in memory."""
+"""The size limit for nested ZIP files, which are held in memory."""
 _ALWAYS_INNER_BYTES: Final = 16 * 1024 * 1024
 _MAX_INNER_RATIO: Final = 10
 _MACINTOSH: Final = "__MACOSX"
