@@ -77,7 +77,9 @@ async def leave_space(person: PersonSpaces, space_id: str) -> None:
 
 
 async def forget_folders(person: PersonSpaces, space: RunningSpace) -> None:
-    """Delete the records of removed folders; devices that have them write them anew."""
+    """Delete the `FolderRecord` of each folder of a space that was removed here.
+    Devices that still sync it write the record again.
+    """
     sources = {each.source for each in space.notes_folders.reports()}
     removed = person.state.of(space.space).paths.keys() - sources
     records = (e for e in person.folders if e.space == space.space)

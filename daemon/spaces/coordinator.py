@@ -85,7 +85,7 @@ class SpaceCoordinator(MeshListener):
     sync_now = check_now
 
     def committed(self, committed: Committed) -> None:
-        """Note a commit of the personal space."""
+        """Count a personal space commit; reconcile if the shared state node changed."""
         self._commits += bool(committed.events)
         if any(each.type == UNLISTED[SHARED_STATE_KEY] for each in committed.events):
             self.check_now()
@@ -112,7 +112,7 @@ class SpaceCoordinator(MeshListener):
     async def wait_settled(
         self, seconds: float, is_pending: Callable[[], bool] = bool
     ) -> bool:
-        """Wait for the running task to catch up; return whether it has.
+        """Wait up to `seconds` for reconciliation to finish; return whether it has.
 
         A request must not run a step itself: it may be cancelled halfway. A step skips
         busy folders, so `is_pending` tells of work that a later one must do.
@@ -128,7 +128,7 @@ class SpaceCoordinator(MeshListener):
 
     @asynccontextmanager
     async def changing(self) -> AsyncIterator[PersonSpaces]:
-        """Yield the state for a change by the person; no step runs meanwhile."""
+        """Yield the person's records with reconciliation locked; save on exit."""
         async with self._lock:
             self.person.read()
             try:
@@ -257,7 +257,7 @@ class SpaceCoordinator(MeshListener):
             found += await self._folders.step(space_id, space)
 
     async def _reserve_paths(self) -> None:
-        """Keep each vault out of its shared paths until their records have changed.
+        """Make each vault skip its shared folders' paths, until their records change.
 
         Else other devices would find personal notes at a path that they still share.
         """

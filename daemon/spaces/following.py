@@ -60,7 +60,7 @@ def wants_to_follow(person: PersonSpaces, space: str) -> bool:
 
 
 def _is_of_revoked(person: PersonSpaces, space: str) -> bool:
-    """Whether the copy here is that of a revoked device, which has joined anew."""
+    """Whether this copy of a space belongs to this home's revoked former identity."""
     copy, known = person.opened(space), person.state.of(space).devices
     owners = {own for own, each in known if copy and each == copy.identity.device}
     return person.device not in owners and any(map(person.is_revoked, owners))
@@ -87,8 +87,8 @@ async def follow_space(person: PersonSpaces, space: str) -> None:
 
 
 async def take_welcome(person: PersonSpaces, space: RunningSpace) -> None:
-    """Admit a recovered device with the access that another own device sealed to it:
-    the lost device that sponsors it may be revoked.
+    """For a recovered device, apply the roster and addresses that another own device
+    sealed to it. The lost device that sponsors it may be revoked.
     """
     own, view = space.identity, space.mesh.view
     joined = person.others(space.space, "joined").values()

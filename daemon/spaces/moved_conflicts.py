@@ -167,7 +167,7 @@ def _records(
 
 
 def _crossing(conflict: TextConflict, relinked: Mapping[str, str]) -> TextConflict:
-    """Return a conflict without its devices, and with some lines replaced."""
+    """Strip a conflict's device ids, and replace its lines according to `relinked`."""
     passage, one, two = (
         "".join(relinked.get(line, line) for line in lines_of(each))
         for each in (conflict.passage, *conflict.sides)

@@ -43,7 +43,7 @@ class RunningSpace(Protocol):
 
     @property
     def devices(self) -> Overview:
-        """The state of its devices."""
+        """The sync status of the space's devices."""
 
 
 def is_admitted(space: RunningSpace) -> bool:

@@ -68,14 +68,14 @@ class PersonSpaces:
             self._stored = state
 
     async def write(self, fields: Metadata) -> None:
-        """Change or delete records."""
+        """Write records to the shared state node (None deletes one), and reload all."""
         await self.personal.owner.write(
             PutUnlisted(key=SHARED_STATE_KEY, metadata=fields)
         )
         self.read()
 
     async def publish(self, space: str, record: DeviceRecord) -> None:
-        """Replace this device's record if it has changed."""
+        """Write this device's membership record for a space, if it has changed."""
         record = replace(record, version=VERSION)
         if record != self.own(space):
             await self.save()
@@ -84,7 +84,7 @@ class PersonSpaces:
             )
 
     def own(self, space: str) -> DeviceRecord | None:
-        """Return this device's record."""
+        """Return this device's membership record for a space."""
         return self.records.get(space, {}).get(self.device)
 
     def others(self, space: str, state: str) -> dict[DeviceId, DeviceRecord]:
@@ -138,7 +138,9 @@ class PersonSpaces:
         return [peer.last_version or "", *(each.version for each in records)]
 
     def elsewhere(self) -> dict[str, DeviceRecord]:
-        """Return a record of each space that only other devices have, or had."""
+        """Return, by space id, another own device's membership record for each space
+        that this device lacks. Records in the state `out` do not count.
+        """
         return {
             space: record
             for space, records in self.records.items()

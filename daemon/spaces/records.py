@@ -46,19 +46,19 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     member: str
     state: Literal["asking", "joined", "out"]
     key: bytes = b""
-    """Its `member_key` in the space."""
+    """The device's public identity in the space, as `member_key` encodes it."""
     proof: bytes = b""
     """The signature of the record's field name, made with `key`."""
     spreads: bool = False
     is_recovered: bool = False
-    """Whether it still depends on the key of a lost device, which may be revoked."""
+    """Whether the device still relies on a lost device's key, which may be revoked."""
     sent: Annotated[int, msgspec.Meta(ge=0)] = 0
     """For a device that left, the sequence of its last envelope that another device
     has.
     """
     escrow: bytes = b""
     escrow_tag: bytes = b""
-    """Changes when the escrow is outdated."""
+    """A hash of the contacts in `escrow`, to detect when it must be renewed."""
     welcomes: dict[DeviceId, bytes] = {}
     """The sealed `SpaceAccess` for each added device that has not joined yet."""
     version: str = "0.7.0"
@@ -66,7 +66,7 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
 
     @property
     def device(self) -> DeviceId:
-        """Its id in the space."""
+        """The device's id in the shared space."""
         return device_of_key(self.key)
 
 
@@ -91,7 +91,7 @@ class UnshareRecord(msgspec.Struct, frozen=True):
 
     space: str
     source: str
-    """Empty if the space had no folder there any more."""
+    """The folder's source in the shared space; empty if the space no longer had it."""
     vault: str
     path: str
     id: str
@@ -102,7 +102,7 @@ class UnshareRecord(msgspec.Struct, frozen=True):
     preparing: str = ""
     """The requesting device, until it has made the personal notes. The others wait."""
     outdated: list[str] = []
-    """The `outdated_versions` of the folder on that device."""
+    """Ids of deleted notes and replaced attachments, from the requesting device."""
 
     @property
     def field(self) -> str:
@@ -119,14 +119,14 @@ _Place = TypeVar("_Place", FolderRecord, UnshareRecord)
 
 
 def device_field(space: str, personal: DeviceId) -> str:
-    """Return the name of a record's field."""
+    """Return the shared state field name of a device's membership record."""
     return f"{_DEVICE}{space}/{format_id(personal)}"
 
 
 def with_key(
     record: DeviceRecord, space: str, personal: DeviceId, identity: Identity
 ) -> DeviceRecord:
-    """Return a record that names a device's identity in the space."""
+    """Return `record` with the device's key in the space, and proof of owning it."""
     field = device_field(space, personal).encode()
     return replace(
         record,
@@ -136,7 +136,7 @@ def with_key(
 
 
 def encode_device_record(record: DeviceRecord, space: str, own: Identity) -> Metadata:
-    """Return the field of this device's record."""
+    """Sign a membership record, and encode it as a field of the shared state node."""
     field, body = device_field(space, own.device), msgspec.msgpack.encode(record)
     signature = own.signing_key().sign(Domain.SPACE_RECORD, field.encode() + body)
     return {field: base64.b64encode(signature + body).decode()}

@@ -47,7 +47,10 @@ _LONGEST_SECONDS: Final = 120.0
 
 
 async def recover_space(person: PersonSpaces, space: str, seed: bytes) -> None:
-    """Open a space by the best of its escrows, or raise `NotFoundError`."""
+    """Join a space as a new device, with access data that `seed` unseals from an own
+    device's record. Unrevoked devices and longer rosters are preferred. Raises
+    `NotFoundError`.
+    """
     found = list[tuple[bool, int, SpaceAccess, DeviceRecord]]()
     for device, record in person.records.get(space, {}).items():
         with suppress(PeerError):

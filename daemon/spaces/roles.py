@@ -139,7 +139,7 @@ async def change_role(space: RunningSpace, name: str, role: Role) -> None:
 
 
 def successor_of(space: RunningSpace) -> NewDevice | None:
-    """Return the device that this one becomes, if its role was changed."""
+    """Return this device's next identity and keys, if an admin changed its role."""
     devices = space.mesh.view.member_devices
     key = devices.next_key(space.identity.device)
     if key is None or is_admitted(space) or not devices.is_present(device_of_key(key)):

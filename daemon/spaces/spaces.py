@@ -69,9 +69,9 @@ class SharedSpace(Generic[Served]):
         self.id: Final = folder.name
         self.served: Served | None = None
         self.cause: str = _STOPPED
-        """Why it is closed, if `served` is None."""
+        """Why the space is closed, if `served` is None."""
         self.is_settled: Final = asyncio.Event()
-        """Set once it is open, or has failed."""
+        """Set once the space has opened, or failed to."""
         self.stop: Final = asyncio.Event()
         self.users: Final[set[asyncio.Task[object]]] = set()
 

@@ -74,11 +74,15 @@ class VaultFolders:
         self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}
         self._conflicts = MovedConflicts()
         self._left_behind = defaultdict[DeviceId, NotesLeftBehind](NotesLeftBehind)
-        """By this device's id in each space, which changes with its store."""
+        """One finder per space, keyed by this device's id there, which changes with its
+        store.
+        """
         self._catching_up: dict[str, int] = {}
         """Since when the restored folders of each space wait for its newer notes."""
         self._refused: dict[Path, tuple[bytes, Mapping[str, FileMark]]] = {}
-        """Leftovers with unknown files, and the digest that their space had then."""
+        """Folders refused for having files that their space lacks, with the space's
+        digest and the file stats at that check.
+        """
 
     async def step(self, space_id: str, space: RunningSpace | None) -> list[Attention]:
         """Reconcile a space's folders; return the remaining problems."""
@@ -235,7 +239,9 @@ class VaultFolders:
     async def _place(
         self, space: RunningSpace, record: FolderRecord
     ) -> Attention | None:
-        """Add a folder that another device has recorded."""
+        """Start syncing a shared folder at the vault path that another device recorded.
+        Return a problem if that path is occupied.
+        """
         local, own = self._person.state.of(space.space), space.notes_folders.reports()
         vaults = self._personal.notes_folders.reports()
         vault = next((each for each in vaults if each.source == record.vault), None)
@@ -375,7 +381,7 @@ class VaultFolders:
 
 
 def _place_of(vault: NotesFolderReport, path: str) -> Path | None:
-    """Return the folder at a path of a vault, unless it is linked or not allowed."""
+    """Return a vault subfolder's path on disk; None if symlinked or not allowed."""
     folder = Path(vault.path, disk_at(Path(vault.path)).spelt(path))
     return folder if platform.allows_path(path) and folder.resolve() == folder else None
 
