@@ -50,7 +50,7 @@ REREAD_SECONDS: Final = 3600.0
 
 
 class BoxUse(msgspec.Struct, frozen=True):
-    """The records that this person may currently exchange through mailboxes."""
+    """The record kinds that mailboxes may exchange now, and whether sync is paused."""
 
     kinds: Collection[ItemKind] = tuple(ItemKind)
     is_paused: bool = False
@@ -143,8 +143,8 @@ class RelayVisitor:
         self._latest: EpochKey | None = None
         """The epoch whose box this device wanted to use last."""
         self._left: set[tuple[EpochKey, frozenset[bytes]]] = set()
-        """The earlier epochs whose mailboxes have their transition statements, with the
-        hashes of those.
+        """(Epoch, statement hashes) for each old mailbox that has received the
+        statements leading to the next epoch.
         """
         self.visits: Final = Visits("circle sync through a relay")
         self._changed = self.visits.is_due
@@ -265,7 +265,9 @@ class RelayVisitor:
         ]
 
     async def _leave_ways_on(self) -> None:
-        """Put statements about later epochs into former mailboxes; remove texts."""
+        """In each old epoch's mailbox, upload the statements that lead to the next
+        epoch, and remove the excerpts and whole notes.
+        """
         for epoch, hashes in ways_on(self._records.membership).items():
             if (epoch, hashes) in self._left:
                 continue

@@ -49,7 +49,7 @@ class BoxContents:
         return found
 
     async def whole_notes_among(self, names: Collection[bytes]) -> set[bytes]:
-        """Return the item names that carry the tag of a whole note."""
+        """Return the mailbox item names that denote whole notes, by the name alone."""
         if not names:
             return set()
         return await asyncio.to_thread(lambda: {*filter(self._keys.is_deferred, names)})

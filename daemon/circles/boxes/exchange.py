@@ -65,7 +65,9 @@ async def bring_in_step(
 
 
 async def remove_texts(client: BoxClient, view: BoxView, contents: BoxContents) -> None:
-    """Read a listed mailbox's new items, then remove its excerpts and whole notes."""
+    """Read a mailbox's new items, then remove its excerpts and whole notes. `view` must
+    hold a listing of the mailbox.
+    """
     if all(map(is_lasting, view.names)):
         return
     before = _texts_among(await contents.places())

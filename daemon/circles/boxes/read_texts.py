@@ -44,11 +44,15 @@ class ReadTexts:
 
     @property
     def names(self) -> Collection[bytes]:
-        """The names of refused texts, and of texts read since `take_changed`."""
+        """The mailbox item names of the excerpts and whole notes that were refused, or
+        read since `take_changed`.
+        """
         return self._read.keys()
 
     def note(self, name: bytes, kind: ItemKind, text: TextRecord) -> bool:
-        """Remember a text; return whether it is to be removed from the box."""
+        """Record the validation result of an excerpt or whole note; return whether to
+        remove it from the mailbox.
+        """
         place, anchors = place_of_text(text), anchors_of(text)
         fault = self._fault(kind, place, anchors)
         self._read[name] = _Read(kind, place, anchors, fault)

@@ -13,7 +13,7 @@ from daemon.circles.records.records import CircleRecords
 
 
 class Detail(msgspec.Struct, frozen=True):
-    """Facts about a consensus node that follow from its texts."""
+    """A topic's keywords, and the weeks (`epoch`) of its first and last post."""
 
     keywords: tuple[str, ...]
     first_epoch: int
@@ -56,7 +56,7 @@ class Details(msgspec.Struct):
 def details(
     nodes: Sequence[ConsensusNode], contributions: Iterable[PublishedWords], me: Author
 ) -> Mapping[bytes, Detail]:
-    """Return the details of nodes by their keys.
+    """Return each topic's keywords, weeks and whether `me` posted in it, by key.
 
     Contributions that were withdrawn in the meantime are left out.
     """

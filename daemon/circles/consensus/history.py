@@ -41,7 +41,7 @@ class _News(msgspec.Struct, frozen=True):
     """The differences from the last result."""
 
     changed: Sequence[SeenNode]
-    """Nodes that are new, or of which a member or a figure changed."""
+    """The topics that are new, or whose posts or figures changed."""
     faded: Sequence[bytes]
     """Keys of nodes that are gone, and that no other node continues."""
     continued: Mapping[bytes, bytes]
@@ -93,7 +93,7 @@ class ConsensusHistory:
     async def moments(
         self, keys: Iterable[bytes], since_ms: int = 0
     ) -> Mapping[bytes, Sequence[Moment]]:
-        """Return the history of some nodes since a time, the oldest moment first."""
+        """Return each topic's recorded states since a time, oldest first."""
         circle, wanted = self._circle, tuple(keys)
         return await self._store.read(
             lambda connection: {

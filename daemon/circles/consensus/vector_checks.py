@@ -78,7 +78,7 @@ class EmbeddingModel(Protocol):
     """Embeds texts on this device."""
 
     async def present_tag(self) -> bytes | None:
-        """Return the tag of the model that makes vectors now, None if there is none."""
+        """Return the id of the current embedding model, None if none is available."""
 
     async def embed_in_background(self, texts: Sequence[str]) -> list[bytes]:
         """Embed texts with the current model, or raise an `EmbeddingError`."""
@@ -107,7 +107,9 @@ class VectorChecker:
         self._cause: str | None = None
 
     def arrived(self, contributions: Iterable[Contribution]) -> None:
-        """Queue contributions for checking; without any, look for a model again."""
+        """Queue posts for the vector check, and wake the checker. With no posts, it
+        only retries finding an embedding model.
+        """
         if self._tag is not None:  # else `_next` finds them among all that there are
             self._queue.update((each.id, None) for each in contributions)
         self._arrived.set()

@@ -64,7 +64,7 @@ class Comparison:
         self.others: Final = others
 
     def matches_of(self, key: NodeKey) -> list[NoteMatch]:
-        """Return the matches of one note, the best first; bare titles are last."""
+        """Return the posts that match a note, best first; title-only posts are last."""
         own, others = self.own, self.others
         if key not in own.rows:
             return []
@@ -86,7 +86,9 @@ class Comparison:
         return self._with_text_first(self._all.matches)
 
     def gaps(self, topics: Mapping[bytes, Sequence[bytes]]) -> list[bytes]:
-        """Return the topics that no note is about, the closest to the notes first."""
+        """Return the keys of the topics that no own note covers, most relevant first.
+        `topics` maps each key to its post ids.
+        """
         rows = {
             key: [self.others.rows[each] for each in ids if each in self.others.rows]
             for key, ids in topics.items()

@@ -72,7 +72,7 @@ class _OfModel:
         self.stored: Final = stored
         self.notes: Mapping[NodeKey, IndexedNote] | None = None
         self.compared: tuple[int, ComparedNotes] | None = None
-        """The prepared notes, preceded by the number of vectors that they lacked."""
+        """A cache: (vectors missing when it was built, the notes' vectors)."""
 
 
 class _OfCircle:
@@ -132,7 +132,9 @@ class Matching:
     async def compared(
         self, circle: Circle, key: NodeKey | None = None
     ) -> ComparisonState:
-        """Return the current comparison, embedding the note `key` with priority."""
+        """Compare the user's notes with a circle's posts, using the vectors available.
+        With `key`, wait briefly for the vectors of that note and its likely matches.
+        """
         model = self._models.of(circle.preset)
         if (cause := await model.why_missing()) is not None:
             return ComparisonState(None, cause=cause)

@@ -43,10 +43,12 @@ class IndexedNote(msgspec.Struct, frozen=True):
     key: NodeKey
     title: str
     compared: str
-    """Its digest, which search embeds too; empty if it has no prose."""
+    """The note's label and first words, as search embeds them; empty without prose."""
     is_named: bool
     saved: SavedPosts | None = None
-    """Set if it was saved from a circle. It would match every post that it quotes."""
+    """The posts that the note quotes, if it was saved from a circle. It would match all
+    of them.
+    """
 
     @property
     def texts(self) -> dict[NoteTextId, str]:
@@ -75,7 +77,7 @@ class OwnNoteIndex:
         """None if all notes are to be read."""
 
     def committed(self, committed: Committed) -> None:
-        """Note which nodes a commit has changed."""
+        """Mark the nodes that a commit changed, so that they are reread."""
         if self._changed is not None:
             events = (e for e in committed.events if e.type.startswith("node."))
             self._changed.update(NodeKey(each.key) for each in events)

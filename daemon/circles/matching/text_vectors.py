@@ -49,7 +49,7 @@ class TextVectors:
         return len(self._missing.get(group, ()))
 
     def add(self, vectors: Mapping[str, bytes]) -> None:
-        """Cache stored vectors, keyed by texts about to be passed to `want`."""
+        """Add precomputed vectors by text, so that `want` does not embed them again."""
         self._known |= vectors
 
     def want(self, group: Hashable, texts: Iterable[str]) -> None:

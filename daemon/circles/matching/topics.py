@@ -38,7 +38,7 @@ class MemberTopic(msgspec.Struct, frozen=True):
     label: str
     people: int
     posts: Sequence[IndexedPost]
-    """The posts, led by one per member; of these, posts with an excerpt are first."""
+    """The topic's posts. One per member comes first, led by those with an excerpt."""
     own_notes: Sequence[IndexedNote]
     """The member's notes that are posted in it, or that match one of its posts."""
     is_posted: bool
@@ -83,7 +83,7 @@ class MemberTopics(msgspec.Struct, frozen=True):
         return [open_[key] for key in await asyncio.to_thread(comparison.gaps, ids)]
 
     async def map(self) -> TopicMap:
-        """Return the map, which is the same for all members."""
+        """Arrange the topics as a mind map, which is the same for all members."""
         ids = {each.key: [post.id for post in each.posts] for each in self.topics}
         return await asyncio.to_thread(topic_map, ids, self.posts)
 
@@ -119,7 +119,8 @@ class MemberTopics(msgspec.Struct, frozen=True):
 async def member_topics(
     matching: Matching, bridge: Bridge, circle: Circle, excluded: Container[NodeKey]
 ) -> MemberTopics:
-    """Return the present topics. Without the model, only posted notes are known.
+    """Return a circle's topics, each with its posts and the user's related notes.
+    Without the embedding model, only posted or linked notes count as related.
 
     Of the own notes that match a topic, those in `excluded` come last.
     """

@@ -245,7 +245,7 @@ class Circle:
             self._deps.changed(self)
 
     def overview(self) -> CircleView:
-        """Return the state of the circle, as people are shown it."""
+        """Return the circle's members, record counts and sync status, for display."""
         return circle_view(
             self.records, self.participation, self._result_hash(), is_left=self._is_left
         )

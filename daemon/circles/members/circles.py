@@ -119,7 +119,9 @@ class Circles(RunningPart, MeshListener):
             await circle.records.close()
 
     def handlers(self, others: dict[str, Handler]) -> dict[str, Handler]:
-        """Return handlers for requests to the endpoint; `others` answer first."""
+        """Extend the endpoint handlers `others` with the offers, introductions and join
+        requests of circles. `others` are tried first.
+        """
 
         async def signal(sealed: bytes, source: str) -> bytes | None:
             answer = await others[SIGNAL](sealed, source)
@@ -311,7 +313,9 @@ class Circles(RunningPart, MeshListener):
         return announcements(each.own for each in self._circles.values())
 
     def receive(self, _peer: DeviceId, frame: SideFrame, /) -> Awaitable[None] | None:
-        """Return a job that applies another own device's announcement of circles."""
+        """Return a job that joins or leaves circles as another of the person's devices
+        announced; None for other frames.
+        """
         return self.hear(frame) if isinstance(frame, AnnouncedCircles) else None
 
     async def hear(self, announcement: AnnouncedCircles) -> None:

@@ -86,7 +86,7 @@ class Connecting(RunningPart):
         return (self._switchboard,) if self._is_open else ()
 
     async def answer(self, sealed: bytes, source: str) -> bytes | None:
-        """Return the answer to an offer, None if it is not from a member's device."""
+        """Answer an encrypted connection offer; None unless from a member's device."""
         if not self._is_open:
             return None
         return await self._switchboard.answer(sealed, source)
@@ -123,7 +123,9 @@ class Connecting(RunningPart):
         return self._known.get(device)
 
     def _expect_link(self, device: DeviceId) -> None:
-        """Expect a link from a device whose offer is being answered."""
+        """Tell the dialler that a device's offer is being answered, and reserve a
+        connection slot for it if it is no ring neighbour.
+        """
         self.connections.answering(device)
         self._add_guest(device)
 
@@ -189,7 +191,9 @@ class Connecting(RunningPart):
             self._has_lost_link.set()
 
     async def _keep_choosing(self) -> None:
-        """Dial other devices while connections are few; drop unconnected guests."""
+        """Rechoose the devices to dial after each lost connection and every
+        `TURN_SECONDS`, until cancelled.
+        """
         clock = asyncio.get_running_loop().time
         turn_ends = clock() + TURN_SECONDS
         while True:

@@ -42,7 +42,9 @@ def directory(
 def with_leaving(
     known: Directory, former: Directory, leaving: Iterable[DeviceId]
 ) -> Directory:
-    """Add the devices of removed members that were not told of the removal yet."""
+    """Return `known` plus the `leaving` devices from `former`, marked as removed. They
+    still have to learn of their member's removal.
+    """
     gone = {
         device: replace(former[device], is_removed=True)
         for device in leaving

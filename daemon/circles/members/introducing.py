@@ -52,11 +52,11 @@ class OwnDevice(Protocol):
 
     @property
     def card(self) -> Card | None:
-        """Its card, None if it has none yet."""
+        """The card of this device, None if it has none yet."""
 
     @property
     def is_paused(self) -> bool:
-        """Whether it has stopped exchanging records."""
+        """Whether this device has paused the exchange of records."""
 
 
 class CircleIntroductions:
@@ -78,7 +78,9 @@ class CircleIntroductions:
         self._known = known
 
     async def question(self, peer: DeviceId) -> bytes | None:
-        """Return an introduction request for a silent device; None if unknown."""
+        """Return this device's card and roster heads, encrypted to a peer that does not
+        answer. None if the peer is unknown, there is no card, or sync is paused.
+        """
         known, card = self._known(peer), self._device.card
         if known is None or card is None or self._device.is_paused:
             return None
@@ -95,7 +97,9 @@ class CircleIntroductions:
                 await self._records.keep(ItemKind.STATEMENT, statements)
 
     async def answer(self, sealed: bytes) -> bytes | None:
-        """Return the statements that an asking device lacks, sealed to it."""
+        """Answer an introduction with the encrypted statements that its sender lacks.
+        Store the card of a current member. Return None if the request is refused.
+        """
         try:
             asked = read_msgpack(_DECODER, self._opened(_ASKED, sealed), COMPLAINT)
             card = decode_card(asked.card)

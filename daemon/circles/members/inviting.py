@@ -229,7 +229,7 @@ class Inviting:
             raise
 
     async def _complete(self, request: CircleJoinRequest) -> None:
-        """Give a member the keys, and store the card of its device."""
+        """Grant the epoch keys to an admitted member, and store their device's card."""
         member = device_id(request.public_key)
         if member in self._records.roster.ungranted:
             await self._records.add_statement(

@@ -124,7 +124,7 @@ class Application(Confidential, frozen=True):
     card: bytes
 
     def joiner(self, randomness: Callable[[int], bytes]) -> CircleJoiner:
-        """Return an attempt to join; `randomness` makes the nonces."""
+        """Return the protocol state for one join attempt; `randomness` makes nonces."""
         return CircleJoiner(
             self.ticket,
             _question(self.ticket, self.who, self.founding, self.card),

@@ -44,7 +44,7 @@ def farther(
     linked: Collection[DeviceId],
     turn: int,
 ) -> frozenset[DeviceId]:
-    """Return distant devices to try while most neighbours are away.
+    """Return up to `TRIED` more devices to dial, if fewer than `FEW` are connected.
 
     Each `turn` returns others, so that every device is tried in the end.
     """

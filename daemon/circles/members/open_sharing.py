@@ -102,7 +102,7 @@ class OpenSharing(RunningPart):
         self._compared: dict[ItemKind, _Compared] = {}
         self._refused = 0
         self._withheld = 0
-        """Moderation records that a relay of 0.5.0 was not sent."""
+        """The number of moderation records not sent because the relay runs 0.5.0."""
         self._active_ms = -math.inf
         """When this device last created or uploaded records."""
         self._are_visits_cheap = False
@@ -136,8 +136,8 @@ class OpenSharing(RunningPart):
         await run_with(parts, self._visits.keep(self._visit))
 
     def changed(self, change: RecordsChange) -> None:
-        """Upload a local change at once; for a remote one, perhaps check later that the
-        relay has it.
+        """Upload a local change at once. After a remote one, a random sample of the
+        members checks later that the relay has it.
         """
         clocks = self._deps.clocks
         if change.kind not in SHARED:
@@ -199,7 +199,9 @@ class OpenSharing(RunningPart):
         return self._pace.rest(quiet_ms / 1000, clocks.dice)
 
     async def _open(self, relay: "OpenRelay") -> None:
-        """Open the circle at the relay, with the receipt that restores a lost one."""
+        """Register the circle at the relay, and store the receipt. A stored receipt
+        lets a relay that lost the circle accept it again.
+        """
         if relay.public_key != self.reader.key:
             raise RelayError(RelayFailure.NOT_PROVED)
         circle, store = self._records.circle, self._deps.store

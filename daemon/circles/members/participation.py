@@ -204,7 +204,7 @@ class Participation(RunningPart):
         return TicketBoxes(circle, reach, self._ticket_relays, desk)
 
     def state(self) -> CircleSetState:
-        """Return the state of this device, as sessions send it to peers."""
+        """Return the set checksums, consensus hash and pause state to send to peers."""
         sums = (self._records.sets.sum(kind) for kind in ItemKind)
         statements, cards, contributions, votes, moderation, excerpts, whole_notes = (
             SetSummary(each.count, each.total.to_bytes(_SUM_BYTES)) for each in sums
@@ -392,7 +392,9 @@ class Participation(RunningPart):
             await self._records.keep(ItemKind.CARD, lacking, None)
 
     async def _fulfil(self) -> None:
-        """Fulfil the duties of a member, such as new keys, when it is our turn."""
+        """Write the statements that the roster needs, such as a key change, once the
+        members with an earlier turn have had their time.
+        """
         now_ms = self._deps.clocks.steady_ms()
         owed = duties(self._records.membership)
         self._owed = {each: self._owed.get(each, now_ms) for each in owed}

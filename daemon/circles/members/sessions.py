@@ -116,7 +116,7 @@ class CircleSessions:
             self._changed()
 
     def report(self, peer: DeviceId, news: CircleNews) -> None:
-        """Update the state of the session with a device."""
+        """Record the greeting, progress or stall of the session with `peer`."""
         running = self._running.get(peer)
         if running is None:
             return

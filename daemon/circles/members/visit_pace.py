@@ -43,7 +43,9 @@ class VisitPace(msgspec.Struct, frozen=True):
         return least + dice() * (most - least)
 
     def rest(self, quiet: float, dice: Callable[[], float]) -> float:
-        """Return the delay until the next sync, `quiet` seconds after an upload."""
+        """Return the jittered seconds until the next sync. They grow with `quiet`, the
+        seconds since the last upload.
+        """
         least, most = self.rests
         rest = min(max(least, _SHARE_OF_QUIET * quiet), most)
         return rest * (1 - _JITTER * dice())

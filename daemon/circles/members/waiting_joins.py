@@ -66,7 +66,7 @@ class WaitingJoinDeps(msgspec.Struct, frozen=True):
     wall_ms: Callable[[], int]
     application: Callable[[Ticket, str | None], Application]
     enter: Callable[[JoinedCircle], Awaitable[object]]
-    """Takes part in a circle that this person has joined."""
+    """Stores and opens a circle once the inviter has admitted this person."""
     leave_seconds: float
     """The timeout for leaving a request at a relay. After it, the person is told that
     nobody answers.

@@ -115,7 +115,9 @@ def keeping(
 async def _nearest_cells(
     visit: "OpenRelay", root: "MapRoot", thought: Embedding
 ) -> list[int]:
-    """Search the tree of centres, fetching one level at a time."""
+    """Return the ids of the collective map's cells nearest to an embedding, fetching
+    the tree of centroids one level at a time.
+    """
     search = TreeSearch(_ROOT, [thought.vector], SEARCHED)
     level = {_ROOT: root.children}
     for height in range(root.height, 0, -1):

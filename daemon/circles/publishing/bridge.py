@@ -69,7 +69,7 @@ class ConsensusView(msgspec.Struct, frozen=True):
         return next(each for each in self.result.nodes if each.key == key)
 
     def places(self, ids: Iterable[bytes]) -> Mapping[bytes, ConsensusNode]:
-        """Return the consensus node of each of some contributions, by their ids."""
+        """Map each post id in `ids` to its topic, omitting posts that are in none."""
         wanted = frozenset(ids)
         return {
             id_: node
@@ -98,7 +98,9 @@ class Bridge:
         self._last: dict[CircleId, Mapping[bytes, ConsensusSummary]] = {}
 
     async def refresh(self, circle: Circle) -> ConsensusView:
-        """Compute the present consensus, and update everything that depends on it."""
+        """Compute the consensus, update the saved topics and the topics of the user's
+        nodes, and notify subscribers of changes.
+        """
         seen = () if circle.id in self._last else await circle.history.seen()
         result = await circle.consensus.result()
         votes = await self._voting.of(circle.records, result)
@@ -221,7 +223,9 @@ class Bridge:
     async def movements(
         self, circle: Circle, window_ms: int, now_ms: int
     ) -> list[tuple[ConsensusNode, Movement]]:
-        """Return the consensus nodes that rise, fall or burst, the largest first."""
+        """Return the topics whose contributors or score changed notably in the last
+        `window_ms`, those with the most contributors first.
+        """
         view = await self.refresh(circle)
         moments = await circle.history.moments(view.summaries)
         found = [

@@ -20,23 +20,27 @@ def digest_of(excerpt: str, text: str) -> str:
 
 
 def is_digest_of(digest: str, excerpt: str) -> bool:
-    """Whether a digest was made of this excerpt."""
+    """Whether an (excerpt, source text) hash pair was made from `excerpt`."""
     return digest[:_DIGITS] == short_hash(excerpt)
 
 
 def with_excerpt(digest: str, excerpt: str) -> str:
-    """Return the digest of another excerpt for the same text."""
+    """Replace the excerpt's half of an (excerpt, source text) hash pair."""
     return short_hash(excerpt) + digest[_DIGITS:]
 
 
 def decode_edit(fields: Metadata, post: Reference, excerpt: str) -> str | None:
-    """Return the digest of a post's excerpt if that is edited, and else None."""
+    """Return a post's (excerpt, source text) hash pair from the shared state node's
+    `fields`; None unless its author edited `excerpt`.
+    """
     digest = fields.get(_name(post))
     return digest if isinstance(digest, str) and is_digest_of(digest, excerpt) else None
 
 
 def encode_edit(post: Reference, digest: str | None) -> Metadata:
-    """Return the fields that mark an excerpt as edited; None clears the mark."""
+    """Return the shared state field that marks a post's excerpt as edited, or clears
+    the mark if `digest` is None.
+    """
     return {_name(post): digest}
 
 

@@ -134,7 +134,9 @@ class GuestRound:
             return self._waiting(await founder_visit.fetch_proposals(relay, ids))
 
     async def report(self, method: int = METHOD) -> GuestReport:
-        """Return the relay's report of members and guests."""
+        """Fetch the relay's report on the votes of members and guests. `method` is the
+        version of the opinion analysis.
+        """
         async with self._visiting() as relay:
             encoded = await founder_visit.fetch_report(relay, method)
             try:

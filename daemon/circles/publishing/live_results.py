@@ -53,7 +53,7 @@ class LiveResults:
         self._is_due = asyncio.Event()
 
     def changed(self, circle: Circle) -> None:
-        """Note that something changed in a circle."""
+        """Queue a changed circle for `run`, which may recompute its consensus."""
         self._changed[circle.id] = circle
         self._is_due.set()
 

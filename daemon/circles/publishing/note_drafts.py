@@ -125,7 +125,9 @@ def offered_posts(
 def draft_of(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> PostDraft:
-    """Draft the post for a part; `public` are its author's only other posts."""
+    """Draft the post for a note or heading. Its parent, links and excerpt refer only to
+    the sources in `public`.
+    """
     texts = part.written, *(each.text for each in part.blocks)
     linked = [each for each in _linked(part, "\n".join(texts), resolve) if each]
     if part.source.heading is None:
@@ -139,7 +141,7 @@ def draft_of(
 def default_excerpt(
     part: PostablePart, public: Container[PostSource], resolve: ResolveLink
 ) -> str:
-    """Return the beginning of a part, without the names of notes that are private."""
+    """Return the start of a note or heading, hiding link names not in `public`."""
     return excerpt_of(
         part.blocks, is_private=partial(_is_private, part, public, resolve)
     )

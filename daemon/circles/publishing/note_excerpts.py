@@ -35,7 +35,7 @@ _LABELLED: Final = re.compile(
     rf"|\W*+\w++[*_]*+:[*_]*+(?:[\s,|]*+{VISIBLE_LINK.pattern})++$",
     re.IGNORECASE,
 )
-"""A line that serves as a property at the beginning of a note."""
+"""Matches a property-like line at the start of a note, such as `Tags: …` or a date."""
 _LINK_ITEM: Final = re.compile(rf"\s*+[-*+] {VISIBLE_LINK.pattern}")
 _DOTTED_NAME: Final = re.compile(r"[\w-]++(?:\.[\w-]++)++(?:#.*)?")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
@@ -167,7 +167,9 @@ def _words(link: re.Match[str], is_private: _IsPrivate) -> str:
 
 
 def _excerpt_blocks(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
-    """Yield the blocks after leading labels, with omissions for code and tables."""
+    """Yield a note's blocks without leading lines such as `Tags: …`, replacing code and
+    tables with `OMISSION`.
+    """
     has_begun = is_below_label = False
     for block in blocks:
         if block.kind != "text":

@@ -90,8 +90,8 @@ class WantedPost(msgspec.Struct, frozen=True):
     links: Sequence[PostSource] | None = None
     """The linked posts; with None, the links and the parent are taken from the note."""
     digest: str | None = None
-    """The excerpt's digest from the preview. Without it, the excerpt is compared with
-    the note.
+    """The preview's hashes of the excerpt and its source text, to detect an edit.
+    Without them, the excerpt is compared with the note.
     """
     whole: str | None = None
     """The whole note's text. An excerpt without it withdraws a posted whole note."""
@@ -205,7 +205,9 @@ class NotePosting:
         extent: PostExtent,
         offered: Sequence[NodeKey],
     ) -> None:
-        """Record posted folders, and the notes that are no longer new in them."""
+        """Record posted folders in the shared state node, and the `offered` notes, so
+        that only notes added later are suggested for posting.
+        """
         async with self._turn:
             fields = await self.read(
                 records, lambda own: folder_fields(own, folders, extent, offered)
@@ -216,7 +218,8 @@ class NotePosting:
     async def post_statements(
         self, records: CircleRecords, notes: Mapping[int, AddNode], *, dry_run: bool
     ) -> None:
-        """Add notes and post their labels, all or none; errors name their numbers.
+        """Add notes and post their labels, all or none. Errors cite a note by its key
+        in `notes`.
 
         Raises `InvalidError`, `EmbeddingError`, or `ConflictError` for a former member.
         """
@@ -269,7 +272,7 @@ class NotePosting:
     async def _send_titles(
         self, records: CircleRecords, plan: Sequence[_Planned]
     ) -> dict[Reference, Contribution]:
-        """Send the new titles; return the post of each reference."""
+        """Embed and post the new or changed titles; return all posts by reference."""
         posts = {e.reference: e.kept.published.contribution for e in plan if e.kept}
         new = [(at, each) for at, each in enumerate(plan) if each.kept is None]
         if not new:
@@ -392,7 +395,7 @@ def _planned(
 def _excerpt(
     own: OwnPosts, post: WantedPost, excerpt: str, public: Container[PostSource]
 ) -> tuple[str, str | None]:
-    """Return the excerpt to send, and its digest if the person has edited it."""
+    """Return the excerpt to send, and its `digest_of` hashes if it was edited."""
     if post.digest is not None and not is_digest_of(post.digest, excerpt):
         return excerpt, with_excerpt(post.digest, excerpt)
     part = own.notes.part(post.source)

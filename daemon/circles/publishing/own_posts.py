@@ -35,7 +35,7 @@ class OwnPost(msgspec.Struct, frozen=True):
     """None if its note is deleted or merged, or is not on this device."""
     record: Excerpt | None
     edit: str | None
-    """The digest of its excerpt, if the person has edited that."""
+    """The hashes of the excerpt and its source text, if the excerpt was edited."""
     whole: str | None
 
     @property

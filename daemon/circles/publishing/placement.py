@@ -28,7 +28,7 @@ class Placement(msgspec.Struct):
     _linked: dict[CircleId, Mapping[bytes, frozenset[NodeKey]]] = {}
 
     def put(self, circle: CircleId, placed: Iterable[PlacedNode]) -> None:
-        """Replace the placement of nodes in one circle."""
+        """Replace the mapping between the user's nodes and one circle's topics."""
         by_node: defaultdict[NodeKey, set[bytes]] = defaultdict(set)
         linked: defaultdict[bytes, set[NodeKey]] = defaultdict(set)
         for each in placed:

@@ -31,7 +31,9 @@ class _PostedFolder(msgspec.Struct, frozen=True):
 
 
 def new_notes(own: OwnPosts) -> dict[NodeKey, PostExtent]:
-    """Return the notes of posted folders that were never offered and start ticked."""
+    """Return the notes added to posted folders that a preview would select by default,
+    each with how much of a note its folder posts.
+    """
     folders = dict(_posted_folders(own))
     offered = {each for folder in folders.values() for each in folder.offered}
     return {
@@ -48,7 +50,9 @@ def new_notes(own: OwnPosts) -> dict[NodeKey, PostExtent]:
 def folder_fields(
     own: OwnPosts, posted: Sequence[str], extent: PostExtent, offered: Iterable[NodeKey]
 ) -> Metadata:
-    """Return the fields that record newly posted folders, and newly offered notes."""
+    """Return the shared state fields that record the `posted` folders, and the notes
+    already `offered` for posting.
+    """
     hashes, folders = {*map(short_hash, offered)}, dict(_posted_folders(own))
     fields: Metadata = {}
     new = {each.strip("/") for each in posted}

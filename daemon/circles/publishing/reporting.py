@@ -34,7 +34,7 @@ class Reporting:
         self._facets: dict[object, tuple[Facet, ...]] = {}
 
     async def opinions(self, circle: Circle, method: int = METHOD) -> Opinions:
-        """Return the present votes on the contributions of a circle."""
+        """Analyse the votes on a circle's posts by version `method`; this is cached."""
         sets = circle.records.sets
         state = (circle.id, method, *(sets.sum(kind) for kind in ItemKind))
         if self._opinions is not None and self._opinions[0] == state:
@@ -79,7 +79,7 @@ class Reporting:
         return await asyncio.to_thread(opinions.report, topics, facets)
 
     async def round(self, circle: Circle, result: Result) -> list[bytes]:
-        """Return the contributions on which this person has not voted, best first."""
+        """Return the ids of the posts that this person should vote on next."""
         people = {node.label_id: node.contributor_count for node in result.nodes}
         nodes = {node.key: node for node in result.nodes}
         for topic in listed_topics(map(topic_of, result.nodes)):

@@ -45,7 +45,7 @@ class SavedPosts(msgspec.Struct, frozen=True):
         return circle.hex().startswith(self.circle)
 
     def shared_with(self, marks: Iterable[str]) -> int:
-        """Count the posts in `marks` that the note has received, in any version."""
+        """Count the `post_mark` ids whose post was ever inserted, with any excerpt."""
         own = {each[:_POST_DIGITS] for each in self.marks}
         return sum(each[:_POST_DIGITS] in own for each in marks)
 
@@ -69,7 +69,7 @@ class SavedTopic(msgspec.Struct, frozen=True):
     """The targets of the links to the person's notes."""
     depth: int = 0
     linked: Sequence[str] = ()
-    """The labels of the topics at its cross links."""
+    """The labels of the other topics that this topic is linked with."""
 
 
 def post_mark(post: bytes, excerpt: bytes) -> str:
@@ -88,7 +88,7 @@ def saved_posts(body: str) -> SavedPosts | None:
 def new_text(
     circle: CircleId, name: str, topics: Sequence[SavedTopic], kind: SavedKind
 ) -> str:
-    """Return a note with one topic, or with all topics of a map in its order."""
+    """Return the Markdown of a new note that quotes `topics` from the circle `name`."""
     parts = [f"From the circle {_inline(name)}."]
     for topic in topics:
         parts += _section(topic) if kind == "map" else _content(topic)

@@ -35,7 +35,7 @@ Consider: TypeAlias = Callable[[], Awaitable[Considered]]
 
 
 class Job(msgspec.Struct):
-    """The results for one thought, as far as they are known."""
+    """The state of a background search for the texts similar to the note `key`."""
 
     key: str
     circle: CircleId | None = None

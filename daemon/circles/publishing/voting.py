@@ -44,7 +44,7 @@ class Voting(msgspec.Struct):
 
 
 def names_of(circle: Circle, node: ConsensusNode) -> list[bytes]:
-    """Return the ids of contributions that stand for a node, in votes and elsewhere.
+    """Return the ids of up to `MAX_NAMED` posts that identify a topic, as in a vote.
 
     They are of different branches of the invite tree, so that no member with sock
     puppets has more than one of them.

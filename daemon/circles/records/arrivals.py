@@ -24,7 +24,7 @@ class PostArrivals:
         self._sets = sets
         self._reader = reader
         self._times: dict[bytes, int | None] = {}
-        """By post id, in the order of arrival."""
+        """Each post's arrival time in milliseconds, by id, in order of arrival."""
         self._unseen: set[bytes] = set()
 
     def latest_first(self) -> list[LwwEntry]:
@@ -71,7 +71,7 @@ class PostArrivals:
             self._unseen.discard(each.name.id)
 
     def mark_seen(self, posts: Iterable[LwwEntry]) -> None:
-        """Note that the store has these posts as seen."""
+        """Mark posts as seen in memory, after the store has recorded that."""
         self._unseen.difference_update(each.name.id for each in posts)
 
     def _visible(self, posts: Iterable[bytes]) -> list[LwwEntry]:

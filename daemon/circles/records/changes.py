@@ -47,7 +47,7 @@ def entered(
     plan: LwwMapChange,
     origin: DeviceId | None,
 ) -> RecordsChange:
-    """Return the change that was made by adding records as planned."""
+    """Build the listeners' notification for the newly stored records `entering`."""
     contributions = [
         each.value for each in entering if isinstance(each.value, Contribution)
     ]

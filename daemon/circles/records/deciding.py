@@ -39,10 +39,10 @@ def signed_decisions(
     decisions: Iterable[Decision],
     now_ms: int,
 ) -> list[bytes]:
-    """Return the contents of records that replace all known ones on their subjects.
+    """Sign moderation records that supersede all known ones on the same subjects.
 
-    Raises `InvalidRecordError`, or `ConflictError` if this person is no founder or if
-    the bound would drop an older decision.
+    Raises `InvalidRecordError`, or `ConflictError` if this person is no founder or
+    would exceed `DECISIONS_OF_A_FOUNDER`.
     """
     author, held = identity.author_key, sets.maps[ItemKind.MODERATION]
     check_founder(sets, author)

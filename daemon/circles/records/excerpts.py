@@ -242,7 +242,9 @@ class StoredTexts:
         notes: Mapping[Reference, bytes],
         now_ms: int,
     ) -> list[StoredItem]:
-        """Return the records of drafts that differ from the stored texts."""
+        """Sign records for the drafts that differ from the stored `excerpts` and whole
+        `notes`. Drafts of posts that are not `live` are skipped.
+        """
         key = self._identity.author.signing_key()
         rows = []
         for draft in drafts:
@@ -279,7 +281,7 @@ def _next_excerpt(
     whole_before: str,
     now_ms: int,
 ) -> Excerpt | None:
-    """Return the excerpt that a draft needs, None if the draft changes nothing.
+    """Build a draft's excerpt record; None if unchanged, or its post is not `live`.
 
     Each change of the whole note needs a new excerpt, which withdraws the former one.
     """

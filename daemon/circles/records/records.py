@@ -589,7 +589,9 @@ class CircleRecords:
     async def _change_membership(
         self, after: CircleMembership, origin: DeviceId | None = None
     ) -> Sequence[Item]:
-        """Switch to a membership with more statements; return the newly accepted."""
+        """Store an extended membership and notify listeners; return the statements that
+        the roster newly accepts.
+        """
         before, former = self.membership, self.members
         new = [
             (key, each.encoded)

@@ -49,7 +49,7 @@ class RecordsOfPeerDeps(msgspec.Struct, frozen=True):
     """The callbacks into the daemon that a session needs."""
 
     state: Callable[[], CircleSetState]
-    """Returns the state of this device."""
+    """Returns this device's set checksums, consensus hash and pause state."""
     may_have: Callable[[DeviceId, ItemKind], bool]
     """Returns whether items of a kind may be exchanged with a device."""
     results_differ: Callable[[DeviceId, bytes, bytes], None]
@@ -65,11 +65,11 @@ class RecordsOfPeer(msgspec.Struct, frozen=True):
     deps: RecordsOfPeerDeps
 
     def hello(self) -> CircleSetState:
-        """Return the state of this device."""
+        """Return this device's set checksums, consensus hash and pause state."""
         return self.deps.state()
 
     async def names(self, kind: ItemKind) -> SortedNames:
-        """Return the names of a set in order."""
+        """Return the sorted item names of all local records of one kind."""
         return await asyncio.to_thread(SortedNames.of, self.records.sets.names(kind))
 
     def lacking(self, kind: ItemKind, names: Sequence[ItemName]) -> list[ItemName]:
@@ -114,7 +114,7 @@ class RecordsOfPeer(msgspec.Struct, frozen=True):
         self.deps.results_differ(self.peer, here, there)
 
     def report(self, news: CircleNews) -> None:
-        """Report a change of the session's state."""
+        """Pass the session's progress on to the daemon, for the circle's status."""
         self.deps.report(self.peer, news)
 
     def _ordered(self, kind: ItemKind, names: Sequence[ItemName]) -> Sequence[ItemName]:
