@@ -58,7 +58,9 @@ def united(
 
 
 def _are_interleaved(pairs: Sequence[BlockPair]) -> bool:
-    """Whether both sides filled in one form, so a merge would mix their answers."""
+    """Whether both sides filled in the same template at several places, so that a merge
+    would mix their answers.
+    """
     own = ([*run] for is_shared, run in groupby(pairs, all) if not is_shared)
     mixed = sum(all(map(any, zip(*run, strict=True))) for run in own)
     return mixed > 1 and sum(map(all, pairs)) < len(pairs) * _MOST
@@ -203,7 +205,9 @@ def _unfilled(block: TextBlock, labels: set[str]) -> str:
 def _in_order(
     ones: Sequence[_Branch], twos: Sequence[_Branch], first: int
 ) -> Iterator[BlockPair]:
-    """Yield unrelated branches: deeper ones first, or they would get a new parent."""
+    """Yield the blocks of two unrelated additions: deeper branches first, or they would
+    get a new parent. The side `first` wins ties.
+    """
     sides = [twos, ones] if first else [ones, twos]
     if ones and twos:
         # An empty item of a template goes where the other side has filled it in.

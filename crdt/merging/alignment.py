@@ -12,7 +12,9 @@ from crdt.merging.tables import row_key
 from crdt.yjs.text_difference import words_of
 
 _COMPARISONS: Final = 40_000
-"""Past this many comparisons, each block tries only `_LOOKAHEAD` candidates."""
+"""The budget for block comparisons. Beyond it, a block is compared with only
+`_LOOKAHEAD` candidates.
+"""
 _LOOKAHEAD: Final = 8
 _COMPARED: Final = 8192
 """The number of characters of a block that are compared to find its origin."""
@@ -177,7 +179,9 @@ class Alignment:
         news: Sequence[TextBlock],
         parents: list[TextBlock | None],
     ) -> None:
-        """Match the blocks in order, with the largest sum of similarities."""
+        """Match old with new blocks in order, maximising the sum of similarities. The
+        pair `parents` counts as similar whatever its text.
+        """
         best: list[tuple[float, _Path]] = [(0, None)] * (len(news) + 1)
         for old in olds:
             row = best[:1]

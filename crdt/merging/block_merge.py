@@ -169,7 +169,9 @@ class _BlockMerge:
     def _split_at_gap(
         self, group: _Group, written: list[list[TextBlock]]
     ) -> list[list[list[TextBlock]]]:
-        """Split both sides' additions at an empty line of the base."""
+        """Split the additions of both sides into those above and below the base's empty
+        line. Return one part if that is ambiguous.
+        """
         if not group.start == group.end < len(self._base) or not all(written):
             return [written]
         gaps = ([*(each.before for each in own), own[-1].after] for own in written)
@@ -276,7 +278,9 @@ class _BlockMerge:
     def _placed(
         self, pairs: Iterable[BlockPair], conflict: TextBlock | None = None
     ) -> Iterator[MergedBlock]:
-        """Yield blocks that were added to a place, or moved there."""
+        """Yield the merged form of added or moved blocks. One-sided additions are
+        marked as part of `conflict`.
+        """
         for one, two in pairs:
             moved = [
                 (old, block)

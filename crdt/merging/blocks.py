@@ -191,7 +191,7 @@ def _is_quoted(text: str) -> bool:
 
 
 def _property_name(block: TextBlock, previous: TextBlock | None) -> str:
-    """Return the name of a property of Logseq, or of a flashcard's schedule.
+    """Return the name of the Logseq property or flashcard schedule in a line, or "".
 
     Elsewhere, `name:: value` is a field of Dataview, which may be repeated.
     """

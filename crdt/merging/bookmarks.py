@@ -15,7 +15,7 @@ from typing import Any, Final, TypeAlias, TypeGuard
 
 Bookmark: TypeAlias = dict[str, Any]
 FlatBookmarks: TypeAlias = dict[str, dict[str, Any]]
-"""By bookmark key, in file order: its `fields` and the key of its `group`."""
+"""Maps each bookmark's key, in file order, to its `fields` and its `group` key."""
 _TOP: Final = ""
 _TARGET: Final = ("path", "subpath", "query", "url")
 
@@ -31,7 +31,7 @@ def are_bookmarks(value: object) -> TypeGuard[list[Bookmark]]:
 
 
 def flat_bookmarks(items: list[Bookmark]) -> FlatBookmarks:
-    """Return the bookmarks and groups of all levels."""
+    """Flatten a tree of bookmarks and groups into one mapping by key."""
     return _flat(items, _repeated_stamps(items))
 
 

@@ -110,8 +110,9 @@ class _Version:
 
 
 def with_all_moves(*texts: str, removals_win: bool = False) -> RearrangedTexts | None:
-    """Apply all moves of headings and items to the base and both sides. Return None if
-    there are no moves, too many, or the result cannot be written.
+    """Apply all moves of headings and items to `texts`: the base and both sides. Return
+    None if there are no moves, too many, or the result cannot be written. Unless
+    `removals_win`, a reparented branch survives its removal by the other side.
     """
     roots = [*map(read_outline, texts)]
     match_outlines(*roots)
@@ -156,7 +157,9 @@ def _displaced(old: Sequence[int], new: Sequence[int]) -> set[int]:
 
 
 def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> list[int]:
-    """Return the ids of the nodes that `side` moved, in its order."""
+    """Return the ids of the nodes that `side` reparented or reordered, in its order.
+    `known` overrides the ids that count as displaced in the text.
+    """
     old, new = base.parents(), side.parents()
     shifted = _displaced([*old], [*new]) if known is None else known
     # Without the title, the other headings often get a higher level.
@@ -183,7 +186,9 @@ def _moved(base: _Version, side: _Version, known: set[int] | None = None) -> lis
 
 
 def _repeat(moved: list[int], side: _Version, base: _Version, other: _Version) -> None:
-    """Apply the moves and line form changes of `side` to `base` and `other`."""
+    """Repeat in `base` and `other` the moves of the ids `moved`, and the changes of
+    markers and gaps, that `side` made.
+    """
     for each in moved:
         model = side.nodes[each]
         # A parent that only the base got would look as if the other side removed it.

@@ -26,6 +26,7 @@ def line_places(
     repeated: Collection[LineContent],
 ) -> list[list[LinePlace]]:
     """Assign ids and parent ids to the lines of the base, both sides and the result.
+    For each version, `names` maps its edited lines to their originals.
 
     A unique parent keeps its id wherever it moves. Repeated ones are distinguished by
     their own parents. The title of the note is no parent, because it is about every
@@ -86,8 +87,8 @@ class Regrouping:
         self._headings = {e.id: e.line for e in result if e.line.is_heading}
 
     def places(self, version: Sequence[LinePlace]) -> Iterator[tuple[int, LineContent]]:
-        """Yield (parent id, content) for each line, with the parent that it may get
-        through added or removed headings.
+        """Yield (expected parent id, original content) for each line of a version,
+        allowing for the headings that the merge result adds or removes.
         """
         own = {each.id: each.line for each in version}
         children = defaultdict[int, list[LinePlace]](list)
@@ -106,7 +107,7 @@ class Regrouping:
             yield from zip(parents, (each.name for each in siblings), strict=True)
 
     def _is_new(self, parent: int, own: Mapping[int, CheckedLine]) -> bool:
-        """Whether a parent is a heading that neither the base nor a version has."""
+        """Whether `parent` is a heading in the result, but not in the base or `own`."""
         is_known = parent in own and own[parent].is_heading
         is_old = parent in self._old_headings
         return parent in self._headings and not (is_known or is_old)
@@ -114,7 +115,9 @@ class Regrouping:
     def _without_heading(
         self, siblings: Sequence[LinePlace], heading: CheckedLine
     ) -> Iterator[int]:
-        """Yield a parent for each line below a heading that the result lacks."""
+        """Yield the expected parent id of each line whose `heading` the merge result
+        lacks, judging by the line's neighbours.
+        """
         neighbours = zip(siblings, *self._neighbours(siblings), strict=True)
         for place, above, below in neighbours:
             if not heading.content.words:  # an empty heading has no subject
@@ -123,7 +126,9 @@ class Regrouping:
                 yield next(e for e in (above, below, place.parent) if e is not None)
 
     def _with_neighbours(self, siblings: Sequence[LinePlace]) -> Iterator[int | None]:
-        """Yield the parent that each line shares with its neighbours, or None."""
+        """For each added line, yield the parent id that the base lines around it have
+        in the merge result. Yield None for base lines, and if that is ambiguous.
+        """
         aboves, belows = self._neighbours(siblings)
         first = next((each for each in aboves if each is not None), None)
         start = None  # the parent of the first old line of a list or paragraph
@@ -213,7 +218,7 @@ class Labels:
     def labelled(
         self, version: Sequence[LinePlace], *, with_new: bool = False
     ) -> Iterator[tuple[LineContent | None, LineContent]]:
-        """Yield the label and the original content of each line.
+        """Yield (the line that introduces it or None, original content) for each line.
 
         With `with_new`, a heading or a paragraph that the base lacks is a label, too.
         """

@@ -164,7 +164,9 @@ def with_side(text: str, conflicts: Sequence[TextConflict], side: int) -> str:
 
 
 def as_stale(merged: MergedText, saved: str) -> MergedText:
-    """Add a conflict wherever a merge differs from the text of a stale save."""
+    """Add a conflict wherever a merge differs from `saved`, a text that an editor saved
+    from an outdated version.
+    """
     if merged.other is not None:
         return merged
     found = [*differences(merged.text, saved)]

@@ -28,7 +28,9 @@ def disputed_lines(merged: MergedText) -> set[int]:
 def with_doubts(
     merged: MergedText, doubts: Iterable[Sequence[int]], one: str, two: str
 ) -> MergedText:
-    """Return a merge with a conflict around each group of doubtful lines."""
+    """Add a conflict around each group of line numbers in `doubts`. Its sides are the
+    corresponding passages of the texts `one` and `two`.
+    """
     lines, *sides = (lines_of(with_line_end(each)) for each in (merged.text, one, two))
     places = [_fixed_places(lines, each) for each in sides]
     excluded = disputed_lines(merged)

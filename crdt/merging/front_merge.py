@@ -35,7 +35,7 @@ class _Entry(NamedTuple):
 
 
 def split_front(text: str) -> tuple[str, str]:
-    """Return the front matter of a text with its fences, or nothing, and the rest."""
+    """Split a text into its front matter with fences ("" if none), and the rest."""
     inner, body = front_matter.split(text)
     if inner is None or not any(map(_NAME.match, lines_of(inner))):
         return "", text
@@ -173,7 +173,9 @@ def _merged_lines(name: str, entries: Sequence[_Entry]) -> str | None:
 
 
 def _with_comments(bare: str, entries: Sequence[_Entry]) -> str:
-    """Put comments behind their lines, or else below the property."""
+    """Merge the YAML comments of the base and both sides into the property `bare`: each
+    at the end of its line, or else below the property.
+    """
     written = entries[2].comments | entries[1].comments
     lines, below = lines_of(bare), list[str]()
     free = {line.strip(): at for at, line in enumerate(lines) if line.strip()}

@@ -80,7 +80,10 @@ def own_version(history: TextHistory, text: str, me: int) -> str | None:
 def answer(
     history: TextHistory, outcome: Meeting, records: Sequence[ConflictRecord], me: int
 ) -> Meeting:
-    """Return the three-way merge for records that name late versions of device `me`."""
+    """Redo a merge for a peer that had forgotten the base of device `me`'s edits. The
+    peer's text is rebuilt from its conflict `records`. Return `outcome` if no
+    correction is needed.
+    """
     graph, merged = history.graph, outcome.merged
     sequence = min(each.late for each in records)
     # A version has the sequence of the first envelope that was sealed with it.

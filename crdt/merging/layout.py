@@ -21,7 +21,7 @@ class MergedBlock(NamedTuple):
     sources: BlockPair
     base: TextBlock | None = None
     conflict: TextBlock | None = None
-    """Identifies the block's conflict. Such a block comes from one side only."""
+    """If the block is one side of a conflict, the block that serves as its group id."""
 
     @property
     def source(self) -> TextBlock:

@@ -21,7 +21,7 @@ _WINDOW: Final = 100
 
 
 class Hunk(NamedTuple):
-    """The lines from `start` to `end` become those from `new_start` to `new_end`."""
+    """A diff hunk: old lines `start:end` become new lines `new_start:new_end`."""
 
     start: int
     end: int
@@ -50,13 +50,15 @@ def hunks(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Hunk]:
 
 
 def _groups(changed: Sequence[bool]) -> list[tuple[int, int]]:
-    """Return the changed lines before each equal line, and after the last one."""
+    """Return the (start, end) of each run of changed lines around the unchanged ones,
+    including empty runs.
+    """
     equal = [-1, *(at for at, is_so in enumerate(changed) if not is_so), len(changed)]
     return [(before + 1, after) for before, after in pairwise(equal)]
 
 
 def _changed(one: list[int], two: list[int]) -> tuple[list[bool], list[bool]]:
-    """Return for each line of both lists whether it is not in the other one."""
+    """Diff two lists of line ids; return a changed flag for each line of both."""
     shorter = min(len(one), len(two))
     head = next((at for at in range(shorter) if one[at] != two[at]), shorter)
     rest = shorter - head
@@ -76,14 +78,17 @@ def _changed(one: list[int], two: list[int]) -> tuple[list[bool], list[bool]]:
 
 
 def _candidates(lines: list[int], counts: Counter[int], span: range) -> Iterator[int]:
-    """Yield the lines that may be paired with one of the other list.
+    """Yield the indexes in `span` of lines that may match one of the other list, whose
+    line frequencies are `counts`.
 
     A very common line amid new ones, such as an empty one, counts as new.
     """
     common = min(1 << (len(lines).bit_length() + 1) // 2, _COMMON)
 
     def run(places: range) -> tuple[int, int]:
-        """Count the new and the very common lines, until a line is neither."""
+        """Count the leading lines of `places` that are absent from the other list, and
+        those very common in it. Stop at any other line.
+        """
         new = many = 0
         for at in places[:_WINDOW]:
             if 0 < counts[lines[at]] < common:

@@ -108,7 +108,8 @@ def _renames(
 
 
 def _keeps_subject(line: str, new: str, renamed: dict[str, str], edited: str) -> bool:
-    """Whether an edit of a line can be combined with its new links.
+    """Whether two versions of `line` can be combined: `new`, with renamed links, and
+    the other side's `edited`.
 
     A link with another name may be to another note. So the line must say more than its
     links, and the edit must not be a tick or a number.

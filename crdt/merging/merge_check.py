@@ -252,8 +252,8 @@ def _renamed_columns(
 def _too_often(
     found: Iterable[Hashable], *written: Iterable[Hashable]
 ) -> set[Hashable]:
-    """Return the values that occur in `found` more often than the base and both sides'
-    changes allow.
+    """Return the values that occur in `found` more often than a three-way merge of
+    `written` (the base and both sides) allows.
     """
     base, one, two = map(Counter, written)
     most = base + (one - base) + (two - base) - ((base - one) | (base - two))

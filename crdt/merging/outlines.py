@@ -152,7 +152,7 @@ def _form(prefix: _Prefix, above: _Prefix) -> LineForm:
 def _written(
     node: OutlineNode, prefix: _Prefix, indent: str, line_end: str
 ) -> Iterator[str]:
-    """Yield the gap and text of each descendant of a node with a new `prefix`."""
+    """Yield the Markdown of a node's descendants, reindented for its new `prefix`."""
     is_changed = node.is_rearranged or prefix != node.prefix
     previous = None
     for child in sorted(node.children, key=lambda each: each.form.levels > 0):
@@ -179,7 +179,9 @@ def _written(
 def _fitted(
     form: LineForm, above: _Prefix, previous: _Prefix | None, indent: str
 ) -> _Prefix:
-    """Return the prefix for a child of `above` that follows the sibling `previous`."""
+    """Return the indentation and marker for a heading or item, given those of its
+    parent (`above`) and `previous` sibling.
+    """
     if form.levels and not above.is_item and above.level < _MAX_LEVEL:
         deepest = (previous and previous.level) or _MAX_LEVEL
         return _Prefix("", "#" * min(above.level + form.levels, deepest) + " ")

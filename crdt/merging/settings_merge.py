@@ -35,7 +35,7 @@ _WORD: Final = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _EVENTS: Final = frozenset(
     ("started", "starts", "launched", "launches", "opened", "updated", "modified")
 )
-"""Words in the keys of times and counters."""
+"""Words that mark a setting's key as a timestamp or counter that a plugin maintains."""
 _TIME_WORDS: Final = _EVENTS | {
     *("last", "startup", "launch", "loaded", "saved", "synced", "checked"),
     *("timestamp", "mtime"),
@@ -157,7 +157,9 @@ def _merge(base: Any, one: Any, two: Any, path: _Path = ()) -> Any:
 
 
 def _result(kept: Any, other: Any, *sides: bytes) -> MergedSettings:
-    """Encode both merge results, reusing the bytes of an equal side."""
+    """Encode the winning and the conflicting settings as JSON. A value that equals one
+    of `sides` keeps that side's bytes.
+    """
     known = {_text(_parse(each)): each for each in reversed(sides)}
     content, second = (known.get(_text(e)) or _encode(e) for e in (kept, other))
     disputed = _differences(kept, other)
@@ -185,7 +187,7 @@ def _read(content: bytes) -> dict[_Path, str] | None:
 
 
 def _settings(value: Any) -> dict[_Path, str]:
-    """Return the values that a person has chosen, as JSON, by their keys."""
+    """Return each setting as JSON by key path, except plugin stamps and view state."""
     return {
         path: text
         for path, text in _values(value)

@@ -15,7 +15,7 @@ from crdt.properties.property_lines import fields_of, shown_fields, with_fields
 
 
 def front_of(node: Node) -> str:
-    """Return the front matter that shows the metadata of a note."""
+    """Render a note's metadata as front matter; "" if the note has no origin."""
     origin = origin_of(node)
     if origin is None:
         return ""

@@ -67,9 +67,10 @@ class TextHistory:
         *,
         has_copies: bool = False,
     ) -> None:
-        """`conflicts` are those that the text has ever had.
+        """`conflicts` are all conflict records that the text has ever had.
 
-        `has_copies` says that several versions may pass on one edit of another node.
+        `has_copies` means that several versions may carry the same edit, copied from
+        another node.
         """
         self.graph = VersionGraph(versions)
         self.author_of = author_of
@@ -139,8 +140,8 @@ class TextHistory:
         return is_outdated_merge(self.graph.versions[merge].update)
 
     def _is_seam(self, at: int) -> bool:
-        """Whether a version only separates text that Yjs had merged by characters on
-        its device.
+        """Whether the whitespace-only version `at` was made on top of a Yjs merge that
+        differs from the three-way merge.
         """
         past = self.graph.pasts[at]
         return (
@@ -274,7 +275,9 @@ class TextHistory:
         return conflict._replace(authors=(first, second))
 
     def _author(self, versions: int, lines: set[str], others: set[str]) -> SideAuthor:
-        """Return the author of the first version with `lines` but not `others`."""
+        """Return the author of the earliest recent version in the bit mask whose text
+        has all `lines` and none of `others`.
+        """
         graph = self.graph
         candidates = self._recent(versions & graph.written)
         if len({graph.versions[at].device for at in candidates}) > 1:
