@@ -151,7 +151,7 @@ class JointOpinions:
         return self._analysis.groups or None
 
     def report(self, name: str) -> GuestReport:
-        """Return the report of the circle with this name."""
+        """Build the report on the votes, with `name` as the circle's name."""
         found = self._analysis
         report = GuestReport(
             name=name,

@@ -219,7 +219,7 @@ def _after_numbers(data: bytes, at: int, count: int) -> int:
 
 
 def _cuts(client: int, clocks: ClockRange, names: Names) -> list[int]:
-    """Return the clocks inside of a range at which other ids begin."""
+    """Return the clocks in a range at which the renaming switches the client id."""
     beginnings, first_clock = names.get(client, ()), itemgetter(0)
     first = bisect_right(beginnings, clocks[0], key=first_clock)
     end = bisect_left(beginnings, clocks[1], key=first_clock)

@@ -82,7 +82,7 @@ class _Lines:
         self._cells = 0
 
     def start_row(self) -> int:
-        """Return the number of the line at which the next row starts."""
+        """Begin the next row, and return the number of its first line."""
         self._row_start, self._cells = self.number + 1, 0
         return self._row_start
 

@@ -51,7 +51,7 @@ _FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
 
 
 class _Edited(msgspec.Struct, frozen=True):
-    """An edited note's content at the time of export, and now."""
+    """An edited note's links and tags at the time of export, and now."""
 
     then: Pointers
     now: Pointers

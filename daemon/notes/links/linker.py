@@ -66,7 +66,7 @@ class Linker:
         self._written: set[NodeKey] = set()
         """Nodes that this device has changed since it derived their edges."""
         self._moved: dict[NodeKey, str] = {}
-        """The former paths of notes only moved here since edges were derived."""
+        """The former paths of notes that this device has moved, but not edited."""
         self._unlinked: set[str] = set()
         """Nodes to which another device has deleted an edge."""
         self._current: set[NodeKey] = set()

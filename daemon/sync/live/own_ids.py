@@ -59,7 +59,7 @@ class OwnIds:
         )
 
     def to_store(self, message: SyncMessage) -> SyncMessage:
-        """Return a message of the editor with aliases, or raise `MalformedError`."""
+        """Replace an editor's client ids with aliases, or raise `MalformedError`."""
         if len(self.aliases) > MAX_OWN_IDS:
             raise MalformedError("message: more client ids than allowed")
         return _translated(message, self.aliases)

@@ -303,7 +303,11 @@ def has_markdown(files: Iterable[Path]) -> bool:
 
 
 def is_sent(file: Path, *, may_be_keep: bool = False) -> bool:
-    """Whether an import includes a file: the person's own, or metadata about it."""
+    """Whether an import includes a file: not a hidden or temporary one.
+
+    The graph file and the ignore file are included. So is hidden JSON, if the folder
+    may be an export of Google Keep.
+    """
     from daemon.formats.markdown.graph_file import GRAPH_FILE
 
     if may_be_keep and is_hidden_json(file.as_posix()):
