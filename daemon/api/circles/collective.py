@@ -154,7 +154,7 @@ async def ask_map(call: Call, body: MapQuestion) -> web.Response:
     {200: NodeDocument},
 )
 async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
-    """Save a collective map search result as a private node linked with the note."""
+    """Save a collective map search result as a personal node linked with the note."""
     service, now_ms = call.service, call.service.wall_ms()
     thought = service.reader.node(call.path["key"]).key
     check_label(body.label)
