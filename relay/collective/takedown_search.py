@@ -155,7 +155,10 @@ async def _voices_of(
 async def _voices_around(
     connection: PostgresConnection, decision: Takedown, first: Iterable[int]
 ) -> list[ConcernedVoice]:
-    """Find affected voices in the `first` cells, then in those voices' other cells."""
+    """Find the voices that a takedown affects.
+
+    The search begins in the `first` cells, and follows each match to its other cells.
+    """
     takedowns, waiting = TakedownFilter([decision]), set(first)
     searched, authors, cells = set[int](), set[bytes](), set[int]()
     while waiting:

@@ -38,7 +38,7 @@ class MemberTopic(msgspec.Struct, frozen=True):
     label: str
     people: int
     posts: Sequence[IndexedPost]
-    """The topic's posts. One per member comes first, led by those with an excerpt."""
+    """The topic's posts, beginning with one per member; posts with excerpts lead."""
     own_notes: Sequence[IndexedNote]
     """The member's notes that are posted in it, or that match one of its posts."""
     is_posted: bool

@@ -46,8 +46,8 @@ _PROOF_LETTERS: Final = 100
 _MARKUP_WEIGHT: Final = 1 / 8
 """Unrelated texts have markup in common, so it counts less than a letter."""
 _KEPT_WEIGHT: Final = 1 / 2
-"""The weight of new words that a save has, relative to those that it lacks: it may have
-some by chance.
+"""The weight of an arrived word that a save contains; a missing word weighs 1. It is
+lower because a save may contain such a word by chance.
 """
 _WORD: Final = re.compile(r"\w+")
 _COMMON_LINE: Final = re.compile(
