@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.page.mind_maps import paste
 from tests.page.writing import body_of, expect_body, open_note, put_note
-from tests.support.daemons.browser import keep_picture, signed_in, wait_until_idle
+from tests.support.daemons.browser import WIDE, keep_picture, signed_in, wait_until_idle
 from tests.support.daemons.daemons import Api, node_path
 
 SOURCE = Path(__file__).parents[2] / "page" / "src"
@@ -87,6 +87,31 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
 
         field = page.get_by_role("textbox", name="Search notes")
         expect(field).to_have_value("Bank meeting\n")
+
+
+@pytest.mark.parametrize(
+    ("word", "enter", "shown", "text"),
+    [
+        ("Quince", "Enter", ".sheet h1", "Quince jelly"),
+        ("Medlar", "Control+Enter", ".sheet h1", "Medlar"),
+        ("Rowan", "Alt+Enter", ".kept-search a", re.compile("Rowan jelly")),
+    ],
+)
+def test_enter_before_the_search_keeps_its_modifier(
+    browser, api, *, word, enter, shown, text
+):
+    """It opens the hit, creates a note or keeps the search, as in the loaded field."""
+    api.put_node(word, f"{word} jelly")
+    with signed_in(browser, api, WIDE) as page:
+        held = []
+        page.route("**/files/say-*.js", lambda route: held.append(route))  # noqa: PLW0108
+        with page.expect_request("**/files/say-*.js"):
+            page.keyboard.press("/")
+        page.keyboard.type(word)
+        page.keyboard.press(enter)
+        held[0].continue_()
+
+        expect(page.locator(shown)).to_have_text(text)
 
 
 def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):

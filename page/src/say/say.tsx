@@ -50,7 +50,7 @@ const NEW = "say-new";
 /** Its names are none, or `all` with the words, a tag, a folder and a number of days. */
 export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: ScreenProps) {
   const field = useRef<HTMLTextAreaElement>(null);
-  const [[typed, afterEnter]] = useState(takeQueryAhead);
+  const [[typed, afterEnter, earlyEnter]] = useState(takeQueryAhead);
   const [text, setText] = useState((afterEnter ? `${typed}\n${afterEnter}` : typed) || asked || keptDraft());
   const [filters, setFilters] = useState<Filters>({ tag, folder, days });
   const [picked, setPicked] = useState<string | null>(null);
@@ -177,7 +177,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
-    void (afterEnter === "" && onEnter());
+    void (earlyEnter && afterEnter === "" && onKey(earlyEnter));
   }, []);
   useLayoutEffect(() => {
     if (isAway || abilities.canStoreDrafts || keptDraft() !== "") {

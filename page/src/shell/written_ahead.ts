@@ -13,7 +13,7 @@ import { place } from "./route.ts";
 /** Null unless the editor is awaited. */
 let field: HTMLTextAreaElement | null = null;
 /** Null unless the search or the palette is awaited. A note can be loading behind them, so they have their own field. */
-let query: { field: HTMLTextAreaElement; enteredAt: number | null; focused: Element | null } | null = null;
+let query: { field: HTMLTextAreaElement; enter: { at: number; event: KeyboardEvent } | null; focused: Element | null } | null = null;
 
 function hiddenField(ariaLabel: string): HTMLTextAreaElement {
   return document.body.appendChild(Object.assign(document.createElement("textarea"), { className: "written-ahead", ariaLabel }));
@@ -52,7 +52,7 @@ export function beginWritingAhead(): void {
 
 /** Keeps what is written from now on, until `takeQueryAhead`. */
 export function beginQueryAhead(): void {
-  query ??= { field: hiddenField(texts.common.loading), enteredAt: null, focused: null };
+  query ??= { field: hiddenField(texts.common.loading), enter: null, focused: null };
   query.field.onkeydown = onQueryKey;
   query.field.onblur = () => queueMicrotask(focusQuery); // an editor that opens meanwhile must get no key
   focusQuery();
@@ -78,24 +78,26 @@ function onQueryKey(event: KeyboardEvent): void {
   if (event.key === "Escape") {
     takeQueryAhead();
   } else if (event.key === "Enter" && !event.shiftKey) {
-    query.enteredAt ??= query.field.value.length;
-    query.field.setSelectionRange(query.field.value.length, query.field.value.length);
+    const at = query.field.value.length;
+    query.enter ??= { at, event };
+    event.preventDefault();
+    query.field.setRangeText("\n", at, at, "end"); // with a modifier, browsers insert no line break
   } else if (event.key === "Tab" || ((event.ctrlKey || event.metaKey) && latinKey(event) === "z")) {
     event.preventDefault(); // the browser's undo would go on into the note
   }
 }
 
-/** Returns the text before the first Enter and, if Enter was pressed, the text after it. Gives the focus back. */
-export function takeQueryAhead(): [typed: string, afterEnter?: string] {
+/** Returns the text before the first Enter and, if Enter was pressed, the text after it and its event. Gives the focus back. */
+export function takeQueryAhead(): [typed: string, afterEnter?: string, enter?: KeyboardEvent] {
   if (query === null) {
     return [""];
   }
-  const { field: hidden, enteredAt, focused } = query;
+  const { field: hidden, enter, focused } = query;
   query = null;
   (focused as HTMLElement | null)?.focus({ preventScroll: true });
   hidden.remove();
   const { value } = hidden;
-  return enteredAt !== null && value[enteredAt] === "\n" ? [value.slice(0, enteredAt), value.slice(enteredAt + 1)] : [value];
+  return enter !== null && value[enter.at] === "\n" ? [value.slice(0, enter.at), value.slice(enter.at + 1), enter.event] : [value];
 }
 
 /** If not, a text with the focus raises a keyboard that covers it. */
