@@ -7,8 +7,8 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import suppress
+from collections.abc import AsyncGenerator, Awaitable, Callable
+from contextlib import aclosing, suppress
 from typing import Final, Protocol, TypeAlias, TypeVar
 
 import msgspec
@@ -66,7 +66,7 @@ _Expected = TypeVar("_Expected", Consent, CheckProvisioning, Finished)
 class Finder(Protocol):
     """Finds inviters on the local network."""
 
-    def find_inviters(self, nameplate: int) -> AsyncIterator[Address]:
+    def find_inviters(self, nameplate: int) -> AsyncGenerator[Address, None]:
         """Yield addresses of inviters whose code has this number, as they appear."""
 
 
@@ -126,8 +126,11 @@ async def join(
     await asyncio.to_thread(load_spake2)
     finder, failure = applicant.deps.finder, None
     try:
-        async with asyncio.timeout(FIND_SECONDS) as search_timeout:
-            async for inviter in _inviter_addresses(finder, link, address):
+        async with (
+            aclosing(_inviter_addresses(finder, link, address)) as inviters,
+            asyncio.timeout(FIND_SECONDS) as search_timeout,
+        ):
+            async for inviter in inviters:
                 joining = Joiner(
                     link.code, applicant.randomness(ATTEMPT_BYTES), applicant.randomness
                 )
@@ -152,7 +155,7 @@ async def join(
 
 async def _inviter_addresses(
     finder: Finder | None, link: PairingLink, address: TypedPlace | None
-) -> AsyncIterator[InviterPlace]:
+) -> AsyncGenerator[InviterPlace, None]:
     """Yield the address that the person gave, else all known and discovered ones."""
     nameplate = link.code.nameplate
     if isinstance(address, Address):  # a relay's address looks the same
@@ -171,8 +174,9 @@ async def _inviter_addresses(
     for place in known:
         yield place
     if finder is not None:
-        async for each in finder.find_inviters(nameplate):
-            yield each
+        async with aclosing(finder.find_inviters(nameplate)) as nearby:
+            async for each in nearby:
+                yield each
 
 
 class _Attempt(msgspec.Struct, frozen=True):

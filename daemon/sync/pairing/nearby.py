@@ -1,6 +1,6 @@
 """Finds inviting devices on the local network, and this device's own addresses."""
 
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncGenerator, Sequence
 
 from daemon.sync.connections.outer_address import OuterAddress
 from daemon.sync.pairing.joining import JoinDeps
@@ -28,7 +28,7 @@ def nearby_deps() -> JoinDeps:
 class NearbyInviters:
     """Finds inviters by mDNS."""
 
-    async def find_inviters(self, nameplate: int) -> AsyncIterator[Address]:
+    async def find_inviters(self, nameplate: int) -> AsyncGenerator[Address, None]:
         """Yield addresses of inviters whose code has this number, as they appear.
 
         Ends at once if the network does not allow multicast.
