@@ -1720,6 +1720,7 @@ export const later: LaterTexts = {
       title: (name) => `„${name}“ verlassen?`,
       means: [
         "Das löscht die Kopie auf diesem Gerät. Hat kein anderes Gerät den Bereich, ist er weg.",
+        "Die Dateien seiner Ordner bleiben auf diesem Computer und werden nicht mehr synchronisiert.",
         "Deine anderen Geräte und die anderen Mitglieder behalten ihre Kopien.",
       ],
       action: "Verlassen und löschen",

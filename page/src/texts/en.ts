@@ -1707,6 +1707,7 @@ export const later = {
       title: (name: string) => `Leave “${name}”?`,
       means: [
         "This deletes the copy on this device. If no other device has the space, it is gone.",
+        "The files of its folders stay on this computer, and no longer sync.",
         "Your other devices and the other members keep their copies.",
       ],
       action: "Leave and delete",
