@@ -114,6 +114,32 @@ def test_enter_before_the_search_keeps_its_modifier(
         expect(page.locator(shown)).to_have_text(text)
 
 
+@pytest.mark.parametrize(
+    ("shortcut", "field", "title", "enter"),
+    [
+        ("Alt+n", "Name", "Fence", "Enter"),
+        ("/", "Search notes", "Ladder", "Control+Enter"),
+    ],
+)
+def test_letters_typed_while_a_note_is_created_begin_its_text(
+    browser, api, *, shortcut, field, title, enter
+):
+    """Until the daemon answers, the field for the title still has the focus."""
+    with signed_in(browser, api, WIDE) as page:
+        held = []
+        page.route("**/v1/thoughts", lambda route: held.append(route))  # noqa: PLW0108
+        page.keyboard.press(shortcut)
+        page.get_by_role("textbox", name=field).fill(title)
+        with page.expect_request("**/v1/thoughts"):
+            page.keyboard.press(enter)
+        page.keyboard.type("Of ")
+        held[0].continue_()
+        page.keyboard.type("larch.")
+
+        expect(page.locator(".sheet h1")).to_have_text(title)
+        expect(page.get_by_role("textbox", name="Text")).to_have_text("Of larch.")
+
+
 def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
     """A hidden field takes them until the palette is loaded."""
     put_note(api, "pond", "Still water.")

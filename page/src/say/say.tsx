@@ -12,7 +12,7 @@ import type { ScreenProps } from "../screens.ts";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
-import { takeQueryAhead } from "../shell/written_ahead.ts";
+import { takeQueryAhead, writeAheadAfter } from "../shell/written_ahead.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
@@ -111,7 +111,11 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     const node = await keep(hasSeenTwin);
     return node && (abilities.hasQuickCapture ? goOn(node.key) : write(node.key));
   };
-  const write = (key: string) => (spaceOfNew.value === spaceId ? leave("thought", key, "!") : openNew(spaceOfNew.value, key, "!"));
+  const write = (key: string) => {
+    const opening = spaceOfNew.value === spaceId ? leave("thought", key, "!") : openNew(spaceOfNew.value, key, "!");
+    writeAheadAfter(text, field.current?.value);
+    return opening;
+  };
   /** Who catches a thought on a phone is done, or has the next one. */
   const goOn = (key: string) => {
     setText("");

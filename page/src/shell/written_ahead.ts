@@ -50,6 +50,14 @@ export function beginWritingAhead(): void {
   field.focus({ preventScroll: true });
 }
 
+/** Passes to the new note the letters that were typed after `title` in its field, while the note was being created. */
+export function writeAheadAfter(title: string, typed = ""): void {
+  if (typed !== title && typed.startsWith(title)) {
+    beginWritingAhead();
+    field?.setRangeText(typed.slice(title.length), 0, 0, "end");
+  }
+}
+
 /** Keeps what is written from now on, until `takeQueryAhead`. */
 export function beginQueryAhead(): void {
   query ??= { field: hiddenField(texts.common.loading), enter: null, focused: null };

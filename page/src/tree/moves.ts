@@ -7,6 +7,7 @@ import { findPosts } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import { tell } from "../shell/notice.tsx";
 import { leaveNote } from "../shell/route.ts";
+import { writeAheadAfter } from "../shell/written_ahead.ts";
 import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { type Arranged, arranging, createNote } from "./arranging.ts";
@@ -79,17 +80,20 @@ async function deleteItems(items: readonly Arranged[]): Promise<void> {
 
 export async function makeUsualNote(name: string): Promise<void> {
   const { key } = await createNote({ text: name.trim() });
-  await beginWriting(spaceOfNew.value, key);
+  await beginWriting(spaceOfNew.value, key, name);
 }
 
 export async function makeNote(folder: string, name: string): Promise<void> {
   const { key } = await ask("POST /v1/tree/notes", { body: { folder, name } });
-  await beginWriting(spaceId, key);
+  await beginWriting(spaceId, key, name);
 }
 
-function beginWriting(space: string | null, key: string): Promise<void> {
-  document.querySelector<HTMLDialogElement>("dialog[open]")?.close(); // it would keep the focus
-  return openNew(space, key, "!");
+function beginWriting(space: string | null, key: string, name: string): Promise<void> {
+  const dialog = document.querySelector<HTMLDialogElement>("dialog[open]");
+  dialog?.close(); // it would keep the focus
+  const opening = openNew(space, key, "!");
+  writeAheadAfter(name, dialog?.querySelector("input")?.value);
+  return opening;
 }
 
 function named(items: readonly Arranged[]): { keys: string[]; paths: string[] } {
