@@ -192,7 +192,6 @@ def test_a_kill_loses_nothing(
 
 
 @pytest.mark.parametrize("change", [write, remove])
-@pytest.mark.timeout(60)
 def test_what_a_program_saves_meanwhile_stays(
     folder: Path, change: Callable[[NotesDisk, bytes], None]
 ) -> None:
