@@ -71,6 +71,28 @@ def test_a_conflict_excuses_its_lines_until_a_person_settles_it(model):
         check(model, both, both)
 
 
+def test_a_line_may_stand_as_often_as_a_person_typed_it(model):
+    """A person who replaces a line does so on both sides of a conflict."""
+    typed = "dose2x is 8.0 ml\n"
+    twice = {"box1/note1.md": NEW + typed * 2}
+    model.hear("ada0", {"box1/note1.md": NEW + TWO}, twice)
+
+    with pytest.raises(BrokenLawError, match="twice"):
+        check(model, *[{"box1/note1.md": NEW + typed * 3}] * 2)
+    check(model, twice, twice)
+
+
+def test_only_an_edit_elsewhere_wins_over_an_erasure(model):
+    """The edited file keeps the line whose replacement was erased."""
+    edited = {"box1/note1.md": ONE}
+    model.erase("ada0", "box1/note1.md", NEW + TWO, is_apart=False)
+
+    with pytest.raises(BrokenLawError, match="was removed"):
+        check(model, edited, edited)
+    model.hear("bob0", SHARED, edited)
+    check(model, edited, edited)
+
+
 def test_a_story_shrinks_to_the_steps_that_make_it_fail():
     """Its setting goes too, and its text reads back."""
     story = parse(f"route=folder\n{new_story(0, 30, {'a': 5, 'b': 5})}")

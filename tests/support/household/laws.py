@@ -116,6 +116,8 @@ class Model:
     """Who shares each folder."""
     written: dict[str, tuple[str, str]] = field(default_factory=dict)
     """The author and the note of each line."""
+    copies: Counter[str] = field(default_factory=Counter)
+    """How often a person has typed each line into a file since the last rest."""
     shared: set[str] = field(default_factory=set)
     states: dict[str, dict[str, str]] = field(
         default_factory=lambda: {each: {} for each in PARTNER}
@@ -153,6 +155,7 @@ class Model:
             gone.pop(source, None)
             old, new = {*lines_of(before.get(source))}, {*lines_of(text)}
             self.written = dict.fromkeys(new - old, (person, note)) | self.written
+            self.copies |= Counter(e for e in lines_of(text) if e not in old)
             self._note_reordering(person, note, before.get(source) or "", text)
             is_unaware = (computer, folder_of(path)) in self.unaware
             is_shared = is_unaware or person in self.members[folder_of(path)]
@@ -200,12 +203,17 @@ class Model:
                     self.edits.append(Edit(computer, note_of(path), folders, chosen))
 
     def erase(self, computer, path, text, *, is_apart):
-        """The command takes a moment, in which the lines of others may arrive."""
-        added = (
-            e.added for e in self.edits if e.note == note_of(path) and not is_apart
-        )
+        """The command takes a moment, in which the lines of others may arrive.
+
+        It also erases their edits. So a file that wins over the erasure, because it was
+        edited elsewhere, cannot be merged with them.
+        """
+        edits = [each for each in self.edits if each.note == note_of(path)]
+        replaced = (e.removed for e in edits if e.added & {*lines_of(text)})
+        former = "\n".join(set().union(*replaced))
+        added = (each.added for each in edits if not is_apart)
         self.settle(computer, path, set().union(*added) - {*lines_of(text)})
-        self.hear(computer, {path: text}, {})
+        self.hear(computer, {path: f"{text}\n{former}"}, {})
 
     def share(self, person, folder, texts):
         """Note that a person has agreed to share a folder with these texts."""
@@ -290,7 +298,7 @@ class Model:
             if len(files) > 1
         }
         self.views, self.edits, self.read_only = views, [], set()
-        self.reordered = set()
+        self.reordered, self.copies = set(), Counter()
         self.unsteady, self.unaware, self.unread = set(), set(), set()
 
     def check_audience(self, person, place, text):
@@ -383,7 +391,7 @@ class Model:
                     is_written = self.written.get(line, ("", ""))[1] == note
                     require(is_written, "text", f"{where}; nobody wrote {line!r}")
                     most = max([1, *(each[line] for each in former[note].values())])
-                    is_once = count <= most or line in disputed
+                    is_once = count <= max(most, self.copies[line]) or line in disputed
                     require(is_once, "text", f"{where}, with {line!r} twice")
                 if not may_differ:
                     back, lost = removed & lines.keys(), needed - lines.keys()
