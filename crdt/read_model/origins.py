@@ -267,13 +267,16 @@ def revived_after_move(
 
     It reads the `known` nodes and those in the feed `after` a sequence; None means all.
     """
-    query = f"SELECT {_ITEM}, key FROM node WHERE +state = 1 AND instr(metadata, ?) AND"
-    mark = f'"{MOVED}":['
+    query = (
+        f"SELECT {_ITEM}, key FROM node WHERE +state = 1"
+        " AND (instr(metadata, ?) OR instr(metadata, ?)) AND"
+    )
+    marks = f'"{MOVED}":[', f'"{MOVED}":true'  # an erasure leaves the second
     if after is None:
-        rows = [*connection.execute(f"{query} {_HAS_ORIGIN}", (mark,))]
+        rows = [*connection.execute(f"{query} {_HAS_ORIGIN}", marks)]
     else:
-        rows = [*connection.execute(f"{query} feed_sequence > ?", (mark, after))]
-        rows += connection.executemany(f"{query} key = ?", [(mark, e) for e in known])
+        rows = [*connection.execute(f"{query} feed_sequence > ?", (*marks, after))]
+        rows += connection.executemany(f"{query} key = ?", [(*marks, e) for e in known])
     return {NodeKey(key): item for item, key in rows if isinstance(item, str)}
 
 

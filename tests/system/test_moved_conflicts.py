@@ -129,6 +129,27 @@ def test_text_that_did_not_cross_is_listed():
         wait_until(lambda: not listed & codes(ada))
 
 
+def test_an_edit_of_a_moved_note_is_listed_after_the_trash_was_emptied():
+    """The erasure leaves a shorter mark of the move."""
+    with household() as house:
+        files = {"family/a.md": "a\n", "Flight.md": "At nine.\n", "Diary.md": "mine\n"}
+        ada, desk = two_computers(house, files)
+        share(ada)
+        wait_calm(ada, desk)
+        run(desk, "sync", "--pause")
+
+        save(desk, {"Flight.md": "At seven.\n"})
+        body = "GET", "/v1/nodes/Flight/body"
+        wait_until(lambda: b"seven" in desk.api.request(*body).content)
+        (vault(ada) / "Flight.md").rename(vault(ada) / "family" / "Flight.md")
+        wait_until(lambda: "Flight" in str(ada.api.get("/v1/nodes", trash="true")))
+        run(ada, "erase", "--trash", "--yes")
+        run(desk, "sync", "--resume")
+
+        wait_until(lambda: files_of(ada).get("Flight.md") == "At seven.\n")
+        wait_until(lambda: "attention.edited_while_moved" in codes(ada))
+
+
 def test_conflicts_cross_with_a_moved_node(tmp_path):
     """A conflict copy goes along, and one undo brings both originals back."""
     drawing = '```json\n{{"shapes": [{}]}}\n```\n'.format
