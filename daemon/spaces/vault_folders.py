@@ -90,8 +90,9 @@ class VaultFolders:
             return []  # a record may have come before the deletions of its twins
         for folder in space.notes_folders.reports() if space else ():
             vault = vault_around(self._personal, Path(folder.path))
-            if space and vault and folder.is_missing and not vault.is_missing:
-                await self._find_renamed(space, folder)
+            is_missing = vault and folder.is_missing and not vault.is_missing
+            if space and is_missing and (to := await self._find_renamed(space, folder)):
+                await self._relocate(space, folder, to, bool)
         ended = set[str]()
         for each in self._person.pending_unshares():
             if each.space != space_id:
@@ -205,7 +206,8 @@ class VaultFolders:
 
     async def _find_renamed(
         self, space: RunningSpace, folder: NotesFolderReport
-    ) -> None:
+    ) -> Path | None:
+        """Return the new path of a folder that was renamed on this device, if any."""
         vaults, used = self._personal.notes_folders.paths, space.notes_folders.paths
         stamp = await space.notes_folders.marker_stamp(folder.path)
 
@@ -220,8 +222,8 @@ class VaultFolders:
             ]
 
         found = await asyncio.to_thread(find)
-        if len(found) == 1:  # on FAT, a copy can have the same stamp
-            await self._relocate(space, folder, found[0], bool)
+        # On FAT, a copy can have the same stamp.
+        return found[0] if len(found) == 1 else None
 
     async def _relocate(
         self,
@@ -262,7 +264,14 @@ class VaultFolders:
         if path is None:
             return _occupied(vault, record)
         for each in own:
-            if each.source == record.source:
+            if each.source != record.source:
+                continue
+            if renamed := await self._find_renamed(space, each):
+                # Not relocated, so `_may_take` admits no new file: it may have been
+                # ignored under a name of the folder that the backup does not know.
+                await asyncio.to_thread(keep_ignoring, Path(each.path), renamed)
+                path = renamed
+            else:
                 await self._follow_rename(space, each, path)
         if files := await asyncio.to_thread(files_to_share, path):
             if not await asyncio.to_thread(is_marked_for, path, space.space):

@@ -246,3 +246,33 @@ def test_a_restored_folder_follows_a_rename_by_another_computer(house, is_copy):
     else:
         wait_until(lambda: "New.md" in files_of(ada, "Home"))
         assert not (vault(desk) / "family").exists()
+
+
+@pytest.mark.parametrize("new", [{}, {"family/New.md": "new\n"}], ids=["same", "new"])
+def test_a_restored_folder_is_found_under_a_new_name(house, new):
+    """It is not written again. Its patterns hold, and a new note needs consent."""
+    ada, desk = two_computers(house, FAMILY)
+    space = share(ada)
+    wait_calm(ada, desk)
+    run(desk, "backup", house.folder / "backup")
+    desk.kill()
+    desk.home.rename(house.folder / "lost")
+    save(desk, new | {".fractalityignore": "/family/Pin.md\n", "family/Pin.md": "1\n"})
+    home = (vault(desk) / "family").rename(vault(desk) / "Home")
+    words = "restore", house.folder / "backup", "--key-file"
+    run(desk, *words, typed=house.words["ada"])
+    start(desk)
+
+    run(desk, "sync", "--resume")
+    run(desk, "sync", "--resume", "--space", space)
+    run(desk, "folder", "resume", vault(desk))
+    if new:
+        wait_until((home / ".fractalityignore").exists)
+        assert wait_listed(desk, home) == "attention.marker_stray"
+        run(desk, "space", "share", home, "--to", space, "--yes")
+
+    name = "family" if new else "Home"
+    files = {at.replace("family", name): text for at, text in (FAMILY | new).items()}
+    wait_until(lambda: files_of(ada) == files)
+    wait_until(lambda: files_of(desk) == files | {f"{name}/Pin.md": "1\n"})
+    assert "Pin" not in str(in_space(desk, space).get("/v1/nodes"))
