@@ -10,7 +10,7 @@ Its store still has them all. Rules of this file:
    newer change wins, and a deletion covers only the state that its author knew.
 3. Its insertions and deletions in a text are merged. The hashes of its envelopes show
    which of them nobody else accepted. The merge base is a text from its history;
-   without one, both versions stay as conflicts.
+   if none or several fit, both versions stay as conflicts.
 4. A node that it edited and the graph lacks is recreated as it had it. An erased node
    comes back only for a text that nobody else had.
 5. Energy is imported as from a file, so none counts twice.
@@ -243,10 +243,21 @@ class FormerDevice:
         # The base lacks the unsynced insertions, and still has the unsynced deletions.
         left = document.text_without(missing)
         length = _units(left) + _count_outside(deleted, missing)
+        if length == _units(left):
+            return _Versions(left, document.text(), held.text())
+        # A replaced digit leaves several versions of one length. So the base must also
+        # have the letters that the graph has kept, and be the only such version.
+        synced = document.clocks() | {e: ranges[0][0] for e, ranges in missing.items()}
+        kept = held.text_without(_beyond(held, synced))
         past = (each.before.text for each in changes_of(self._connection, node))
-        texts = (each for each in chain([left], past) if each is not None)
-        bases = (e for e in texts if _units(e) == length and _is_subsequence(left, e))
-        return _Versions(next(bases, None), document.text(), held.text())
+        bases = {
+            each
+            for each in chain([kept], past)
+            if each is not None and _units(each) == length
+            if _is_subsequence(left, each) and _is_subsequence(kept, each)
+        }
+        base = bases.pop() if len(bases) == 1 else None
+        return _Versions(base, document.text(), held.text())
 
     def _note_deletions(self, envelope: Envelope) -> None:
         epoch = self._keys.epoch(envelope.header.epoch_key_id)
@@ -293,7 +304,8 @@ class UpgradedDevice(FormerDevice):
         if held.clocks().keys().isdisjoint(document.clocks()):
             # This text may have come by a third device, under other ids.
             return _Versions(None, written, present)
-        only_here, only_there = _beyond(held, document), _beyond(document, held)
+        only_here = _beyond(held, document.clocks())
+        only_there = _beyond(document, held.clocks())
         gone = {**only_here, **merged_deletes(document.summary.deletes, only_here)}
         before = merged_texts(
             held.text_without(gone),
@@ -323,9 +335,8 @@ def _is_subsequence(letters: str, text: str) -> bool:
     return all(each in rest for each in letters)
 
 
-def _beyond(document: BodyDocument, other: BodyDocument) -> Deletes:
-    """Return the clock ranges of `document` that `other` lacks."""
-    known = other.clocks()
+def _beyond(document: BodyDocument, known: Mapping[int, int]) -> Deletes:
+    """Return the clock ranges of `document` that the state vector `known` lacks."""
     return {
         client: [(known.get(client, 0), end)]
         for client, end in document.clocks().items()

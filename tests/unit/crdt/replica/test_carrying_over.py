@@ -116,6 +116,39 @@ def test_no_value_appears_that_nobody_wrote(space: HostileSpace) -> None:
     assert lines == ["Give 2.5 ml.", "Give 3.0 ml 💊.", "Shake it."]
 
 
+@pytest.mark.parametrize(
+    ("synced", "alone", "elsewhere", "expected"),
+    [
+        ("2", "1", "2", "1"),
+        ("12", "1", "2", "1"),
+        ("2", "341", "2", "1"),
+        ("2", "1", "3", "13"),
+        ("32", "1", "3", "13"),
+        ("12", "1", "3", "13"),
+    ],
+)
+def test_a_version_of_the_same_length_is_not_taken_for_the_base(
+    space, synced, alone, elsewhere, expected
+):
+    """Each digit is the dose of one version. A later edit adds a line."""
+    first, _, removed = space.honest
+    for dose in synced:
+        space.write(first, PutBody("shared", f"Give {dose} ml.\n\nEnd\n"))
+        space.settle()
+    texts = [f"Give {dose} ml.\n\nEnd\n" for dose in alone]
+    for text in (*texts, f"{texts[-1]}More\n"):
+        space.write(removed, PutBody("shared", text))
+    space.write(first, PutBody("shared", f"Give {elsewhere} ml.\n\nEnd\n"))
+    space.expel(first, removed.identity.device)
+    space.settle()
+
+    space.join_anew(removed, first)
+    space.settle()
+
+    lines = sorted(filter(None, read_body(first, "shared").splitlines()))
+    assert lines == ["End", *(f"Give {dose} ml." for dose in expected), "More"]
+
+
 def test_what_only_this_device_had_of_a_lost_one_is_there(space: HostileSpace) -> None:
     """Nobody else can bring it any more."""
     first, lost, removed = space.honest
