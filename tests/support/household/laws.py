@@ -133,6 +133,8 @@ class Model:
     """Computers, each with an unshared folder that it may still share."""
     read_only: set[tuple[str, str]] = field(default_factory=set)
     """Computers, each with the folder of a space from which it is removed just now."""
+    restored: set[str] = field(default_factory=set)
+    """Computers whose shared folders may not have resumed since a restore."""
     unread: set[str] = field(default_factory=set)
     """Computers that have deleted files while their daemons could not read them."""
     doubled: set[str] = field(default_factory=set)
@@ -180,10 +182,16 @@ class Model:
                 self.reordered.add(note)
 
     def _add(self, edit):
-        """A removed computer's folder is read-only, so a missing file comes back."""
+        """A missing file comes back in a read-only folder, and in one that resumes."""
         self.edits.append(edit)
         is_gone = edit.is_renamed or edit.leaves_folder
-        if is_gone and (edit.computer, edit.folders[0]) in self.read_only:
+        is_unseen = (
+            edit.leaves_folder
+            and edit.computer in self.restored
+            and edit.person in self.members[edit.folders[0]]
+        )
+        is_refused = is_gone and (edit.computer, edit.folders[0]) in self.read_only
+        if is_unseen or is_refused:
             self.doubled.add(edit.note)
             lines = (e for e, (_, note) in self.written.items() if note == edit.note)
             self.settle(edit.computer, f"{edit.folders[0]}/{edit.note}", lines)
@@ -235,6 +243,7 @@ class Model:
 
     def lose_home(self, computer):
         """Deletions and moves that no other computer had are lost with a home."""
+        self.restored.add(computer)
         for each in [*self.edits]:
             if each.computer == computer and (each.is_renamed or each.leaves_folder):
                 is_deletion = each.folders[1] is None
@@ -298,7 +307,7 @@ class Model:
             if len(files) > 1
         }
         self.views, self.edits, self.read_only = views, [], set()
-        self.reordered, self.copies = set(), Counter()
+        self.reordered, self.restored, self.copies = set(), set(), Counter()
         self.unsteady, self.unaware, self.unread = set(), set(), set()
 
     def check_audience(self, person, place, text):
