@@ -248,11 +248,14 @@ def git_stash(house, one, _dice):
     one.scan()
     with house.editing(one):
         there = [each for each in paths if (one.vault / each).exists()]
+        found = one.files()
         if there:
             _git(one, "restore", "--source=stash", "--", *there)
         # This takes back what the stash added, even if a daemon has removed it already.
         restored = {at: text for at, text in one.files().items() if at in there}
         both = {at: f"{stashed[at]}\n{text}" for at, text in restored.items()}
+        # A restored folder that resumed meanwhile has updated the file as an old copy.
+        both |= {at: stashed[at] for at, _ in restored.items() & found.items()}
         house.model.hear(one.name, both, restored, one.left_out)
 
 
