@@ -373,7 +373,10 @@ class Model:
             theirs = self.views[PARTNER[edit.person]].notes()[edit.note]
             if not all(self._is_linked(folder_of(each)) for each in theirs):
                 self.doubled.add(edit.note)
-            return dict.fromkeys(edit.kept, PRESENT) | changes
+            # A file that left and came back is merged with the partner's edits.
+            raced = (e.removed for e in self.edits if e.person != edit.person)
+            undecided = dict.fromkeys(edit.kept & set().union(*raced), OPEN)
+            return dict.fromkeys(edit.kept, PRESENT) | undecided | changes
         return changes if is_shared else {}
 
     def _check_text(self, person, view, expected):
