@@ -46,6 +46,7 @@ class Alignment:
         self._match_moved_edits()
         for hunk in changed:
             self._match_edited(hunk)
+        self._unmatch_swapped()
         self._match_moved_fences()
         self.versions = {old: new for new, old in self.origins.items()}
         """Maps each base block to the side's version. Unmapped blocks were removed."""
@@ -121,6 +122,29 @@ class Alignment:
             if (old := self.origins.get(new)) in self.moved:
                 self._match_similar(children[old], children[new], [])
                 self.moved.update(filter(None, map(self.origins.get, children[new])))
+
+    def _unmatch_swapped(self) -> None:
+        """Drop each match whose two blocks are both more like other changed blocks.
+
+        Lines that were reordered and edited would otherwise get each other's edits.
+        """
+        pairs = [*self.origins.items()]
+        kept = {e for new, old in pairs if new.key == old.key for e in (new, old)}
+        olds, news = (
+            [each for each in blocks if each not in kept]
+            for blocks in (self._base, self.blocks)
+        )
+        if len(olds) * len(news) > _COMPARISONS:
+            return
+        parents = {each.parent for each in kept}  # their children identify them
+        for new, old in pairs:
+            if new in kept or {new, old} <= parents:
+                continue
+            least = max(self.similarity(old, new), _CORRECTED)
+            has_nearer = any(self.similarity(old, each) > least for each in news)
+            if has_nearer and any(self.similarity(each, new) > least for each in olds):
+                del self.origins[new]
+                self.moved.discard(old)
 
     def _match_moved_fences(self) -> None:
         """Match fenced blocks and tables that were both moved and edited."""

@@ -2,6 +2,7 @@
 
 import random
 import re
+from itertools import permutations
 
 import pytest
 
@@ -225,3 +226,16 @@ def test_an_edit_does_not_pass_to_what_may_be_another_link(line, edited):
     for merged in both_orders(*texts, edited.format("[[Aspirin]]")):
         assert merged.conflicts
         assert edited.format("[[Ibuprofen]]") not in merged.text
+
+
+@pytest.mark.parametrize("order", [*permutations(range(3))])
+@pytest.mark.parametrize("frame", ["{}{}{}", "{}- Tea\n{}- Wine\n{}"])
+def test_an_edit_stays_with_its_line_among_reordered_and_edited_lines(frame, order):
+    """The other side gives a similar line the same value, or edits another word."""
+    lines = [f"- {each} for {{}} guests at noon on Monday\n" for each in DISHES[:3]]
+    base = frame.format(*(each.format(2) for each in lines))
+    reordered = frame.format(*(lines[at].format(3 + at) for at in order))
+    for old, new in ("for 2", "for 4"), ("for 2", "for 5"), ("Monday", "Friday"):
+        for merged in both_orders(base, reordered, base.replace(old, new, 1)):
+            assert re.search(f"Soup.*{new}", merged.text)
+            assert not re.search("(Salad|Cake).*Friday", merged.text)
