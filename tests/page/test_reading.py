@@ -134,6 +134,8 @@ def test_safety_ends_with_the_first_unsynced_edit(browser, tmp_path, edit):
         assert desk.stop() == 0
         with signed_in(browser, laptop.api) as page:
             bar, asked = page.get_by_role("banner"), []
+            # Reading for two seconds adds energy, which is an unsynced change too.
+            page.route("**/pulse", lambda route: route.fulfill(json={}))
             text = open_note(page, laptop.api, "essay")
             # A page that has just opened asks everything once more.
             page.on("requestfinished", lambda request: asked.append(request.url))
