@@ -133,15 +133,13 @@ def test_safety_ends_with_the_first_unsynced_edit(browser, tmp_path, edit):
         wait_in_step(laptop, desk)
         assert desk.stop() == 0
         with signed_in(browser, laptop.api) as page:
-            bar, asked = page.get_by_role("banner"), []
+            bar = page.get_by_role("banner")
             # Reading for two seconds adds energy, which is an unsynced change too.
             page.route("**/pulse", lambda route: route.fulfill(json={}))
             text = open_note(page, laptop.api, "essay")
-            # A page that has just opened asks everything once more.
-            page.on("requestfinished", lambda request: asked.append(request.url))
-            page.reload()
-            while sum(url.endswith("/v1/nodes/essay") for url in asked) < 2:
-                page.wait_for_event("requestfinished")
+            # A page asks everything once more after OPENING_MS, which would hide a
+            # status that does not follow the edit.
+            page.wait_for_timeout(2000)
             expect(bar).to_contain_text("Synced to 2 devices")
             if edit == "text":
                 text.press("x")
