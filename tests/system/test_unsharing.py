@@ -217,28 +217,36 @@ def test_a_personal_folder_takes_the_former_name_at_once(house):
     assert files_of(ada) == files_of(desk) == renamed | {"family/Mother.md": "mine\n"}
 
 
+def back_up_and_lose_home(house, desk):
+    run(desk, "backup", house.folder / "backup")
+    desk.kill()
+    desk.home.rename(house.folder / "lost")
+
+
+def restore_and_resume(house, desk, space):
+    words = "restore", house.folder / "backup", "--key-file"
+    run(desk, *words, typed=house.words["ada"])
+    start(desk)
+    run(desk, "sync", "--resume")
+    run(desk, "sync", "--resume", "--space", space)
+    run(desk, "folder", "resume", vault(desk))
+
+
 @pytest.mark.parametrize("is_copy", [False, True])
 def test_a_restored_folder_follows_a_rename_by_another_computer(house, is_copy):
     """A note that only the lost home knew syncs. A copy of the folder is a leftover."""
     ada, desk = two_computers(house, FAMILY)
     space = share(ada)
     wait_calm(ada, desk)
-    run(desk, "backup", house.folder / "backup")
-    desk.kill()
-    desk.home.rename(house.folder / "lost")
+    back_up_and_lose_home(house, desk)
     save(desk, {"family/New.md": "new\n"})
     if is_copy:
         aside = (vault(desk) / "family").rename(house.folder / "aside")
         shutil.copytree(aside, vault(desk) / "family")
     (vault(ada) / "family").rename(vault(ada) / "Home")
     wait_until(lambda: "Home" in str(in_space(ada, space).get("/v1/notes-folders")))
-    words = "restore", house.folder / "backup", "--key-file"
-    run(desk, *words, typed=house.words["ada"])
-    start(desk)
 
-    run(desk, "sync", "--resume")
-    run(desk, "sync", "--resume", "--space", space)
-    run(desk, "folder", "resume", vault(desk))
+    restore_and_resume(house, desk, space)
 
     wait_until(lambda: files_of(desk, "Home").keys() >= {"List.md"})
     if is_copy:
@@ -254,18 +262,11 @@ def test_a_restored_folder_is_found_under_a_new_name(house, new):
     ada, desk = two_computers(house, FAMILY)
     space = share(ada)
     wait_calm(ada, desk)
-    run(desk, "backup", house.folder / "backup")
-    desk.kill()
-    desk.home.rename(house.folder / "lost")
+    back_up_and_lose_home(house, desk)
     save(desk, new | {".fractalityignore": "/family/Pin.md\n", "family/Pin.md": "1\n"})
     home = (vault(desk) / "family").rename(vault(desk) / "Home")
-    words = "restore", house.folder / "backup", "--key-file"
-    run(desk, *words, typed=house.words["ada"])
-    start(desk)
 
-    run(desk, "sync", "--resume")
-    run(desk, "sync", "--resume", "--space", space)
-    run(desk, "folder", "resume", vault(desk))
+    restore_and_resume(house, desk, space)
     if new:
         wait_until((home / ".fractalityignore").exists)
         assert wait_listed(desk, home) == "attention.marker_stray"
