@@ -3,6 +3,7 @@
 import asyncio
 import os
 from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
@@ -276,9 +277,12 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     """Resume a notes folder, and decide on its missing, erased or ignored files."""
     folders = call.service.notes_folders
     others = await _of_other_spaces(call)
-    if any(each.is_restored for each in folders.reports()):
+    if is_restored := any(each.is_restored for each in folders.reports()):
         await wait_while(partial(may_catch_up, call.service), CATCH_UP_SECONDS)
-    report = await folders.pause(body.path, is_paused=False, others=others)
+    # The coordinator resumes restored shared folders too.
+    needs_lock = is_restored and call.service.is_shared
+    async with call.service.coordinator.changing() if needs_lock else nullcontext():
+        report = await folders.pause(body.path, is_paused=False, others=others)
     if body.delete_erased is not None:
         await folders.answer_erased(report.path, are_deleted=body.delete_erased)
     if body.sync_ignored:

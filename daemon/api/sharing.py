@@ -83,7 +83,9 @@ async def post_share(call: Call, body: ShareContent) -> web.Response:
         raise NotFoundError(UNKNOWN_SPACE)
     plan = await sharing.plan_sharing(person, folder, space)
     if space is not None and not body.dry_run:
-        await sharing.share_folder(person, folder, space)
+        await sharing.await_scans([person.personal, space])
+        async with coordinator.changing():
+            await sharing.share_folder(person, folder, space)
         await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
         await sharing.await_scans([space])
         is_pending = partial(sharing.is_unrecorded, person, folder, space)

@@ -115,9 +115,9 @@ async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) 
     `RefusedError`.
 
     In place of a former folder it joins as an old copy does, and deletes nothing.
+    Reconciliation must be locked, or it would add the former folder again meanwhile.
     """
     folders = space.notes_folders
-    await await_scans([person.personal, space])
     own = {each.source: each for each in folders.reports()}
     working = (e for e in own.values() if not (e.is_missing or e.is_restored))
     if any(each.path == str(folder) for each in working):

@@ -6,6 +6,7 @@ import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes.folders.other_spaces import write_marker
+from tests.support.daemons import slow_adding_program
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import (
@@ -265,6 +266,7 @@ def test_a_restored_folder_is_found_under_a_new_name(house, new):
     back_up_and_lose_home(house, desk)
     save(desk, new | {".fractalityignore": "/family/Pin.md\n", "family/Pin.md": "1\n"})
     home = (vault(desk) / "family").rename(vault(desk) / "Home")
+    desk.program = slow_adding_program.PROGRAM
 
     restore_and_resume(house, desk, space)
     if new:
@@ -277,3 +279,19 @@ def test_a_restored_folder_is_found_under_a_new_name(house, new):
     wait_until(lambda: files_of(ada) == files)
     wait_until(lambda: files_of(desk) == files | {f"{name}/Pin.md": "1\n"})
     assert "Pin" not in str(in_space(desk, space).get("/v1/nodes"))
+
+
+def test_a_restored_folder_can_be_resumed_while_the_daemon_resumes_it(house):
+    """The command succeeds, and the folder syncs once."""
+    ada, desk = two_computers(house, FAMILY)
+    space, family = share(ada), vault(desk) / "family"
+    wait_calm(ada, desk)
+    back_up_and_lose_home(house, desk)
+    desk.program = slow_adding_program.PROGRAM
+    restore_and_resume(house, desk, space)
+    wait_until(lambda: slow_adding_program.BEGUN in desk.log)
+
+    run(desk, "folder", "resume", family, "--space", space)
+
+    (folder,) = in_space(desk, space).get("/v1/notes-folders")["items"]
+    assert (folder["path"], folder["paused"]) == (str(family), False)
