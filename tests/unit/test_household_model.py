@@ -93,6 +93,22 @@ def test_only_an_edit_elsewhere_wins_over_an_erasure(model):
     check(model, edited, edited)
 
 
+def test_a_replacement_that_won_over_a_deletion_holds_when_shared_again(model):
+    """The partner's former line must go."""
+    old, new = {"box1/note1.md": NEW + TWO}, {"box1/note1.md": NEW + "dose2x is 6.0 ml"}
+    check(model, old, old)
+    model.unshare("bob0", "box1")
+    check(model, old, old)
+    model.hear("bob0", old, new)
+    model.hear("bob1", old, {})
+    check(model, old, new)
+    model.share("bob", "box1", new.values())
+
+    with pytest.raises(BrokenLawError, match="was removed"):
+        check(model, *[{"box1/note1.md": TWO + new["box1/note1.md"]}] * 2)
+    check(model, new, new)
+
+
 def test_a_story_shrinks_to_the_steps_that_make_it_fail():
     """Its setting goes too, and its text reads back."""
     story = parse(f"route=folder\n{new_story(0, 30, {'a': 5, 'b': 5})}")

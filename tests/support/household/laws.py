@@ -299,6 +299,9 @@ class Model:
         for person, view in views.items():
             present = dict.fromkeys(lines_of("\n".join(view.files.values())), PRESENT)
             known = [e for e, state in expected[person].items() if state != OPEN]
+            for each in self.edits:  # also if the note's deletion left them `OPEN`
+                if each.person == person and not each.leaves_folder:
+                    known += each.removed
             self.states[person] = dict.fromkeys(known, REMOVED) | present
         self.doubled = {
             note
