@@ -231,7 +231,13 @@ class Model:
             self._unite(folder, person)
         else:  # as in `_unite`, sharing again deletes no note of the space
             kept = self.left_in_space.get(folder, set())
-            self.doubled |= kept - self._notes_in(person, folder)
+            gone = {
+                each.note
+                for each in self.edits
+                if each.leaves_folder
+                and (each.person, each.folders[0]) == (person, folder)
+            }
+            self.doubled |= kept - (self._notes_in(person, folder) - gone)
         self.shared.update(*map(lines_of, texts))
 
     def unshare(self, computer, folder):
