@@ -176,7 +176,8 @@ class PeerRecord(msgspec.Struct, eq=False):
             self.vector.clear()
             self.of_unknown.clear()
             self.tells_all = False
-        self.vector.update(vector)
+        # A peer's envelopes imply a count too, which may be below the one it has told.
+        self.vector.update(advances(self.vector, vector))
         self.last_ack_ms = now_ms
 
     def note_unknown(self, vector: VersionVector, roster: Roster) -> None:

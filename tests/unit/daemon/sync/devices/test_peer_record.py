@@ -1,6 +1,7 @@
 """What is said of a device after any sequence of news is never better than it is."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Final
 
 import pytest
@@ -10,6 +11,7 @@ from msgspec.structs import replace
 
 from crdt.ids import DeviceId
 from crdt.roster.roster import Member, Role
+from crdt.vectors import merged
 from daemon.sync.devices.peer_record import ByRelays, PeerRecord, ThisDevice
 from daemon.sync.devices.report import ReportedLinkKind
 from daemon.sync.devices.status import (
@@ -128,9 +130,9 @@ def test_synced_and_safe_are_only_what_it_said_itself(
     standing = look(record, here)
 
     said: dict[DeviceId, int] = {}
-    for event in events:
+    for before, event in pairwise([None, *events]):
         if isinstance(event, dict):
-            said |= event
+            said = merged({} if before == GREETED else said, event)
     if standing.is_safe:
         assert any(isinstance(event, dict) for event in events)
         assert is_sealed
@@ -326,3 +328,14 @@ def test_a_fault_ends_when_neither_side_lacks_anything(lacking):
     record.note(Progress(lacking_here=lacking, lacking_there=0), {})
 
     assert (record.ended is None) == (lacking == 0)
+
+
+def test_only_a_hello_lowers_the_vector_of_a_peer():
+    """Its first envelopes arrive from itself, and the rest by a third device."""
+    record = PeerRecord()
+
+    tell(record, [GREETED, {PHONE: 6}, {PHONE: 4}])
+    assert record.vector == {PHONE: 6}
+
+    tell(record, [GREETED, {PHONE: 4}])
+    assert record.vector == {PHONE: 4}
