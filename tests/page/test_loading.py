@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -196,3 +197,25 @@ def test_a_click_ends_typing_ahead(browser, api):
         page.keyboard.type(" Hay.")
 
         expect(text).to_have_text("Dry. Hay.")
+
+
+def test_a_note_that_is_found_late_does_not_close_the_search(browser, api):
+    """The search opens between the daemon's answer and the next frame."""
+    put_note(api, "pond", "Frogs.")
+    with signed_in(browser, api) as page:
+        open_note(page, api, "pond")
+        held = []
+        page.route("**/v1/nodes/read", lambda route: held.extend([route]), times=1)
+        page.clock.install()
+        with page.expect_request("**/v1/nodes/read"):
+            page.goto(f"http://127.0.0.1:{api.port}/")  # resumes the last note
+        page.clock.pause_at(datetime.now(UTC) + timedelta(minutes=5))
+        with page.expect_request_finished(lambda each: each == held[0].request):
+            held[0].continue_()
+        page.keyboard.press("/")
+        page.clock.resume()
+        wait_until_idle(page)
+
+        expect(page.get_by_role("textbox", name="Search notes")).to_be_visible()
+        page.keyboard.press("Escape")
+        expect(page.get_by_role("heading", level=1)).to_have_text("Pond")

@@ -59,7 +59,13 @@ def page(browser, ada, shared):
 
 
 def enter(page, name="Plan"):
-    page.locator(".tree").get_by_role("link", name=name).first.click()
+    """Open a shared note. Its row may load later than that of its private namesake."""
+    folder = page.locator(".tree li:has(> .tree-row .tree-shared)")
+    folder.get_by_role("link", name=name).click()
+
+
+def open_diary(page):
+    page.locator(".tree").get_by_role("link", name="Diary").click()
 
 
 def expect_shared_plan(page):
@@ -139,7 +145,7 @@ def test_an_import_stays_in_its_space(page, ada, shared):
     page.evaluate(DROP)
     enter(page)
     expect_waiting(page)
-    enter(page, "Diary")
+    open_diary(page)
     expect(text_of(page)).to_contain_text("Tired.")
     enter(page)
     held[0].continue_()
@@ -167,7 +173,7 @@ def test_a_dialog_and_the_second_pane_do_not_cross(page):
     """Back works while a dialog is open."""
     enter(page)
     expect_shared_plan(page)
-    enter(page, "Diary")
+    open_diary(page)
     row = page.locator('[data-path="notes/Plan.md"] a')
     row.click(modifiers=["Control", "Alt"])
     expect(page.locator(".second-pane")).to_contain_text("Mine.")
@@ -193,6 +199,21 @@ def test_a_refused_text_becomes_a_note_of_its_own_space(page, ada):
 
     expect(page.get_by_role("heading", level=1)).to_have_text("secret title")
     assert "secret title" in labels(ada.api)
+
+
+def test_a_placeholder_leads_to_its_note_once_the_search_is_closed(page):
+    """The private plan's link to the roof has a placeholder."""
+    wait_until_idle(page)
+    held = hold(page, "/Roof/meant")
+    with page.expect_request(re.compile("/Roof/meant")):
+        page.evaluate("location.hash = '#/thought/Roof'")
+    page.keyboard.press("Control+o")
+    held[0].continue_()
+    wait_until_idle(page)
+
+    expect(page.get_by_role("textbox", name="Search notes")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(text_of(page)).to_contain_text("It leaks.")
 
 
 def test_search_recent_notes_and_tags_cover_the_vault(page):

@@ -2,6 +2,7 @@
 
 import type { NodeDocument } from "../api/schema.ts";
 import { useReading } from "../api/use_answer.ts";
+import { useRedirect } from "../shell/redirect.ts";
 import { goToAddress } from "../shell/route.ts";
 import { sharedFolders } from "../spaces/current.ts";
 import { addressElsewhere, isElsewhere } from "../spaces/references.ts";
@@ -11,13 +12,10 @@ import { meantBy } from "../thought/linking.ts";
 export function useNoteInstead(node: NodeDocument | null): boolean {
   const mayStand = node?.type === "placeholder" && !node.body && sharedFolders.value.length > 0;
   const key = mayStand ? node.key : "";
-  const { value, problem } = useReading(key, async (signal) => {
+  const { value, problem } = useReading(key, async () => {
     const found = key && (await meantBy(key, key));
-    const isLeaving = !!found && isElsewhere(found) && !signal.aborted;
-    if (isLeaving) {
-      goToAddress(addressElsewhere(found), "replace");
-    }
-    return isLeaving;
+    return !!found && isElsewhere(found) && addressElsewhere(found);
   });
+  useRedirect(value || null, (address) => goToAddress(address, "replace"));
   return mayStand && problem === null && value !== false;
 }

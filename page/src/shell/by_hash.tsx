@@ -1,11 +1,11 @@
 // Opens the thought of a bookmark, or of a link from another tab.
 
-import { useEffect } from "preact/hooks";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import type { ScreenProps } from "../screens.ts";
 import { texts } from "../texts/texts.ts";
 import { placeOfThought } from "./address.ts";
-import { RESUMED, addressTo, goInstead, place } from "./route.ts";
+import { useRedirect } from "./redirect.ts";
+import { RESUMED, addressTo, goInstead } from "./route.ts";
 import { Sheet } from "./sheet.tsx";
 
 export function ByHash({ names: [hash = "", ...names] }: ScreenProps) {
@@ -13,17 +13,8 @@ export function ByHash({ names: [hash = "", ...names] }: ScreenProps) {
   const key = value?.items[0]?.key;
   const isResumed = names[0] === RESUMED;
   const isMissing = value?.items.length === 0 || problem !== null;
-  const isSearching = place.value[0] === "say";
-  useEffect(() => {
-    if (isSearching) {
-      return; // a late answer must not close the search
-    }
-    if (key !== undefined) {
-      goInstead(...placeOfThought(key, isResumed ? [] : names));
-    } else if (isResumed && isMissing) {
-      goInstead("home");
-    }
-  }, [key, isMissing, isSearching]);
+  useRedirect(key ?? null, (found) => goInstead(...placeOfThought(found, isResumed ? [] : names)));
+  useRedirect(key === undefined && isResumed && isMissing ? "home" : null, goInstead);
   const isGone = value?.items.length === 0 || (problem !== null && problem.status !== 0);
   return isGone && !isResumed ? (
     <Sheet title={texts.thought.gone}>
