@@ -28,8 +28,9 @@ class VersionGraph:
     """The versions of one text, in causal order."""
 
     def __init__(self, versions: Sequence[Version]) -> None:
-        self.versions = versions
-        self.pasts = _pasts(versions)
+        """`versions` are in the order of their arrival."""
+        self.versions = _in_causal_order(versions)
+        self.pasts = _pasts(self.versions)
         self.everything = (1 << len(versions)) - 1
         self.written = self.everything & ~self.of_kind(VersionKind.MERGE)
         """The bit mask of the versions that are edits rather than merges."""
@@ -88,6 +89,24 @@ def members(versions: int) -> Iterator[int]:
         at = versions.bit_length() - 1
         versions ^= 1 << at
         yield at
+
+
+def _in_causal_order(versions: Sequence[Version]) -> list[Version]:
+    """Move each remote edit before the first checkpoint that covers it.
+
+    Until a checkpoint's last part, other peers still deliver the envelopes that it
+    covers. These would seem concurrent with it, and a merge would undo later edits.
+    """
+    heads = {at: e.knew for at, e in enumerate(versions) if e.knew and e.is_checkpoint}
+
+    def place(at: int) -> tuple[int, bool]:
+        each = versions[at]
+        if each.knew is None or at in heads:
+            return at, True
+        covering = (n for n in heads if heads[n].get(each.device, 0) >= each.sequence)
+        return min(at, next(covering, at)), False
+
+    return [versions[at] for at in sorted(range(len(versions)), key=place)]
 
 
 def _pasts(versions: Sequence[Version]) -> list[int]:

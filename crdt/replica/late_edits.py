@@ -52,6 +52,17 @@ def is_late_checkpoint(batch: WriteBatch, number: int, body: ParsedUpdate) -> bo
     return content is not None and not contains(body, parse(content, BODY))
 
 
+def is_in_base(batch: WriteBatch, number: int, update: ParsedUpdate) -> bool:
+    """Whether an unfinished checkpoint has put an envelope's edit into the text's
+    oldest version already. Such an edit is neither late nor a new version.
+    """
+    query = "SELECT 1 FROM brought WHERE device = ? AND sequence >= ?"
+    if batch.origin is None or not batch.connection.execute(query, batch.origin).get:
+        return False
+    content = batch.versions.unconfirmed_base(number, None)
+    return content is not None and contains(parse(content, BODY), update)
+
+
 def _visible(update: ParsedUpdate) -> Iterator[Deletes]:
     """Yield the clock ranges that an update deletes or names as right neighbours, which
     its author therefore saw.

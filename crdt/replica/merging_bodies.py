@@ -7,7 +7,7 @@ from crdt.envelopes.payload import (
     BodyChange,
 )
 from crdt.merging.stored_fronts import front_in
-from crdt.replica.late_edits import is_late, is_late_checkpoint
+from crdt.replica.late_edits import is_in_base, is_late, is_late_checkpoint
 from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
@@ -49,7 +49,7 @@ def merge_body(
         document.editors.claim(document.writers, author)
     merged = document.text()
     is_by_letters = False
-    if author is not None:
+    if author is not None and not is_in_base(batch, number, parsed):
         kind = kind_of(parsed, text, merged)
         kind = VersionKind.LATE if is_late(batch, number, author, parsed) else kind
         version = _version(batch, number, change.update, kind)

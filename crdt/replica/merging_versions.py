@@ -100,8 +100,7 @@ def _author(
     editors: Callable[[], Mapping[int, SideAuthor]], version: Version
 ) -> SideAuthor:
     """Return a version's author; for a checkpoint or the base, the latest editor."""
-    known = editors()
-    is_checkpoint = (version.knew or {}).get(version.device) == version.sequence
+    known, is_checkpoint = editors(), version.is_checkpoint
     if version.kind is not VersionKind.BASE and not is_checkpoint:
         return known.get(version.device, SideAuthor())
     others = [e for n, e in known.items() if not is_checkpoint or n != OWN_DEVICE]

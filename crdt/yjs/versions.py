@@ -33,6 +33,11 @@ class Version(msgspec.Struct, frozen=True):
     """How many envelopes of other devices its author had; None if it knew all."""
     update: bytes
 
+    @property
+    def is_checkpoint(self) -> bool:
+        """Whether it is a whole body from a checkpoint. `knew` then has its heads."""
+        return self.knew is not None and self.knew.get(self.device, 0) == self.sequence
+
 
 def kind_of(update: ParsedUpdate, before: str, after: str) -> VersionKind | None:
     """Return the kind of another device's update, None if it only deletes."""
