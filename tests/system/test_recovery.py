@@ -73,7 +73,7 @@ def test_the_words_and_any_device_bring_everything_back() -> None:
             start(desk)
             wait_in_step(phone, desk)
 
-            assert desk.api.export() == exported
+            assert exports(desk, exported)
             names = {each["name"] for each in desk.api.get("/v1/devices")["items"]}
             assert names == {"laptop", "phone", "desk"}
             desk.api.put_node("new")
@@ -193,8 +193,11 @@ def lose_all_twice(
 
 
 def exports(daemon: Daemon, exported: bytes) -> bool:
-    """Whether the whole graph of a daemon is as another one exported it."""
-    return daemon.api.export() == exported
+    """Whether the whole graph of a daemon is as another one exported it.
+
+    Edges are exported in the order of their arrival, which a checkpoint does not keep.
+    """
+    return sorted(daemon.api.export().splitlines()) == sorted(exported.splitlines())
 
 
 def write_graph(daemon: Daemon) -> None:
