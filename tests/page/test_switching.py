@@ -201,21 +201,6 @@ def test_a_refused_text_becomes_a_note_of_its_own_space(page, ada):
     assert "secret title" in labels(ada.api)
 
 
-def test_a_placeholder_leads_to_its_note_once_the_search_is_closed(page):
-    """The private plan's link to the roof has a placeholder."""
-    wait_until_idle(page)
-    held = hold(page, "/Roof/meant")
-    with page.expect_request(re.compile("/Roof/meant")):
-        page.evaluate("location.hash = '#/thought/Roof'")
-    page.keyboard.press("Control+o")
-    held[0].continue_()
-    wait_until_idle(page)
-
-    expect(page.get_by_role("textbox", name="Search notes")).to_be_visible()
-    page.keyboard.press("Escape")
-    expect(text_of(page)).to_contain_text("It leaks.")
-
-
 def test_search_recent_notes_and_tags_cover_the_vault(page):
     """A shared note with the name comes before a private one that mentions it."""
     page.keyboard.press("Control+o")
@@ -272,3 +257,21 @@ def test_private_suggestions_come_last_and_warn(page, ada):
     options.last.click()
 
     wait_until(lambda: "[[Diary]]" in files_of(ada)["Home/Gate.md"])
+
+
+def test_a_placeholder_leads_to_its_note_once_the_search_is_closed(page, ada):
+    """A new private link to a shared note gets a placeholder."""
+    save(ada, {"Home/Well.md": "Deep.\n", "Later.md": "[[Well]]\n"})
+    wait_calm(ada)
+    wait_until(lambda: ada.api.request("GET", "/v1/nodes/Well").status == 200)
+    wait_until_idle(page)
+    held = hold(page, "/Well/meant")
+    with page.expect_request(re.compile("/Well/meant")):
+        page.evaluate("location.hash = '#/thought/Well'")
+    page.keyboard.press("Control+o")
+    held[0].continue_()
+    wait_until_idle(page)
+
+    expect(page.get_by_role("textbox", name="Search notes")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(text_of(page)).to_contain_text("Deep.")
