@@ -232,11 +232,12 @@ def test_somebody_comes_and_goes(browser: Browser, circle: Circle) -> None:
         expect(news).to_contain_text("You were removed from this circle.")
 
 
-def decide(page: Page, button: Locator, name: str) -> None:
+def decide(page: Page, button: Locator, name: str, means: str = "") -> None:
     """Press a button, read what it means, and agree."""
     button.click()
     question = page.get_by_role("dialog")
     expect(question.get_by_role("paragraph")).to_have_count(2)
+    expect(question).to_contain_text(means)
     question.get_by_role("button", name=name).click()
     expect(question).to_be_hidden()
 
@@ -276,5 +277,6 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         keep_picture(other, "circle-open")
 
         other.get_by_role("link", name="Members (2)").click()
-        decide(other, other.get_by_role("button", name="Leave this circle…"), "Leave")
+        leave = other.get_by_role("button", name="Leave this circle…")
+        decide(other, leave, "Leave", "All your posts and votes disappear")
         expect(news).to_contain_text("You have left this circle.")

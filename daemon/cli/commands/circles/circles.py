@@ -452,21 +452,25 @@ def anchor(session: Session, *, which: str | None, relay: str | None) -> None:
 def leave(session: Session, *, which: str | None, yes: bool) -> None:
     """Leave CIRCLE permanently.
 
-    You cannot return under this pseudonym, and your posts no longer count. Members may
-    keep copies of what they have read. If you are a founder, your question is removed,
-    and posts that you hid are shown again.
+    All your posts and votes disappear from the circle. Your notes stay, and so do
+    copies that members saved. You cannot return under this pseudonym. If you are a
+    founder, your question is removed, and posts that you hid are shown again.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
     name = safe_line(chosen["name"])
-    if not yes and not confirm(f"Leave {name} permanently?"):
+    question = f"All your posts and votes will disappear. Leave {name} permanently?"
+    if not yes and not confirm(question):
         click.echo(f"Nothing was changed. You are still in {name}.", err=True)
         click.get_current_context().exit(Exit.FAILED)
     answer = client.call("DELETE", circle_path(chosen))
     if session.as_json:
         print_json(answer)
         return
-    click.echo(f"You left {name}. Members may keep copies of what they have read.")
+    click.echo(
+        f"You left {name}. Your posts disappear from it; copies that members saved"
+        " remain."
+    )
 
 
 @circle.command("remove", short_help="Remove a member permanently.")
@@ -475,12 +479,16 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> None:
-    """Permanently remove MEMBER (an alias or an id) from a circle."""
+    """Permanently remove MEMBER (an alias or an id) from a circle.
+
+    All their posts and votes disappear from the circle.
+    """
     client = session.client()
     chosen = chosen_circle(client, circle)
     person = chosen_member(chosen, member)
     name = safe_line(person["alias"])
-    if not yes and not confirm(f"Remove {name} permanently?"):
+    question = f"All their posts and votes will disappear. Remove {name} permanently?"
+    if not yes and not confirm(question):
         click.echo(f"Nothing was changed. {name} is still a member.", err=True)
         click.get_current_context().exit(Exit.FAILED)
     path = circle_path(chosen, f"members/{person['id']}")

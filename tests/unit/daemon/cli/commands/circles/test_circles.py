@@ -367,7 +367,9 @@ def test_leaving_asks_first(circle: FakeDaemon, command_line: CommandLine) -> No
     """Leaving is for good, so it is asked for; then it is done."""
     circle.answers["DELETE", PATH] = ok(CIRCLE | {"state": "left"})
 
-    assert command_line.run("circle", "leave", input="n\n").exit_code == 1
+    asked = command_line.run("circle", "leave", input="n\n")
+    assert asked.exit_code == 1
+    assert "your posts and votes will disappear" in asked.output
     done = command_line.run("circle", "leave", "--yes")
 
     assert done.stdout.startswith("You left Mill town.")
