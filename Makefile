@@ -18,13 +18,15 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa
+RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa a583cb99
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
 FOR_SYSTEMD := systemd libpam-systemd dbus-user-session gnome-keyring libsecret-tools \
 	e2fsprogs iproute2 procps python3 caddy pebble curl openssl
-IN_PARALLEL := --no-print-directory --jobs 3 --output-sync
+# The make of macOS is too old for this option.
+OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
+IN_PARALLEL := --no-print-directory --jobs 3 $(OUTPUT_SYNC)
 RUN_TESTS := PYTHONASYNCIODEBUG=1 scripts/tests $(PYTHON_HERE) --maxfail=5 --cpu-times=20 -rfEs
 # ROOM is the former name of PACKAGE.
 PACKAGE ?= $(ROOM)
@@ -74,13 +76,14 @@ assistants: $(ASSISTING) ## Install the MCP server for AI assistants.
 test: .test-setup ## Run the checks and the main test suite.
 	@$(MAKE) $(IN_PARALLEL) .first-tests .types-linux format lint .types-page .page-tests
 	$(RUN_TESTS) --suite main $(PYTEST)
+	@scripts/system-packages test # says again what the skipped tests need
 
-.first-tests: export PROCESSES ?= $(shell nproc)
+.first-tests: export PROCESSES ?= $(shell scripts/processors)
 .first-tests:
 	$(RUN_TESTS) --suite first $(PYTEST)
 
 .PHONY: test-slow
-test-slow: .test-setup ## Run what `make test` leaves out: tests/slow.txt, mypy for Windows and macOS.
+test-slow: .slow-setup ## Run what `make test` leaves out: tests/slow.txt, mypy for Windows and macOS.
 	@$(MAKE) $(IN_PARALLEL) .types-win32 .types-darwin releases
 	$(RUN_TESTS) --suite slow $(PYTEST)
 
@@ -100,19 +103,28 @@ test-packages: packages $(ENGLISH) releases ## Install, upgrade and remove them 
 	scripts/test-packages $(PYTHON_HERE) $(PYTEST)
 
 .PHONY: unit
-unit: .test-setup ## Run tests of any suite, without other checks; PYTEST="-k name" selects them.
+unit: .slow-setup ## Run tests of any suite, without other checks; PYTEST="-k name" selects them.
 	@$(MAKE) $(IN_PARALLEL) releases .page-tests
 	$(RUN_TESTS) $(PYTEST)
 
+# Files in `testpaths` run the same cases as in CI; as arguments, some would run more.
+.PHONY: changed
+changed: .slow-setup ## Run the checks, and the tests of all suites that belong to the changed files; BASE.
+	@$(MAKE) $(IN_PARALLEL) releases .types-linux format lint .types-page .page-tests
+	@changed=$$(scripts/changed-files $(lastword $(RELEASES))) && \
+		files=$$($(PYTHON_HERE) -m tests.support.runs.changed <<< "$$changed") && \
+		$(RUN_TESTS) --maxfail=1 --override-ini "testpaths=$$files" $(PYTEST)
+
 .PHONY: stress
-stress: .test-setup releases ## Look for races: repeat the changed tests under load, and slow the browser; PART, FILES, BASE, TIMES.
+stress: .slow-setup releases ## Look for races: repeat the changed tests under load, and slow the browser; PART, FILES, BASE, TIMES.
 	PYTHONASYNCIODEBUG=1 scripts/stress $(PYTHON_HERE) $(lastword $(RELEASES)) --maxfail=5 -rfEs $(PYTEST)
 
 # Missing system packages are named before anything is downloaded. The other steps use
 # .venv, so they must not overlap with the one in which pip changes it.
-.PHONY: .test-setup .test-postgresql .page-tests
-.test-setup:
-	@scripts/system-packages test
+.PHONY: .test-setup .slow-setup .test-postgresql .page-tests
+.slow-setup: SLOW_GROUPS = slow $(if $(filter --variants,$(PYTEST)),variants)
+.test-setup .slow-setup:
+	@scripts/system-packages test $(SLOW_GROUPS)
 	@$(MAKE) --no-print-directory --silent .nodejs
 	@$(MAKE) $(IN_PARALLEL) --silent $(DEVELOPING) $(SITE) $(YJS)
 	@$(MAKE) $(IN_PARALLEL) --silent .test-postgresql $(ENGLISH) $(MULTILINGUAL)
@@ -126,14 +138,14 @@ stress: .test-setup releases ## Look for races: repeat the changed tests under l
 
 .PHONY: quick
 quick: format lint ## Run the linters, mypy and the fast tests; PACKAGE=crdt/replica selects a package.
-	@$(MAKE) --no-print-directory --jobs 2 --keep-going --output-sync .quick-types .quick-tests
+	@$(MAKE) --no-print-directory --jobs 2 --keep-going $(OUTPUT_SYNC) .quick-types .quick-tests
 
 .PHONY: .quick-types .quick-tests
 .quick-types:
 	$(VENV)/bin/mypy
 
 .quick-tests:
-	SWARM_SCHEDULES=4 PROCESSES=$$(nproc) scripts/tests $(PYTHON_HERE) -q --quick \
+	SWARM_SCHEDULES=4 PROCESSES=$$(scripts/processors) scripts/tests $(PYTHON_HERE) -q --quick \
 		--hypothesis-profile=quick $(if $(PACKAGE),--with-long tests/unit/$(PACKAGE)) $(PYTEST)
 
 .PHONY: format
@@ -148,7 +160,7 @@ lint: $(DEVELOPING) $(NODE_PACKAGES) ## Lint with ruff and Biome.
 
 .PHONY: types
 types: $(DEVELOPING) $(API_TYPES) ## Check types: mypy for Linux, Windows and macOS, and tsc.
-	@$(MAKE) --no-print-directory --jobs 2 --output-sync $(SYSTEMS:%=.types-%) .types-page
+	@$(MAKE) --no-print-directory --jobs 2 $(OUTPUT_SYNC) $(SYSTEMS:%=.types-%) .types-page
 
 .PHONY: $(SYSTEMS:%=.types-%) .types-page
 .types-linux:
@@ -225,7 +237,7 @@ seeds: .test-setup ## Run each simulation with three fresh seeds, or with those 
 # Its daemons wait for half of the time, so each processor gets two stories.
 .PHONY: household
 household: $(DEVELOPING) postgresql releases ## Simulate two people's computers; SEEDS=1:200, STEPS=30, or STORY=FILE.
-	STEPS=$(or $(STEPS),30) SHRINK=$(or $(SHRINK),1) PROCESSES=$$(($$(nproc) * 2)) \
+	STEPS=$(or $(STEPS),30) SHRINK=$(or $(SHRINK),1) PROCESSES=$$(($$(scripts/processors) * 2)) \
 		scripts/tests $(PYTHON_HERE) --dist load tests/system/test_household.py \
 		$(if $(STORY),-k once_failed,--seeds $(or $(SEEDS),1:20)) $(PYTEST)
 

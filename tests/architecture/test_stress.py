@@ -31,7 +31,8 @@ def checkout(tmp_path):
     """Since the release, test files were committed, edited, added and deleted."""
     for folder in ("scripts", "tests/page", "tests/windows"):
         (tmp_path / folder).mkdir(parents=True)
-    shutil.copy(REPOSITORY / "scripts/stress", tmp_path / "scripts")
+    for script in ("stress", "changed-files"):
+        shutil.copy(REPOSITORY / "scripts" / script, tmp_path / "scripts")
     (tmp_path / "scripts/tests").write_text(RECORDER)
     (tmp_path / "scripts/tests").chmod(0o755)
     page = tmp_path / "tests/page"

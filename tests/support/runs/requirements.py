@@ -36,6 +36,6 @@ def require(*programs: str) -> str:
         names, package = rows[program]
         found = [path for each in names if (path := shutil.which(each, path=search))]
         if not found:
-            unavailable(f"needs {program}, of the Debian package {package}")
+            unavailable(f"needs {program}: sudo scripts/debian {package}")
         paths.append(found[0])
     return paths[0]
