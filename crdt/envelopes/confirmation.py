@@ -24,8 +24,23 @@ from crdt.keys.space_keys import EpochKey
 from crdt.vectors import MAX_SEQUENCE
 
 MAX_CONFIRMATION_BYTES: Final = 32 * 1024
-"""A vector of 1,024 devices fits."""
+"""A vector of 1,024 devices fits, beside `MAX_LACKED` positions."""
+MAX_LACKED: Final = 512
 _NO_FORMAT: Final = "A confirmation does not follow its format; it was ignored."
+
+
+class ConfirmedFiles(msgspec.Struct, frozen=True, array_like=True):
+    """Which of the attachments in its graph a device has."""
+
+    described: Bytes32
+    """`digest_tag` of the SHA-256 of the sorted hashes of all these attachments."""
+    keeps_all: bool
+    lacked: Annotated[
+        tuple[Annotated[int, msgspec.Meta(ge=0, lt=2**32)], ...],
+        msgspec.Meta(max_length=MAX_LACKED),
+    ]
+    """The positions of the first hashes whose files it lacks. A full list says nothing
+    about later positions."""
 
 
 class Confirmation(msgspec.Struct, frozen=True, array_like=True):
@@ -42,6 +57,8 @@ class Confirmation(msgspec.Struct, frozen=True, array_like=True):
     epoch: Bytes16
     digest: Bytes32 | None
     """`digest_tag` of its graph by the key of `epoch`; None if changes are unsealed."""
+    files: ConfirmedFiles | None = None
+    """Absent before 0.10.0."""
 
     def says_same(self, other: "Confirmation | None") -> bool:
         """Whether two confirmations are equal apart from their times."""
@@ -79,6 +96,12 @@ def digest_tag(epoch: EpochKey, digest: bytes) -> bytes:
     return derive(epoch.secret, "folder digest", context=digest)
 
 
+def encode_with_files(record: msgspec.Struct) -> bytes:
+    """Encode a confirmation or manifest; omit its final `ConfirmedFiles` if None."""
+    *fields, files = msgspec.structs.astuple(record)
+    return msgspec.msgpack.encode(fields if files is None else record)
+
+
 def seal_confirmation(
     confirmation: Confirmation,
     space: SpaceId,
@@ -88,7 +111,7 @@ def seal_confirmation(
 ) -> bytes:
     """Return the bytes for a relay. `salt` is 32 fresh random bytes."""
     key = _key(space, epoch, signer.public_key, salt)
-    sealed = seal_once(key, msgspec.msgpack.encode(confirmation))
+    sealed = seal_once(key, encode_with_files(confirmation))
     record = SealedConfirmation(1, signer.public_key, epoch.id, salt, sealed)
     signed = msgspec.msgpack.encode(record)
     return signed + signer.sign(Domain.CONFIRMATION, signed)

@@ -56,6 +56,7 @@ async def attention_documents(call: ScopedCall) -> list[AttentionDocument]:
     service, holder = call.service, call.holder
     own = service.space if service.is_shared else None
     if not isinstance(service, Service):  # a program must not see names
+        await service.peering.inventory.settle()
         found = [*sync_attention(service)]
         if own is not None:
             person = service.coordinator.person
@@ -117,4 +118,5 @@ async def _of_shared(
 async def _of_open(service: Service) -> list[Attention]:
     stored = [each async for each in stored_attention(service)]
     conflicts = await conflict_attention(service)
+    await service.peering.inventory.settle()
     return [*sync_attention(service), *stored, *conflicts]

@@ -8,19 +8,28 @@ from daemon.api.access.program_folders import lost_folders
 from daemon.api.service import ScopedService
 from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
+from daemon.sync.devices.file_status import explain_files
 from daemon.sync.devices.status import Removed, SyncPaused
 from daemon.sync.devices.status_messages import explain
 from daemon.sync.transfer_folders.report import ABSENT
 from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from daemon.system.backups.backups import OLD_DAYS, backup_age
 from daemon.system.finding import CheckFailedError
-from fractality_client.messages import Message
+from fractality_client.messages import Message, join_messages
 
 _AWAITS_MEMBER: Final = Message(
     "attention.awaits_member",
     "the first sync needs a member's device to be online; relays are used after that",
 )
 _SYNCING: Final = Message("attention.syncing", "changes are on their way")
+_FILES_APART: Final = Message(
+    "attention.files_apart.fix",
+    "Let both devices sync again. Files above 64 MiB need both online together.",
+)
+_FILES_UNCONFIRMED: Final = Message(
+    "attention.files_unconfirmed.fix",
+    "Update Fractality there, or have both devices online together.",
+)
 _MOST_CONFLICTS: Final = 100
 
 
@@ -32,6 +41,7 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
         if service.mesh.view.awaits_member:
             yield Attention("waiting", "space", "", _AWAITS_MEMBER)
         yield from _devices(service)
+        yield from _unavailable_files(service)
         yield from _shared_folders(service)
     elif not service.is_shared:  # the coordinator reports a shared one
         yield Attention("problem", "space", "", *explain(Removed(is_here=True)))
@@ -104,14 +114,34 @@ def _devices(service: ScopedService) -> Iterator[Attention]:
     view = service.mesh.view
     for each in service.devices.others():
         kind: AttentionKind = "relay" if view.is_relay(each.device) else "device"
-        cause = each.cause or _SYNCING
-        is_synced = each.is_safe and each.is_digest_equal and not each.pending_in
+        cause, files = each.cause or _SYNCING, explain_files(each.files)
         if each.device in view.holding.held_deletions:
             yield Attention("question", "deletion", each.name, cause, each.fix)
         elif each.has_fault:
             yield Attention("problem", kind, each.name, cause, each.fix)
-        elif not is_synced or (kind == "relay" and each.link is None):
-            yield Attention("waiting", kind, each.name, cause, each.fix)
+        elif not each.is_synced or (kind == "relay" and each.link is None):
+            cause = join_messages([*filter(None, (files, each.cause))], "; ") or cause
+            is_apart = each.files.is_pending and each.link is None
+            fix = each.fix or (_FILES_APART if is_apart else None)
+            yield Attention("waiting", kind, each.name, cause, fix)
+        elif each.files.unconfirmed:
+            yield Attention("notice", kind, each.name, files, _FILES_UNCONFIRMED)
+
+
+def _unavailable_files(service: ScopedService) -> Iterator[Attention]:
+    if count := service.peering.inventory.count_unavailable():
+        cause = Message(
+            "attention.files_unavailable",
+            "this device is missing {count} of the attachments, of which no copy on"
+            " another device is known",
+            count=count,
+        )
+        fix = Message(
+            "attention.files_unavailable.fix",
+            "Switch on the device that added them. If they are lost, attach them again"
+            " or delete them; 'fractality files' lists them.",
+        )
+        yield Attention("notice", "space", "", cause, fix)
 
 
 def _shared_folders(service: ScopedService) -> Iterator[Attention]:

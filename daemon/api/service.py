@@ -24,7 +24,9 @@ from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWri
 from daemon.access.token_requests import TokenRequests
 from daemon.api.streaming import Turns
 from daemon.attachments.attachments import Attachments
+from daemon.attachments.delivery import FileDelivery
 from daemon.attachments.granted_files import GrantedFiles
+from daemon.attachments.inventory import Inventory
 from daemon.circles.consensus.vector_checks import CheckStatus
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.bridge import Bridge
@@ -110,6 +112,8 @@ class Peering(msgspec.Struct, frozen=True):
     joiner: HomeJoiner
     folders: SharedFolders
     handover: Handover
+    inventory: Inventory
+    delivery: FileDelivery
 
 
 class ScopedService(ServedHome, kw_only=True):

@@ -39,6 +39,7 @@ from daemon.core.home.paused_parts import PausedPart, paused_part
 from daemon.core.version import VERSION
 from daemon.core.writer.event_log import EventsLost, Numbered
 from daemon.formats.timestamps import format_time
+from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.report import DeviceReport
 from daemon.system.backups.backups import backed_up_ms
 from fractality_client import platform
@@ -66,6 +67,8 @@ class SpaceStatus(msgspec.Struct, frozen=True):
     digest: str
     state: str
     """`synced`, `syncing`, `behind`, `alone` or `stalled`."""
+    attachments: AttachmentCounts
+    """The attachments that this device lacks."""
     devices: list[DeviceDocument]
     notes: int
     """The nodes without tags, attachments and the targets of missing links."""
@@ -169,6 +172,7 @@ async def get_status(call: Call) -> web.Response:
     )
     conflicts = await service.read(lambda reader: reader.conflicts(limit=100))
     names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in conflicts}
+    await service.peering.inventory.settle()
     return json_response(
         Status(
             person=NamedId(format_id(identity.person), identity.person_name),
@@ -251,6 +255,7 @@ def _space_status(call: Call, minor: int) -> SpaceStatus:
         edges=totals.edges,
         digest=format_digest(int.from_bytes(totals.digest)),
         state=service.devices.state(),
+        attachments=service.devices.files_here(),
         devices=[device_document(each) for each in service.devices.others()],
     )
 

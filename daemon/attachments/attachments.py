@@ -124,6 +124,8 @@ class Attachments(RunningPart):
         self.references: Final = References()
         self.has_changes: Final = asyncio.Event()
         """Set when a file has arrived or its node has changed; see `TextIndexer`."""
+        self.on_followed: Callable[[], None] = lambda: None
+        """Called when `references` has caught up with the last commit."""
         self._deps = deps
         self._changed: dict[str, None] = {}
         self._is_changed = asyncio.Event()
@@ -146,6 +148,7 @@ class Attachments(RunningPart):
 
     def _tell(self, *, has_new: bool = False) -> None:
         self.has_changes.set()
+        self.exchange.note_activity()
         for listener in self._listeners:
             listener(has_new)
 
@@ -187,9 +190,19 @@ class Attachments(RunningPart):
 
         At the start, and if the store cannot be read, it may be incomplete.
         """
-        if self._has_begun and not self._is_followed.is_set():
+        if self.has_begun:
+            await self.hurry().wait()
+
+    def hurry(self) -> asyncio.Event:
+        """Update `references` without delay; return an event that is set afterwards."""
+        if not self.is_followed:
             self._is_asked.set()
-            await self._is_followed.wait()
+        return self._is_followed
+
+    @property
+    def is_followed(self) -> bool:
+        """Whether `references` is up to date with the last commit."""
+        return self._is_followed.is_set()
 
     async def add(self, chunks: AsyncIterator[bytes]) -> WantedFile:
         """Store a file; return when it is on the disk.
@@ -257,7 +270,7 @@ class Attachments(RunningPart):
     @property
     def keeps_all(self) -> bool:
         """Whether this device stores all files; False until its files are loaded."""
-        return self._deps.limit is None and self._has_begun
+        return self._deps.limit is None and self.has_begun
 
     def awaited(self, devices: Collection[DeviceId]) -> list[HeldFile]:
         """Return the local files that any of `devices` lacks, newest first."""
@@ -351,14 +364,14 @@ class Attachments(RunningPart):
         described = described_file(node)
         if described is None:
             return None
-        if not self._has_begun:
+        if not self.has_begun:
             return 1, False
         file = hash_of(described.hash)
         copies = self.copies(file)
         return len(copies.holders) + (file in self.local_files.held), copies.is_pending
 
     @property
-    def _has_begun(self) -> bool:
+    def has_begun(self) -> bool:
         """Whether the list of local files is loaded."""
         return self._is_tried.is_set() and self._fault is None
 
@@ -410,11 +423,11 @@ class Attachments(RunningPart):
             if not self._changed:
                 self._is_asked.clear()
                 self._is_followed.set()
+                self.on_followed()
             await self._is_changed.wait()
             await wait_at_most(self._is_asked, _GATHER_SECONDS)
             self._is_changed.clear()
             changed, self._changed = self._changed, {}
-            before = set(self.references)
             try:
                 found, is_all = await self._read_changed(changed)
             except Exception as error:  # noqa: BLE001  # they are read later
@@ -422,6 +435,9 @@ class Attachments(RunningPart):
                 logger.warning("could not update attachments from the graph: %s", what)
                 await self._wait_after_fault(changed)
                 continue
+            if not is_all and not self.references.is_affected_by(found):
+                continue
+            before = set(self.references)
             corrected = self.references.described_otherwise(found.values())
             if is_all:
                 self.references.replace(found)
@@ -531,6 +547,8 @@ class Attachments(RunningPart):
             self.exchange.dropped(removed)
         for file in removed:
             await self.local_files.remove(file)
+        if removed:
+            self._tell()
         await self.local_files.run(lambda store: store.remove_parts(described))
         if erased:
             forget = partial(write_erased_files, files=erased, are_gone=True)

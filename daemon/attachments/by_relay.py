@@ -4,6 +4,7 @@ Specification: docs/protocol/files.md, "By a relay". Without a relay nothing run
 """
 
 import asyncio
+from collections.abc import Collection
 from typing import Final
 
 from crdt.circle_records.box_keys import BoxKeys
@@ -18,6 +19,7 @@ from daemon.sync.store_and_forward.visits import Visits
 from transport.file_sync.frames import (
     FileHash,
 )
+from transport.file_sync.relayed import piece_names
 from transport.relay.box_frames import MAX_PIECE_BYTES
 
 GATHER_SECONDS: Final = 1.0
@@ -33,6 +35,7 @@ class FilesByRelays(MeshListener):
         self._files = files
         self._deps = deps
         self._visitors: dict[DeviceId, tuple[Visits, asyncio.Task[None]]] = {}
+        self._known: dict[DeviceId, RelayKnowledge] = {}
         self._has_other_relays = asyncio.Event()
         files.on_change(self._note)
 
@@ -43,15 +46,25 @@ class FilesByRelays(MeshListener):
                 relays = frozenset(self._deps.relays())
                 for gone in self._visitors.keys() - relays:
                     self._visitors.pop(gone)[1].cancel()
+                    del self._known[gone]
                 for new in relays - self._visitors.keys():
                     visits = Visits(
                         "attachment sync through a relay", gather_seconds=GATHER_SECONDS
                     )
-                    visitor = _Visitor(new, RelayKnowledge(self._files, self._deps))
+                    self._known[new] = RelayKnowledge(self._files, self._deps)
+                    visitor = _Visitor(new, self._known[new])
                     task = tasks.create_task(visits.keep(visitor.visit_if_due))
                     self._visitors[new] = visits, task
                 await self._has_other_relays.wait()
                 self._has_other_relays.clear()
+
+    def stored(self, files: Collection[FileHash]) -> set[FileHash]:
+        """Return the `files` that this device has seen whole at a relay."""
+        seen = {name for each in self._known.values() for name in each.seen}
+        if not seen:
+            return set()
+        keys = BoxKeys.of_attachments(self._deps.space, self._deps.epochs()[-1])
+        return {each for each in files if piece_names(keys, each, 0)[0] in seen}
 
     def left(self, _peer: DeviceId, /) -> None:
         """Handle a disconnect: the device may now need its files through a relay."""

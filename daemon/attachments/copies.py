@@ -1,7 +1,8 @@
 """Remembers the files that each other device last announced, also while offline."""
 
 import asyncio
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from collections.abc import Set as AbstractSet
 from typing import Final
 
 from crdt.ids import DeviceId
@@ -14,7 +15,9 @@ from transport.file_sync.piece_tree import HASH_BYTES
 class Copies:
     """The files that each other device has."""
 
-    def __init__(self) -> None:
+    def __init__(self, changed: Callable[[], None] = lambda: None) -> None:
+        """`changed` is called after each announcement."""
+        self._changed = changed
         self._held: dict[DeviceId, set[FileHash]] = {}
         self._keepers: set[DeviceId] = set()
         """Devices that remove no file as long as the graph has it."""
@@ -62,9 +65,40 @@ class Copies:
         self._keepers.add(device)
         self.told_dropped(device, told)
 
+    def confirmed(
+        self,
+        device: DeviceId,
+        held: Collection[FileHash],
+        lacked: Collection[FileHash],
+        *,
+        keeps_all: bool,
+    ) -> None:
+        """Record the files that a device has confirmed at a relay or in a folder.
+
+        A confirmation may be older than a connection since the start. It is ignored if
+        it contradicts the setting announced there, on which `is_kept` relies.
+        """
+        if device not in self._met:
+            (self._keepers.add if keeps_all else self._keepers.discard)(device)
+        elif keeps_all != (device in self._keepers):
+            return
+        known = self._held.setdefault(device, set())
+        known.update(held)
+        if device not in self._met or not keeps_all:
+            known.difference_update(lacked)
+        self._note_news(device)
+
     def _note_news(self, device: DeviceId) -> None:
         self.unsaved.add(device)
         self.has_news.set()
+        self._changed()
+
+    def held_by(self, device: DeviceId) -> AbstractSet[FileHash]:
+        return self._held.get(device, frozenset())
+
+    def wants_all(self, device: DeviceId) -> bool:
+        """Whether a device keeps all files, or has never announced its files."""
+        return device in self._keepers or device not in self._held
 
     def holders(
         self, file: FileHash, among: Collection[DeviceId]
@@ -81,12 +115,5 @@ class Copies:
         return not self._keepers.isdisjoint(self.holders(file, self._met & {*among}))
 
     def lacks(self, file: FileHash, among: Collection[DeviceId]) -> bool:
-        """Whether a device in `among` lacks a file that it wants.
-
-        A device that has never announced its files may want it, too.
-        """
-        return any(
-            file not in self._held.get(each, ())
-            and (each in self._keepers or each not in self._held)
-            for each in among
-        )
+        """Whether a device in `among` lacks a file that it wants."""
+        return any(file not in self.held_by(e) and self.wants_all(e) for e in among)

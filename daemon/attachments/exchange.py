@@ -120,7 +120,7 @@ class FileExchange(RunningPart, MeshListener):
         """
         self.lost = lost
         self._changed = changed
-        self.copies: Final = Copies()
+        self.copies: Final = Copies(changed)
         self._local_files = local_files
         self._peers = peers
         self._clocks = clocks
@@ -145,6 +145,7 @@ class FileExchange(RunningPart, MeshListener):
         """Connected devices that were sent this device's file list."""
         self._untold: list[FileHash] = []
         self._moved = asyncio.Event()
+        self._active_ms = self._now()
         self._tasks = asyncio.TaskGroup()
 
     async def _start(self, parts: AsyncExitStack) -> None:
@@ -156,6 +157,14 @@ class FileExchange(RunningPart, MeshListener):
     def _leave_all(self) -> None:
         for peer in list(self._giving):
             self.left(peer)
+
+    @property
+    def idle_ms(self) -> int:
+        """The time since a piece was transferred, or `note_activity` was called."""
+        return self._now() - self._active_ms
+
+    def note_activity(self) -> None:
+        self._active_ms = self._now()
 
     def want(self, file: WantedFile) -> None:
         """Fetch a missing file as soon as a connected device has it."""
@@ -332,11 +341,9 @@ class FileExchange(RunningPart, MeshListener):
         match said:
             case FilesHeld():
                 self.copies.told_held(peer, said)
-                self._changed()
                 return self._fetching.told_held(peer, said, self._now())
             case FilesDropped():
                 self.copies.told_dropped(peer, said)
-                self._changed()
                 return self._fetching.told_dropped(peer, said, self._now())
             case PiecesWanted():
                 self._giving[peer][0].ask(said)
@@ -396,6 +403,7 @@ class FileExchange(RunningPart, MeshListener):
         except StoreError:
             self._fetching.full(peer, piece, self._now())
         else:
+            self.note_activity()
             self._perform(self._fetching.stored(peer, piece, self._now()))
             await self._finish_whole(file)
         self._wake_readers()
@@ -432,6 +440,7 @@ class FileExchange(RunningPart, MeshListener):
 
         Raises `NotFoundError` or a `StoreError`.
         """
+        self.note_activity()
         try:
             return await self._local_files.run(lambda store: store.piece(file, index))
         except DamagedError:

@@ -95,6 +95,10 @@ class References:
     def __iter__(self) -> Iterator[FileHash]:
         return iter(self._by_file)
 
+    def is_affected_by(self, changed: dict[NodeKey, DescribedFile | None]) -> bool:
+        """Whether any of the changed nodes describes a file, or did so before."""
+        return any(file or key in self._by_node for key, file in changed.items())
+
     def update(self, changed: dict[NodeKey, DescribedFile | None]) -> None:
         """Update the file descriptions of changed nodes; None removes one."""
         for key, file in changed.items():

@@ -120,7 +120,7 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
     if own is None or not own.role.may_write:
         return
     has_written = own.may_write and bool(devices.owner.replica.totals.journal)
-    if has_written and not any(each.is_safe for each in devices.others()):
+    if has_written and not any(each.has_changes for each in devices.others()):
         message = Message(
             "space.leave_unsynced",
             "No other device or relay is known to have all that this device has."

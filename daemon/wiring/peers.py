@@ -13,6 +13,8 @@ from daemon.api.service import Peering
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.by_folder import FilesByFolder
 from daemon.attachments.by_relay import FilesByRelays
+from daemon.attachments.delivery import FileDelivery
+from daemon.attachments.inventory import Inventory
 from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.members.circles import Circles
 from daemon.core.home.config import change_settings
@@ -87,6 +89,9 @@ async def serve_peers(
     enter, identity = store.parts.enter_async_context, store.held.identity
     by_relays = FilesByRelays(files, _relayed_deps(store, mesh))
     mesh.register(by_relays)
+    mesh.view.files = inventory = Inventory(
+        files, lambda: mesh.view.other_devices, mesh.confirmations.files_changed
+    )
     await enter(mesh)
     if store.personal is None:
         await enter(mesh.outer)
@@ -110,8 +115,11 @@ async def serve_peers(
         await enter(discovery)
         await run_with(store.parts, mesh.device_addresses.follow_discovery(discovery))
     joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
-    handover = Handover(overview, folders, notes, clocks.awake_ms)
-    return Peering(mesh, overview, pairing, joiner, folders, handover)
+    handover = Handover(overview, folders, notes, clocks.awake_ms, inventory.settle)
+    delivery = FileDelivery(files, overview, (by_relays.stored, folders.stored))
+    return Peering(
+        mesh, overview, pairing, joiner, folders, handover, inventory, delivery
+    )
 
 
 async def _answer_at_port(

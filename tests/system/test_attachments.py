@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Api, Daemon, node_path, wait_until
-from tests.support.daemons.device_groups import devices, start
+from tests.support.daemons.device_groups import devices, standing, start, wait_in_step
 from tests.support.replicas.replicas import scratch_folder
 
 
@@ -79,6 +79,8 @@ def test_a_killed_device_goes_on_where_it_was(two: tuple[Daemon, Daemon]) -> Non
     wait_until(is_begun)
     phone.kill()
     assert list(files.glob("*.part"))
+    told = standing(laptop, phone)
+    assert (told["safe"], told["attachments"]["missing"]) == (False, 1)
     start(phone)
     wait_until(lambda: is_whole(phone.api), seconds=120)
 
@@ -152,6 +154,10 @@ def test_a_small_device_fetches_what_it_opens() -> None:
         path = attach(laptop.api, "photo", content)
         wait_until(lambda: bool(file_of(phone.api) and file_of(phone.api)["devices"]))
         assert file_of(phone.api)["received"] == 0
+        wait_in_step(laptop, phone)
+        told = standing(laptop, phone)
+        assert (told["safe"], told["attachments"]["skipped"]) == (False, 1)
+        assert CommandLine(laptop.home).run("sync", "--check").exit_code == 0
 
         assert phone.api.request("GET", path).content == content
 

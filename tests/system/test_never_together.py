@@ -13,6 +13,7 @@ from tests.support.daemons.folder_groups import ALONE, carried
 from tests.support.relay.running import relays
 from tests.support.relay.seen import add
 from tests.support.replicas.replicas import scratch_folder
+from tests.system.test_attachments import attach
 
 
 def has(daemon, key):
@@ -129,14 +130,18 @@ def test_what_was_saved_in_a_notes_folder_is_handed_over(way):
             (folder / name).write_text("Monday")
             (notes / name).hardlink_to(folder / name)
         line.run("folder", "add", str(notes))
-        assert line.run("sync", "--check").exit_code == 0
+        checked = line.run("sync", "--check")
+        assert "has all changes" in checked.stdout
+        # The picture enters the transfer folder only when the phone asks for it.
+        assert "phone: it is missing 1 of the attachments" in checked.stdout
+        assert (checked.exit_code, checked.stderr) == (1, "")
         assert has(laptop, "tea")
         assert has(laptop, "cup.png")
 
         for name in names:
             (folder / name).write_text("Friday")
         if way == "sync":
-            assert line.run("sync", "--check").exit_code == 0
+            assert "has all changes" in line.run("sync").stdout
             laptop.kill()
         else:
             assert laptop.stop() == 0
@@ -145,6 +150,43 @@ def test_what_was_saved_in_a_notes_folder_is_handed_over(way):
         wait_until(lambda: phone.api.export().count(b"Friday") == 2)
         digest = hashlib.sha256(b"Friday").hexdigest()
         wait_until(lambda: digest.encode() in phone.api.export())
+
+
+def test_synced_includes_attachments_on_both_devices():
+    """A picture goes by a USB stick, and each device restarts at every step."""
+    with scratch_folder() as folder, carried(folder, "laptop", "phone") as devices:
+        laptop, phone = devices
+
+        def turn(daemon, other):
+            assert other.stop() == 0
+            line = CommandLine(daemon.start(*ALONE).home)
+            wait_until(lambda: standing(daemon, other)["digest_equal"])
+            return line
+
+        assert phone.stop() == 0
+        attach(laptop.api, "photo", b"a photo")
+        assert CommandLine(laptop.home).run("sync", "--check").exit_code == 1
+
+        line = turn(phone, laptop)
+        wait_until(lambda: standing(phone, laptop)["attachments"]["incoming"] == 1)
+        assert line.run("sync", "--check").exit_code == 1
+        assert phone.api.space()["state"] == "behind"
+        assert "does not have 1 attachment" in line.run("status").stdout
+        asked = line.run("revoke", "laptop", input="n\n")
+        assert "only known copy of 1 attachment" in asked.output
+
+        line = turn(laptop, phone)
+        assert line.run("sync", "--check").exit_code == 0  # the stick has it now
+        assert not standing(laptop, phone)["safe"]
+        assert "complete on 1 of 2 devices" in line.run("status").stdout
+
+        assert turn(phone, laptop).run("sync", "--check").exit_code == 0
+        turn(laptop, phone)
+        wait_until(lambda: laptop.api.space()["state"] == "synced")
+        (folder / "drop").rename(folder / "unplugged")
+        assert laptop.stop() == 0
+        laptop.start(*ALONE)
+        wait_until(lambda: standing(laptop, phone)["safe"])
 
 
 def test_sync_says_which_notes_folder_was_not_read():

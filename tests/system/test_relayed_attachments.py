@@ -3,6 +3,7 @@
 import os
 from typing import Final
 
+from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Daemon, wait_until
 from tests.support.daemons.device_groups import devices, start
 from tests.support.relay.running import Relay, relays
@@ -38,7 +39,10 @@ def test_a_picture_comes_though_nobody_meets() -> None:
         phone.stop()
         content = os.urandom(PICTURE_BYTES)
         path = attach(laptop.api, "photo", content)
-        wait_until(lambda: pieces(relay) == PIECES)
+        wait_until(
+            lambda: CommandLine(laptop.home).run("sync", "--check").exit_code == 0
+        )
+        assert pieces(relay) == PIECES
         wait_safe(laptop, relay)
         assert safe_on(laptop.api, "photo") == 1
         laptop.stop()

@@ -9,7 +9,7 @@ import pytest
 
 from tests.compat.programs import WITH_MODEL
 from tests.support.daemons.daemons import Daemon, environment, make_home, wait_until
-from tests.support.daemons.device_groups import peer_port, start
+from tests.support.daemons.device_groups import peer_port, start, tell_equal
 from tests.support.daemons.spaces import (
     in_space,
     invite,
@@ -185,7 +185,7 @@ def test_leaving_loses_no_attachment(people: list[Daemon], tmp_path: Path) -> No
     try:
         theirs = join_space(ada, space, other, "Ben", "admin")
         api.request("POST", "/v1/nodes/roof/files?name=a.txt", content=b"tiles")
-        wait_equal(api, theirs)
+        wait_until(lambda: tell_equal([api.space(), theirs.space()]))
         refused = ada.api.request("DELETE", f"/v1/spaces/{space}")
     finally:
         other.stop()

@@ -10,7 +10,7 @@ from typing import Annotated, Final, Literal, TypeAlias
 import msgspec
 
 from crdt.decoding import Bytes16, Bytes32, is_of_later_version, read_msgpack
-from crdt.envelopes.confirmation import Confirmation
+from crdt.envelopes.confirmation import Confirmation, ConfirmedFiles, encode_with_files
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import (
@@ -89,6 +89,7 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
     envelopes: Annotated[tuple[EnvelopeFile, ...], msgspec.Meta(max_length=MAX_FILES)]
     missing: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_FILES)]
     """Files that other devices list, but that are long overdue at this device."""
+    attachments: ConfirmedFiles | None = None
 
     @property
     def device(self) -> DeviceId:
@@ -111,13 +112,18 @@ def confirmation_of(manifest: Manifest) -> Confirmation:
     """Return the confirmation that a device's manifest implies."""
     held = dict(held_vector(manifest))
     return Confirmation(
-        manifest.number, held, manifest.roster, manifest.epoch, manifest.digest
+        manifest.number,
+        held,
+        manifest.roster,
+        manifest.epoch,
+        manifest.digest,
+        manifest.attachments,
     )
 
 
 def sign_manifest(manifest: Manifest, signer: SigningKey) -> tuple[bytes, bytes]:
     """Return the records of a manifest's file: the manifest and its signature."""
-    encoded = msgspec.msgpack.encode(manifest)
+    encoded = encode_with_files(manifest)
     return encoded, signer.sign(Domain.FOLDER, encoded)
 
 

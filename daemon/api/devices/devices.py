@@ -13,9 +13,11 @@ from daemon.api.attention_shapes import AttentionDocument, attention_document
 from daemon.api.devices.outer_address import OuterDocument, outer_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
+from daemon.attachments.delivery import SyncAttachments
 from daemon.formats.timestamps import format_time
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.revoking import invited_by, pending_revocations
+from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.report import DeviceReport
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
@@ -47,7 +49,8 @@ class DeviceDocument(WithMessages, frozen=True):
     """Number of envelopes that it has and this device lacks."""
     last_ack: str | None
     safe: bool
-    """Whether it has durably stored everything that this device has."""
+    """Whether it has durably stored all changes and attachments of this device. For a
+    relay, only changes count."""
     digest_equal: bool
     """Whether both devices show the same graph."""
     cause: str | None
@@ -62,6 +65,7 @@ class DeviceDocument(WithMessages, frozen=True):
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
     """For a connected relay: whether it is new enough to store confirmations."""
+    attachments: AttachmentCounts = AttachmentCounts()
 
 
 class RevokedInSpace(msgspec.Struct, frozen=True):
@@ -181,6 +185,8 @@ class SyncAnswer(msgspec.Struct, frozen=True):
     """Only with `wait`."""
     notes_folders: list[SyncNotesFolder] = []
     """Only with `wait`."""
+    attachments: SyncAttachments | None = None
+    """Only with `wait`."""
 
 
 def device_document(report: DeviceReport) -> DeviceDocument:
@@ -205,6 +211,7 @@ def device_document(report: DeviceReport) -> DeviceDocument:
         through=report.through,
         unknown_to=list(report.unknown_to),
         keeps_confirmations=report.keeps_confirmations,
+        attachments=report.files,
     )
 
 
@@ -213,6 +220,7 @@ def device_document(report: DeviceReport) -> DeviceDocument:
 )
 async def list_devices(call: Call) -> web.Response:
     """Return every device of the person."""
+    await call.service.peering.inventory.settle()
     found = call.service.devices.devices()
     return json_response(DeviceList([device_document(each) for each in found]))
 
@@ -303,7 +311,8 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
             shared.mesh.pause(is_paused=body.paused, with_all=True)
         for space in (call.service, *others):
             await space.mesh.pause_saved()
-    devices.sync_now()
+    if body.rescan or not body.wait:  # a repeated request must not end each backoff
+        devices.sync_now()
     call.service.peering.folders.sync_now()
     handover = call.service.peering.handover
     handed, read = (
@@ -318,7 +327,8 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
         SyncPlan(format_id(each.device), each.name, each.plan)
         for each in devices.plans()
     ]
-    return json_response(SyncAnswer(devices.is_paused, plans, places, notes))
+    files = call.service.peering.delivery.progress() if body.wait else None
+    return json_response(SyncAnswer(devices.is_paused, plans, places, notes, files))
 
 
 def device_of(call: Call) -> DeviceId:

@@ -81,7 +81,8 @@ def _summary(answer: Document) -> str:
     space, backup = answer["spaces"][0], answer.get("backed_up_at")
     attention = answer.get("attention", ())
     others = [each for each in space["devices"] if each["role"] != "relay"]
-    safe = 1 + sum(bool(each["safe"]) for each in others)
+    lacked = _lacked_files(space)
+    safe = (not lacked) + sum(bool(each["safe"]) for each in others)
     if not space["devices"]:
         is_copied = any(each["complete"] for each in answer.get("folders", ()))
         place = (
@@ -102,12 +103,25 @@ def _summary(answer: Document) -> str:
         f"{many(space.get('notes', space['nodes']), 'note')}, {place}.",
         f"Last backup: {moment(backup)}." if backup else "No backup yet.",
     ]
+    if lacked:
+        sentences.insert(1, f"This device does not have {many(lacked, 'attachment')}.")
+    only_here = space.get("attachments", {}).get("only_there")
+    if only_here and (space["devices"] or answer.get("folders")):
+        sentences.insert(
+            1, f"No other copy of {many(only_here, 'attachment')} is known."
+        )
     if attention:
         verb = "needs" if len(attention) == 1 else "need"
         sentences.append(
             f"{many(len(attention), 'thing')} {verb} attention; see below."
         )
     return " ".join(sentences)
+
+
+def _lacked_files(device: Document) -> int:
+    """Count the attachments that a device, or this one in a space, may not have."""
+    counts = device.get("attachments", {})
+    return sum(counts.get(each, 0) for each in ("missing", "skipped", "unconfirmed"))
 
 
 def _print_parts(answer: Document) -> None:
@@ -157,6 +171,10 @@ def _print_space(space: Document, attention: Sequence[Document]) -> None:
     state = _STATES.get(space["state"], safe_line(space["state"]))
     if space["state"] == "synced" and any(e["level"] != "notice" for e in attention):
         state = "devices have the same graph, but see below"
+    elif space["state"] == "synced" and any(
+        _lacked_files(e) for e in (space, *space["devices"]) if e.get("role") != "relay"
+    ):
+        state = "notes in sync; not every device is known to have all attachments"
     elif space["state"] == "synced" and not all(
         each["online"] for each in space["devices"]
     ):

@@ -17,6 +17,7 @@ import msgspec
 
 from crdt.envelopes.confirmation import (
     Confirmation,
+    ConfirmedFiles,
     SealedConfirmation,
     digest_tag,
     read_confirmation,
@@ -27,6 +28,7 @@ from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from crdt.keys.space_keys import SpaceKeys
 from daemon.core.clocks import Clocks
+from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.sessions import Sessions, TellDeviceEvent
 from daemon.sync.devices.space_view import SpaceView
 from daemon.sync.store_and_forward.visits import Visits
@@ -75,12 +77,17 @@ class Confirmations:
         self._relays: dict[DeviceId, _AtRelay] = {}
         self._compared: dict[DeviceId, tuple[object, ...]] = {}
         """The inputs of the last comparison with each device."""
+        self._has_file_news = False
+        self._counts: dict[DeviceId, AttachmentCounts] = {}
+        """The attachment counts of which watchers were last told."""
         self._visits = Visits("exchanging confirmations", gather_seconds=GATHER_SECONDS)
 
     async def keep_leaving(self) -> None:
         """Send each relay a confirmation whenever this device's state changes."""
 
         async def visit() -> float | None:
+            if self._has_file_news:
+                self._report_files()
             return None if self._send_to_relays(is_repeated=True) else AGAIN_SECONDS
 
         await self._visits.keep(visit)
@@ -104,6 +111,7 @@ class Confirmations:
             if record.confirm(confirmation, held, place, self._clocks.wall_ms()):
                 self._sessions.unsaved.add(device)
             self._compare(device)
+            self.compare_files(device)
         self._tell("sync.state", device)
 
     def changed(self) -> None:
@@ -113,6 +121,39 @@ class Confirmations:
             self._visits.wake()
         for device in self._view.records:
             self._compare(device)
+
+    def files_changed(self) -> None:
+        """React to a change of any device's attachments, at a limited rate."""
+        self._has_file_news = True
+        self._visits.wake()
+
+    def own_files(self) -> ConfirmedFiles | None:
+        """Return the attachments that this device confirms, once they are listed."""
+        files = self._view.files
+        return None if files is None else files.confirmed(self._keys().present_epoch)
+
+    def compare_files(self, device: DeviceId) -> None:
+        """Record the attachments in a device's last confirmation, if that has any."""
+        files, record = self._view.files, self._view.record(device)
+        said = record.confirmation
+        if files is None or said is None or said.files is None:
+            return
+        if (epoch := self._keys().epoch(said.epoch)) is not None:
+            is_last = said.time_ms >= (record.last_ack_ms or 0)
+            files.hear(device, said.files, epoch, is_last=is_last)
+
+    def _report_files(self) -> None:
+        """Tell watchers of each device whose attachment counts have changed."""
+        files, self._has_file_news = self._view.files, False
+        if files is None:
+            return
+        for device in self._view.other_devices:
+            self.compare_files(device)
+            self._tell("sync.state", device)
+            counts = files.compare(device)
+            if counts and counts != self._counts.get(device, AttachmentCounts()):
+                self._counts[device] = counts
+                self._tell("sync.progress", device)
 
     def _compare(self, device: DeviceId) -> None:
         """Compare a device's graph and roster with ours, as far as that is possible."""
@@ -228,4 +269,5 @@ class Confirmations:
             roster=holding.roster.fingerprint,
             epoch=epoch.id,
             digest=digest_tag(epoch, holding.digest) if holding.digest else None,
+            files=self.own_files(),
         )

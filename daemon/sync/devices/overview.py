@@ -13,10 +13,12 @@ from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
+from crdt.store.sources.note_rules import is_upgraded
 from crdt.vectors import count_missing, merged
 from daemon.core.home.upgrade import steps_left
 from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
+from daemon.sync.devices.file_status import AttachmentCounts, explain_files
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.obstacles import Surroundings, apart
 from daemon.sync.devices.peer_record import ByRelays
@@ -63,8 +65,17 @@ class Overview(msgspec.Struct, frozen=True):
         return [self._report(e) for e in self._others() if self._status(e).is_stuck]
 
     def is_in_step(self) -> bool:
-        """Whether this device is fully in sync with at least one other."""
-        return any(self._status(each).is_synced for each in self._others())
+        """Whether this device has the same graph as at least one other."""
+        return any(self._status(each).has_same_graph for each in self._others())
+
+    def files_here(self) -> AttachmentCounts:
+        """Count the attachments of the graph that this device lacks."""
+        files = self.mesh.view.files
+        return AttachmentCounts() if files is None else files.here()
+
+    def has_uncounted_files(self) -> bool:
+        """Whether the attachments of some device cannot be compared yet."""
+        return any(self._status(e).files is None for e in self._unsorted_others())
 
     def others(self) -> list[DeviceReport]:
         """Return every other device that belongs to the space."""
@@ -256,6 +267,8 @@ class Overview(msgspec.Struct, frozen=True):
     def _status(self, member: Member) -> PeerStatus:
         relays = ByRelays() if is_relay(member) else self._by_relays(member.device)
         status = self._status_beside(relays, member)
+        if member.device in self.mesh.view.other_devices:
+            status = replace(status, files=self._compare_files(status))
         match status.trouble:
             case Unlinked(NoRoute() | NoAddress() | NeverSeen()) if not is_relay(
                 member
@@ -264,6 +277,38 @@ class Overview(msgspec.Struct, frozen=True):
                 return replace(status, trouble=found or status.trouble)
             case _:
                 return status
+
+    def _compare_files(self, status: PeerStatus) -> AttachmentCounts | None:
+        files, device = self.mesh.view.files, status.device
+        if files is None:
+            return AttachmentCounts()
+        self.mesh.confirmations.compare_files(device)
+        counts = files.compare(device)
+        if counts is None or status.link is not None:
+            return counts
+        if self._confirms_only_changes(device):
+            return replace(counts, missing=0, unconfirmed=counts.missing)
+        if status.through and files.awaits_confirmation(device):
+            # It has confirmed new nodes, and is about to confirm their files.
+            return replace(counts, incoming=files.here().missing)
+        return counts
+
+    def _confirms_only_changes(self, device: DeviceId) -> bool:
+        """Whether a device leaves confirmations that do not cover attachments."""
+        record = self.mesh.view.record(device)
+        if record.confirmation is not None:
+            return record.confirmation.files is None
+        version = record.last_version
+        is_old = version is not None and not is_upgraded(version, since=(0, 10))
+        return is_old and record.through is not None
+
+    def _reported_files(self, member: Member, status: PeerStatus) -> AttachmentCounts:
+        view = self.mesh.view
+        if member.device == view.identity.device:
+            return self.files_here()
+        if is_relay(member) and view.files is not None:
+            return AttachmentCounts(skipped=view.files.count_held())
+        return status.files or AttachmentCounts()
 
     def _surroundings(self, peer: DeviceId) -> Surroundings:
         mesh, members = self.mesh, self.mesh.view.holding.roster.members
@@ -342,12 +387,19 @@ class Overview(msgspec.Struct, frozen=True):
             has_fault=status.has_fault,
             unknown_to=self._unknown_to(member) if is_relay(member) else (),
             keeps_confirmations=self.mesh.confirmations.are_kept_by(member.device),
+            has_changes=is_this or status.has_changes,
+            is_synced=is_this or status.is_synced,
+            files=self._reported_files(member, status),
         )
 
     def _plan(self, member: Member) -> str:
         status = self._status(member)
-        if status.trouble is not None:
-            return explain(status.trouble)[0]
+        causes = [
+            status.files and explain_files(status.files),
+            status.trouble and explain(status.trouble)[0],
+        ]
+        if any(causes):
+            return join_messages([each for each in causes if each], "; ")
         if status.is_synced:
             return Message("sync.in_sync", "already in sync")
         if status.link is not None:

@@ -9,6 +9,7 @@ from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.roster.roster import Role
 from daemon.core.version import VERSION
+from daemon.sync.devices.file_status import AttachmentCounts
 
 ReportedLinkKind: TypeAlias = Literal["webrtc", "relay", "tcp"]
 
@@ -38,6 +39,10 @@ class DeviceReport(msgspec.Struct, frozen=True):
     """For a connected relay: False if it is too old to keep confirmations."""
     has_fault: bool = False
     """Whether waiting, or switching it on, will not bring it in sync."""
+    has_changes: bool = True
+    """Whether it durably has all envelopes of this device."""
+    is_synced: bool = True
+    files: AttachmentCounts = AttachmentCounts()
 
 
 class PeerReport(msgspec.Struct, frozen=True):

@@ -30,6 +30,7 @@ from crdt.store.settings import (
     read_peer_notes,
 )
 from crdt.vectors import VersionVector, merged
+from daemon.sync.devices.file_status import FileInventory
 from daemon.sync.devices.peer_record import PeerRecord, ThisDevice
 from daemon.sync.devices.relays import is_relay
 from transport.space_sync.actions import (
@@ -115,6 +116,8 @@ class SpaceView(msgspec.Struct, eq=False):
     """Whether relays and folders wait for the first sync with a member's device."""
     is_paused_with_all: bool = False
     """Whether a shared space was paused only as a part of the whole device."""
+    files: FileInventory | None = None
+    """Set when the attachments of the space are opened."""
     _member_devices: MemberDevices | None = None
 
     @property

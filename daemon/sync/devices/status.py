@@ -3,6 +3,7 @@
 Rules of this file:
 1. `safe` and `synced` count only what the other device itself acknowledged as durable.
    Digests count as equal only as long as both devices hold the same envelopes.
+   Both include attachments; a device with a size limit can be synced, but not safe.
 2. Each trouble has a cause and a remedy in `status_messages`.
 3. If there are several troubles, the one to deal with first is shown.
 """
@@ -14,6 +15,7 @@ from typing import Final, Literal, TypeAlias
 import msgspec
 
 from crdt.ids import DeviceId
+from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.obstacles import Apart
 from transport.dialing.reasons import ClockSkew, Reason
 from transport.space_sync.actions import EndCause, StallCause
@@ -221,11 +223,18 @@ class PeerStatus(msgspec.Struct, frozen=True):
     """Whether something is pending without progress, whatever `trouble` is."""
     through: str | None = None
     """The relay or folder through which a disconnected device confirmed its sync."""
+    files: AttachmentCounts | None = AttachmentCounts()
+    """None while its attachments cannot be compared with those of this device."""
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether it durably holds all envelopes that this device holds."""
+        return self.last_ack_ms is not None and self.pending_out == 0
 
     @property
     def is_safe(self) -> bool:
-        """Whether it durably holds everything that this device holds."""
-        return self.last_ack_ms is not None and self.pending_out == 0
+        """Whether it durably holds all envelopes and attachments of this device."""
+        return self.has_changes and self.files is not None and self.files.has_all
 
     @property
     def is_stuck(self) -> bool:
@@ -242,9 +251,15 @@ class PeerStatus(msgspec.Struct, frozen=True):
         return self.is_stuck or is_skewed or isinstance(trouble, _HIDING)
 
     @property
-    def is_synced(self) -> bool:
+    def has_same_graph(self) -> bool:
         """Whether both devices have the same envelopes and the same graph digest."""
-        return self.is_safe and self.pending_in == 0 and self.is_digest_equal
+        return self.has_changes and self.pending_in == 0 and self.is_digest_equal
+
+    @property
+    def is_synced(self) -> bool:
+        """Whether both have the same graph, and neither waits for an attachment."""
+        files = self.files
+        return self.has_same_graph and files is not None and not files.is_pending
 
 
 def space_state(peers: Iterable[PeerStatus]) -> SpaceState:

@@ -88,14 +88,14 @@ def _of_relay(
             fix = _AT_RELAY if has_confirmed else _NEVER_CONFIRMED
             return Message(
                 "sync.at_relay",
-                "not connected; the relay {relay} has everything for it",
+                "not connected; the relay {relay} has all changes for it",
                 relay=relay,
             ), fix
         case OldRelay(relay):
             return (
                 Message(
                     "sync.at_old_relay",
-                    "not connected; the relay {relay} has everything for it, but is"
+                    "not connected; the relay {relay} has all changes for it, but is"
                     " too old to tell what has arrived",
                     relay=relay,
                 ),

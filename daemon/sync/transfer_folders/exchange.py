@@ -15,7 +15,7 @@ from typing import Final, Protocol
 
 import msgspec
 
-from crdt.envelopes.confirmation import Confirmation
+from crdt.envelopes.confirmation import Confirmation, ConfirmedFiles
 from crdt.errors import PeerError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.crypto import SigningKey
@@ -83,6 +83,8 @@ class LocalState(msgspec.Struct, frozen=True):
     """Removed devices of which envelopes do not count any more."""
     erased: ErasedFiles | None = None
     """The files with content that this device has scrubbed."""
+    attachments: ConfirmedFiles | None = None
+    """None until the attachments of this device are listed."""
 
 
 class FolderPort(Protocol):
@@ -466,6 +468,7 @@ class FolderExchange:
             checkpoint=checkpoint,
             envelopes=envelopes,
             missing=tuple(sorted(view.late)),
+            attachments=now.attachments or own.attachments,
         )
 
     async def _write_statements(self) -> tuple[StoredFile, ...]:

@@ -10,7 +10,7 @@ A *place* is a relay or a transfer folder. Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import Final, Literal, Protocol
 
@@ -84,6 +84,8 @@ class Handover(msgspec.Struct, frozen=True):
     folders: SharedFolders
     notes: Scanning
     awake_ms: Callable[[], int]
+    settle_files: Callable[[], Awaitable[None]]
+    """Waits briefly until the attachments of the last commit are known."""
 
     async def for_person(
         self, *, rescan: bool = True
@@ -96,7 +98,14 @@ class Handover(msgspec.Struct, frozen=True):
         if rescan:
             self.notes.scan()
         notes = await self.notes.scanned(ANSWER_MS, SILENT_NOTES_MS)
+        await self.settle_files()
+        own_files = self.overview.mesh.confirmations.own_files
+        before = own_files()
         places = await self._hand_over(until_ms - self.awake_ms(), is_stop=False)
+        await self.settle_files()
+        if own_files() != before:
+            # Request and confirm the new attachments before a USB stick is unplugged.
+            places = await self._hand_over(until_ms - self.awake_ms(), is_stop=False)
         return [_with_notes(each, notes) for each in places], notes
 
     async def before_stop(self) -> None:

@@ -61,6 +61,7 @@ class MeshPort(msgspec.Struct, frozen=True):
             may_give_checkpoint=own is not None and own.may_write,
             chainless=roster.chainless,
             erased=erased_files(self.mesh),
+            attachments=self.mesh.confirmations.own_files(),
         )
 
     def digest(self, epoch: bytes) -> bytes | None:

@@ -41,7 +41,8 @@ from daemon.sync.transfer_folders.report import (
     explain_folder,
 )
 from fractality_client.messages import Message
-from transport.folder_sync.carried_files import FILES_FOLDER
+from transport.file_sync.frames import FileHash
+from transport.folder_sync.carried_files import FILES_FOLDER, by_nonce, found_parts
 from transport.folder_sync.sealed_file import folder_keys
 from transport.lifetime import RunningPart
 
@@ -164,6 +165,15 @@ class SharedFolders(RunningPart):
             )
             for each in self._used.values()
         ]
+
+    def stored(self, sizes: dict[FileHash, int]) -> set[FileHash]:
+        """Return the attachments among `sizes` that are whole in a transfer folder."""
+        found = set[FileHash]()
+        for each in self._used.values():
+            if names := by_nonce(each.inner.names):
+                parts = partial(found_parts, names, each.inner.keys)
+                found.update(e for e, size in sizes.items() if all(parts(e, size)))
+        return found
 
     async def add(self, text: str) -> FolderReport:
         """Start using a transfer folder, or resume a paused one.

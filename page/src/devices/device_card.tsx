@@ -25,6 +25,8 @@ export function DeviceCard({ device, onChange }: DeviceCardProps) {
   const [asked, setAsked] = useState<Asked>(null);
   const missing = useMissing(device);
   const path = { id: device.id };
+  const { only_there: onlyThere } = device.attachments;
+  const lost = onlyThere > 0 ? [texts.devices.files.onlyThere(device.name, onlyThere)] : [];
   const close = () => setAsked(null);
   return (
     <li class="device" aria-label={device.name}>
@@ -61,7 +63,7 @@ export function DeviceCard({ device, onChange }: DeviceCardProps) {
       {asked === "remove" && (
         <Question
           title={texts.devices.removeTitle(device.name)}
-          means={texts.devices.removeMeans}
+          means={[...lost, ...texts.devices.removeMeans]}
           action={texts.devices.remove}
           onClose={close}
           onYes={async () => {

@@ -5,6 +5,8 @@ import { de } from "../texts/de.ts";
 import { en } from "../texts/en.ts";
 import { newsOf, standingOf, wayOf } from "./standing.ts";
 
+const NONE = { missing: 0, skipped: 0, unconfirmed: 0, incoming: 0, only_there: 0 };
+
 function device(name: string, more: Partial<DeviceDocument> = {}): DeviceDocument {
   return {
     id: name,
@@ -25,6 +27,7 @@ function device(name: string, more: Partial<DeviceDocument> = {}): DeviceDocumen
     digest_equal: true,
     cause: null,
     fix: null,
+    attachments: NONE,
     ...more,
   };
 }
@@ -75,4 +78,32 @@ test("the way to a device is told in plain words", () => {
   assert.equal(told({ link: "relay", role: "relay" }), null);
   assert.equal(told({ link: null, through: "relay.example:7375" }), "Up to date, through relay.example:7375");
   assert.equal(told({ link: null }), null);
+});
+
+test("nothing is called synced or up to date while an attachment is elsewhere", () => {
+  const told = (own: Partial<typeof NONE>, counts: Partial<typeof NONE>, more: Partial<DeviceDocument>) => {
+    const other = device("PC", { attachments: { ...NONE, ...counts }, ...more });
+    const news = newsOf([{ ...here, attachments: { ...NONE, ...own } }, other], en);
+    return [news.main, news.more, ...Object.values(standingOf(other, en))];
+  };
+  const notes = "Your notes are synced to two devices.";
+  const off = { safe: false, online: false };
+  assert.deepEqual(told({}, { missing: 20 }, off), [
+    notes,
+    "PC is missing 20 attachments.",
+    "Missing 20 attachments",
+    true,
+  ]);
+  assert.deepEqual(told({ missing: 1 }, { incoming: 1 }, {}), [
+    notes,
+    "This device is missing one attachment.",
+    "Has one attachment that this device is missing",
+    false,
+  ]);
+  assert.deepEqual(told({}, { skipped: 2 }, off).slice(2), ["Has all notes, but does not keep 2 attachments", false]);
+  assert.equal(told({}, { unconfirmed: 2 }, off)[1], "PC has not confirmed 2 attachments.");
+  assert.deepEqual(told({ only_there: 2 }, { skipped: 2 }, { role: "relay" }).slice(0, 2), [
+    "Your notes are on this device and the relay.",
+    "This device has the only known copy of 2 attachments.",
+  ]);
 });

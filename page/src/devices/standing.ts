@@ -2,6 +2,7 @@
 
 import type { DeviceDocument } from "../api/schema.ts";
 import type { Texts } from "../texts/en.ts";
+import { lackedFiles } from "./standing_files.ts";
 
 /** The news in large type, and what is to be added to it. */
 export interface News {
@@ -25,6 +26,10 @@ export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: T
   }
   if (others.length === 0) {
     return { main: texts.onlyHere, more: texts.onlyHereMore };
+  }
+  const ofFiles = fileNews(here, others, texts);
+  if (ofFiles !== null) {
+    return ofFiles;
   }
   const behind = others.filter((each) => !each.safe);
   // Devices sign what they hold. A relay only says it.
@@ -50,6 +55,26 @@ export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: T
   return { main, more: isMoving(first) ? texts.isGetting(name, pending) : texts.lacks(name, pending) };
 }
 
+/** Returns the headline if the notes have reached another device or a relay, but some attachments have not. */
+function fileNews(
+  here: DeviceDocument | undefined,
+  others: readonly DeviceDocument[],
+  texts: Texts["devices"],
+): News | null {
+  const withNotes = others.filter((each) => each.pending_out === 0 && !isNew(each));
+  const devices = withNotes.filter((each) => !isRelay(each));
+  const lacking = [here, ...devices].find(lackedFiles);
+  const lacked = lackedFiles(lacking);
+  const name = lacking === undefined || lacking.is_this ? texts.holdsThis : lacking.name;
+  const more = lacked && texts.files[lacked.kind](name, lacked.count);
+  if (devices.length > 0) {
+    return more === null ? null : { main: texts.files.notesOn(devices.length + 1), more };
+  }
+  const onlyHere = here?.attachments.only_there;
+  const atRelay = more ?? (onlyHere ? texts.files.onlyThere(name, onlyHere) : null);
+  return withNotes.length > 0 && atRelay !== null ? { main: texts.files.notesAtRelay, more: atRelay } : null;
+}
+
 /** Returns what one other device or relay holds. */
 export function standingOf(device: DeviceDocument, { devices: texts }: Texts): Standing {
   const { safe, pending_out: outgoing, pending_in: incoming } = device;
@@ -60,13 +85,23 @@ export function standingOf(device: DeviceDocument, { devices: texts }: Texts): S
   if (outgoing > 0) {
     return { text: isTrouble ? texts.lacksShort(outgoing) : texts.gets(outgoing), isTrouble };
   }
-  if (!safe) {
+  const lacked = lackedFiles(device);
+  if (lacked?.kind === "missing") {
+    return { text: texts.files.short[isTrouble ? "missing" : "moving"](lacked.count), isTrouble };
+  }
+  if (!safe && lacked === null) {
     return { text: texts.isSilent, isTrouble };
   }
   if (incoming > 0) {
     return { text: texts.bringsShort(incoming), isTrouble };
   }
-  return device.digest_equal ? { text: texts.hasAll, isTrouble: false } : { text: texts.differs, isTrouble: true };
+  if (device.attachments.incoming > 0) {
+    return { text: texts.files.short.incoming(device.attachments.incoming), isTrouble };
+  }
+  if (!device.digest_equal) {
+    return { text: texts.differs, isTrouble: true };
+  }
+  return { text: lacked ? texts.files.short[lacked.kind](lacked.count) : texts.hasAll, isTrouble: false };
 }
 
 /** Returns by which way another device is linked, or known to be in step. */
@@ -74,7 +109,7 @@ export function wayOf(device: DeviceDocument, { devices: texts }: Texts): string
   if (device.link !== null) {
     return isRelay(device) ? null : (texts.links[device.link] ?? null);
   }
-  return device.through ? texts.through(device.through) : null;
+  return device.through && device.safe && device.attachments.incoming === 0 ? texts.through(device.through) : null;
 }
 
 /** Whether it has not confirmed anything yet: it has just joined. */

@@ -4,6 +4,7 @@ import { useEffect } from "preact/hooks";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
 import { type Live, useAnswer } from "../api/use_answer.ts";
+import { lackedFiles } from "../devices/standing_files.ts";
 import { usePolling } from "../notes/polling.ts";
 
 const AGAIN_MS = 1500;
@@ -36,7 +37,12 @@ export function useSyncStatus(concerns?: (event: DaemonEvent) => boolean): Live<
   );
   // A quick acknowledgement has no event, as the daemon reports only states that last.
   useEffect(() => {
-    const isAwaited = status.value?.spaces[0]?.devices.some(({ online, safe }) => online && !safe);
+    const isAwaited = status.value?.spaces[0]?.devices.some(
+      (each) =>
+        each.online &&
+        !each.safe &&
+        (each.pending_out > 0 || lackedFiles(each)?.kind !== "skipped"),
+    );
     const timer = isAwaited ? setTimeout(status.refresh, AGAIN_MS) : undefined;
     return () => clearTimeout(timer);
   }, [status.value]);

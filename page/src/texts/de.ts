@@ -10,6 +10,7 @@ const many = (count: number, one: string, more: string) => (count === 1 ? one : 
 const menschen = (count: number) => many(count, "einer Person", "Personen");
 const inWords = numberWords("kein ein zwei drei vier fünf sechs sieben acht neun zehn elf zwölf");
 const changes = (count: number) => (count === 1 ? "eine Änderung" : `${count} Änderungen`);
+const attachments = (count: number) => (count === 1 ? "einen Anhang" : `${count} Anhänge`);
 const lack = (count: number, still = "") => `${count === 1 ? "fehlt" : "fehlen"}${still} ${changes(count)}`;
 
 const OUTGOING = new Map([
@@ -93,6 +94,7 @@ export const de: Texts = {
     hereAndRelay: "Auf diesem Gerät und dem Relay",
     safeOn: (count) => `Synchron auf ${count} Geräten`,
     attention: "Zu beachten",
+    filesNotSynced: "Nicht alle Anhänge synchron",
     safeOnSome: (safe, count) => `Synchron auf ${safe} von ${count} Geräten`,
     signIn: "Anmelden",
     signInHow: "Dieser Browser ist nicht angemeldet. Öffne Fractality über dein Anwendungsmenü, oder führe aus:",
@@ -380,6 +382,21 @@ export const de: Texts = {
     awaitsAllShort: "Wartet auf die erste Synchronisierung",
     isGetting: (name, count) => `„${name}“ synchronisiert gerade ${changes(count)}.`,
     thisLacks: (count) => `Diesem Gerät ${lack(count, " noch")}.`,
+    files: {
+      notesOn: (count) => `Deine Notizen sind auf ${inWords(count)} Geräten synchronisiert.`,
+      notesAtRelay: "Deine Notizen sind auf diesem Gerät und dem Relay.",
+      missing: (name, count) => `${name} hat ${attachments(count)} noch nicht.`,
+      unconfirmed: (name, count) => `${name} hat ${attachments(count)} nicht bestätigt.`,
+      skipped: (name, count) => `${name} hat ein Speicherlimit und behält ${attachments(count)} nicht.`,
+      onlyThere: (name, count) => `${name} hat ${attachments(count)} ohne bekannte weitere Kopie.`,
+      short: {
+        missing: (count) => (count === 1 ? "Es fehlt ein Anhang" : `Es fehlen ${count} Anhänge`),
+        moving: (count) => `Synchronisiert gerade ${attachments(count)}`,
+        incoming: (count) => `Hat ${attachments(count)} mehr als dieses Gerät`,
+        unconfirmed: (count) => `Hat alle Notizen, aber ${attachments(count)} nicht bestätigt`,
+        skipped: (count) => `Hat alle Notizen, behält aber ${attachments(count)} nicht`,
+      },
+    },
     holdsThis: "Dieses Gerät",
     hasAll: "Aktuell",
     through: (place) => `Aktuell, über ${place}`,
@@ -455,7 +472,7 @@ export const de: Texts = {
     },
     folders: {
       title: "Transferordner",
-      about: "Ein Transferordner überträgt verschlüsselte Änderungen zwischen Geräten, etwa über Dropbox, Nextcloud oder einen USB-Stick. Er enthält keine lesbaren Notizen.",
+      about: "Ein Transferordner überträgt verschlüsselte Änderungen zwischen Geräten, etwa über Dropbox, Nextcloud oder einen USB-Stick. Er enthält keine lesbaren Notizen, und Anhänge nur, solange ein anderes Gerät sie anfordert.",
       field: "Pfad eines Transferordners",
       like: "/home/ada/Nextcloud/drop",
       add: "Nutzen",
@@ -2062,6 +2079,10 @@ export const messages: MessageTable = {
   "attention.erasures.fix": "Zum Auflisten: fractality erasures",
   "attention.expelled": "ein Admin hat es aus diesem Bereich entfernt, deshalb folgen deine weiteren Geräte nicht",
   "attention.expelled.fix": "Ist es verloren, entferne es in deinem persönlichen Bereich. Sonst: fractality space follow {id}",
+  "attention.files_apart.fix": "Lass beide Geräte noch einmal synchronisieren. Für Dateien über 64 MiB müssen beide zugleich online sein.",
+  "attention.files_unavailable": "dieses Gerät hat {count} der Anhänge nicht, und auf anderen Geräten ist keine Kopie bekannt",
+  "attention.files_unavailable.fix": "Schalte das Gerät ein, das sie hinzugefügt hat. Sind sie verloren, hänge sie neu an oder lösche sie; „fractality files“ listet sie auf.",
+  "attention.files_unconfirmed.fix": "Aktualisiere Fractality dort, oder lass beide Geräte zugleich online sein.",
   "attention.folder_needs_upgrade": "deine anderen Geräte behalten persönliche Kopien dieses Ordners, die auseinanderlaufen",
   "attention.follow_needs_upgrade": "Versionen vor 0.7.0 folgen nicht in geteilte Bereiche",
   "attention.hidden": "dieser Bereich ist nicht synchronisiert; sein Besitzer sieht, warum",
@@ -3011,6 +3032,9 @@ export const messages: MessageTable = {
   "sync.exchanging": "{outgoing} Änderungen gehen hin, {incoming} kommen her",
   "sync.failed": "die Synchronisierung brach ab: {reason}",
   "sync.failed.fix": "Es wird automatisch erneut versucht. Wenn es so bleibt, bring beide Geräte auf die neueste Version; „fractality doctor“ sucht nach Fehlern.",
+  "sync.files_incoming": "dieses Gerät hat {count} der Anhänge von dort noch nicht",
+  "sync.files_missing": "es hat {count} der Anhänge noch nicht",
+  "sync.files_unconfirmed": "es hat {count} der Anhänge nicht bestätigt",
   "sync.held_back": "es hält die Änderungen dieses Geräts zurück, wie nach dem Löschen vieler Notizen",
   "sync.held_back.fix": "Nichts ist verloren. Beantworte dort die Frage.",
   "sync.in_sync": "bereits aktuell",

@@ -12,6 +12,7 @@ const many = (count: number, one: string, more: string) => (count === 1 ? one : 
 const people = (count: number) => many(count, "1 person", "people");
 const inWords = numberWords("no one two three four five six seven eight nine ten eleven twelve");
 const changes = (count: number) => (count === 1 ? "one change" : `${count} changes`);
+const attachments = (count: number) => (count === 1 ? "one attachment" : `${count} attachments`);
 
 const OUTGOING = new Map([
   ["child", "child"],
@@ -92,6 +93,7 @@ export const en = {
     hereAndRelay: "On this device and the relay",
     safeOn: (count: number) => `Synced to ${count} devices`,
     attention: "Needs attention",
+    filesNotSynced: "Not all attachments synced",
     safeOnSome: (safe: number, count: number) => `Synced to ${safe} of ${count} devices`,
     signIn: "Sign in",
     signInHow: "This browser is not signed in. Open Fractality from your applications menu, or run:",
@@ -380,6 +382,21 @@ export const en = {
     awaitsAllShort: "Waiting for its first sync",
     isGetting: (name: string, count: number) => `${name} is syncing ${changes(count)}.`,
     thisLacks: (count: number) => `This device is still missing ${changes(count)}.`,
+    files: {
+      notesOn: (count: number) => `Your notes are synced to ${inWords(count)} devices.`,
+      notesAtRelay: "Your notes are on this device and the relay.",
+      missing: (name: string, count: number) => `${name} is missing ${attachments(count)}.`,
+      unconfirmed: (name: string, count: number) => `${name} has not confirmed ${attachments(count)}.`,
+      skipped: (name: string, count: number) => `${name} has a size limit, and does not keep ${attachments(count)}.`,
+      onlyThere: (name: string, count: number) => `${name} has the only known copy of ${attachments(count)}.`,
+      short: {
+        missing: (count: number) => `Missing ${attachments(count)}`,
+        moving: (count: number) => `Syncing ${attachments(count)}`,
+        incoming: (count: number) => `Has ${attachments(count)} that this device is missing`,
+        unconfirmed: (count: number) => `Has all notes, but has not confirmed ${attachments(count)}`,
+        skipped: (count: number) => `Has all notes, but does not keep ${attachments(count)}`,
+      },
+    },
     holdsThis: "This device",
     hasAll: "Up to date",
     through: (place: string) => `Up to date, through ${place}`,
@@ -455,7 +472,7 @@ export const en = {
     },
     folders: {
       title: "Transfer folders",
-      about: "A transfer folder carries encrypted changes between devices, through Dropbox, Nextcloud or a USB stick. It holds no readable notes.",
+      about: "A transfer folder carries encrypted changes between devices, through Dropbox, Nextcloud or a USB stick. It holds no readable notes, and attachments only while another device asks for them.",
       field: "Path of a transfer folder",
       like: "/home/ada/Nextcloud/drop",
       add: "Use",

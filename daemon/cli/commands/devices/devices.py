@@ -1,5 +1,6 @@
 """Commands that list, sync and remove the person's devices."""
 
+import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any, Final
@@ -32,6 +33,13 @@ from daemon.cli.text import ago, many, safe_line, size
 from daemon.client import Document
 from fractality_client.connection import Client
 
+_POLL_SECONDS: Final = 0.5
+_FILE_STATES: Final = {
+    "missing": "is missing {}",
+    "incoming": "has {} that this device is missing",
+    "unconfirmed": "has not confirmed {}",
+    "skipped": "does not keep {}",
+}
 DEVICE_COLUMNS: Final = (
     Column("name", wide=True),
     Column("id", spare=True),
@@ -117,12 +125,25 @@ def moment(text: str | None) -> str:
 
 def device_state(device: Document) -> str:
     """Return in a few words whether a device is in sync, or why it is not."""
+    files = [] if device["role"] == "relay" else _file_states(device)
     if device["cause"]:
-        return safe_line(device["cause"])
+        return "; ".join([*files, safe_line(device["cause"])])
+    if files:
+        return "; ".join(files)
     if device["safe"] and device["digest_equal"] and not device["pending_in"]:
         through = device.get("through")
         return f"in sync, through {safe_line(through)}" if through else "in sync"
     return "syncing" if device["online"] else "not connected"
+
+
+def _file_states(device: Document) -> list[str]:
+    """Describe how the attachments of a device differ from those of this one."""
+    counts = device.get("attachments", {})
+    return [
+        text.format(many(counts[name], "attachment"))
+        for name, text in _FILE_STATES.items()
+        if counts.get(name)
+    ]
 
 
 @click.command(short_help="Explain why a device, circle or file is not in sync.")
@@ -178,7 +199,7 @@ def _print_why(device: Document, own_version: str | None) -> None:
         return
     fields = [
         ("link", _link(device)[1]),
-        ("stored there", "everything" if device["safe"] else _unsafe(device)),
+        ("stored there", _stored(device)),
         ("acknowledged", moment(device["last_ack"])),
     ]
     if device["role"] != "relay":  # it cannot read the graph
@@ -190,6 +211,8 @@ def _print_why(device: Document, own_version: str | None) -> None:
         )
     if device["pending_in"]:
         fields.append(("to get", many(device["pending_in"], "change")))
+    if files := _file_states(device):
+        fields.append(("files", "; ".join(files)))
     fields += _relay_fields(device)
     if device["cause"]:
         fields.append(("cause", safe_line(device["cause"])))
@@ -204,7 +227,8 @@ def _relay_fields(device: Document) -> list[tuple[str, str]]:
     """
     fields = []
     if through := device.get("through"):
-        fields.append(("in sync", f"yes, confirmed through {safe_line(through)}"))
+        extent = "the notes" if _file_states(device) else "yes"
+        fields.append(("in sync", f"{extent}, confirmed through {safe_line(through)}"))
     if names := device.get("unknown_to"):
         fields.append(("not known to", ", ".join(map(safe_line, names))))
     if device.get("keeps_confirmations") is False:
@@ -217,7 +241,10 @@ def _relay_fields(device: Document) -> list[tuple[str, str]]:
 def _print_why_folder(folder: Document) -> None:
     click.echo(f"folder {click.style(safe_line(folder['path']), bold=True)}")
     fields = [
-        ("stored there", "everything" if folder["complete"] else "not everything yet"),
+        (
+            "stored there",
+            "all changes" if folder["complete"] else "not all changes yet",
+        ),
         ("used by", ", ".join(map(safe_line, folder["devices"])) or "no other device"),
     ]
     if folder["cause"]:
@@ -241,10 +268,12 @@ def _print_why_circle(circle: Document) -> None:
     print_fields(fields, indent=2)
 
 
-def _unsafe(device: Document) -> str:
-    if not device["pending_out"]:
-        return "not known yet"
-    return f"all but {many(device['pending_out'], 'envelope')}"
+def _stored(device: Document) -> str:
+    if device["pending_out"]:
+        return f"all but {many(device['pending_out'], 'envelope')}"
+    if device["last_ack"] and _file_states(device):
+        return "all changes"
+    return "everything" if device["safe"] else "not known yet"
 
 
 def _is_named(device: Document, text: str) -> bool:
@@ -268,6 +297,9 @@ def revoke(session: Session, *, device: str, yes: bool) -> None:
     name = safe_line(chosen["name"])
     if not yes:
         question = f"Remove {name} ({chosen['id'][:_SHORT_ID]}) permanently?"
+        if count := chosen.get("attachments", {}).get("only_there"):
+            files = many(count, "attachment")
+            question = f"{name} has the only known copy of {files}. {question}"
         if not confirm(question):
             click.echo(f"Nothing was changed. {name} is still your device.", err=True)
             click.get_current_context().exit(Exit.FAILED)
@@ -424,8 +456,9 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 @click.option(
     "--check",
     is_flag=True,
-    help="Exit with status 1 if a relay or transfer folder is missing changes, a"
-    " notes folder could not be read, or there is a question or a problem.",
+    help="Wait for attachments too. Exit with status 1 if a relay or transfer folder is"
+    " missing changes, an attachment could not be transferred, a notes folder could not"
+    " be read, or there is a question or a problem.",
 )
 @pass_session
 def sync(session: Session, *, change: str | None, check: bool) -> None:
@@ -438,7 +471,7 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
     """
     clients = session.clients()
     if change is None:
-        answers = [_synced(client, {"wait": True}) for _, client in clients]
+        answers = [_synced(e, {"wait": True}, with_files=check) for _, e in clients]
     else:
         answers = _change_pause([e for _, e in clients], is_paused=change == "pause")
     attention = fetch_attention(clients[0][1]) if check else None
@@ -456,6 +489,7 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
                 _print_synced(session, name, answer)
         print_attention(attention)
     is_complete = all(e["complete"] for answer in answers for e in _awaited(answer))
+    is_complete &= all(_files(each)["complete"] for each in answers)
     if check and (not is_complete or any(map(stops_sync, attention or ()))):
         click.get_current_context().exit(Exit.FAILED)
 
@@ -469,12 +503,22 @@ def _change_pause(clients: Sequence[Client], *, is_paused: bool) -> list[Documen
     return [_synced(first, wish), *(_synced(each, {}) for each in others)]
 
 
-def _synced(client: Client, document: Document) -> Document:
+def _synced(
+    client: Client, document: Document, *, with_files: bool = False
+) -> Document:
     answer: Document = client.call("POST", "/v1/sync", document)
-    while any(each["busy"] for each in _awaited(answer)):
-        again = {"rescan": False} if answer.get("notes_folders") else {}
+    while True:
+        if not any(each["busy"] for each in _awaited(answer)):
+            if not (with_files and _files(answer)["busy"]):
+                return answer
+            time.sleep(_POLL_SECONDS)
+        can_resume = answer.get("notes_folders") or answer.get("attachments")
+        again = {"rescan": False} if can_resume else {}
         answer = client.call("POST", "/v1/sync", document | again)
-    return answer
+
+
+def _files(answer: Document) -> Document:
+    return answer.get("attachments") or {"complete": True, "busy": False}
 
 
 def _awaited(answer: Document) -> list[Document]:

@@ -13,6 +13,7 @@ from crdt.envelopes.confirmation import (
     seal_confirmation,
 )
 from crdt.keys.space_keys import epoch_key
+from daemon.attachments.inventory import Inventory
 from daemon.sync.devices.status import SpaceState
 from tests.support.links.devices import Watched, watched
 from tests.support.links.relay_double import RelayDouble
@@ -24,6 +25,7 @@ from tests.support.replicas.replicas import (
     scratch_folder,
 )
 from tests.support.waiting import until
+from tests.unit.daemon.attachments.test_inventory import four_photos
 from tests.unit.daemon.sync.devices.test_relays import RELAY, SPACE, seen, write
 from transport.space_sync.frames import Condition, Confirmed, KeepsConfirmations
 
@@ -121,6 +123,22 @@ async def test_only_what_the_device_signed_counts(scene):
     assert scene.here.overview.safe_on([MILL])[0][0] == 3
 
 
+async def test_an_older_version_confirms_no_attachments(scene):
+    """Such a device is not called safe, and nothing waits for it for ever."""
+    async with four_photos() as (home, _):
+        view = scene.here.mesh.view
+        others = view.other_devices
+        view.files = Inventory(home.attachments, lambda: others, lambda: None)
+
+        await scene.show(KeepsConfirmations(), sealed(scene.truth()))
+        assert (scene.phone.is_safe, scene.phone.is_synced) == (False, True)
+        assert scene.phone.files.unconfirmed == 4
+
+        updated = replace(scene.truth(START_MS), files=view.files.confirmed(EPOCH))
+        await scene.show(sealed(updated))
+        assert scene.phone.is_safe
+
+
 async def test_an_old_confirmation_says_nothing_of_today(scene):
     """Shown again, it covers no later change, and keeps the time of its signature."""
     old = sealed(scene.truth())
@@ -131,7 +149,7 @@ async def test_an_old_confirmation_says_nothing_of_today(scene):
 
     assert (scene.phone.is_safe, scene.phone.through) == (False, None)
     assert scene.phone.last_ack_ms == START_MS - 5000
-    assert "has everything for it" in scene.phone.cause
+    assert "has all changes for it" in scene.phone.cause
 
 
 async def test_changes_that_the_relay_withholds_are_missed(scene):
