@@ -18,7 +18,7 @@ from typing import Final, NamedTuple, TypeAlias
 
 from crdt.merging.blocks import BlockKind, TextBlock, unticked
 from crdt.merging.fences import is_data
-from crdt.merging.line_difference import Hunk, hunks
+from crdt.merging.line_difference import equal_places
 from crdt.merging.tables import row_key
 
 BlockPair: TypeAlias = tuple[TextBlock | None, TextBlock | None]
@@ -182,11 +182,7 @@ def _is_retitled(ones: Sequence[_Branch], twos: Sequence[_Branch]) -> bool:
 def _equal_places(*sides: Sequence[TextBlock]) -> list[tuple[int, int]]:
     labels = {e.key for side in sides for e in side if _LABEL.fullmatch(e.key)}
     one, two = ([_unfilled(each, labels) for each in side] for side in sides)
-    places, at, other = list[tuple[int, int]](), 0, 0
-    for hunk in (*hunks(one, two), Hunk(len(one), 0, len(two), 0)):
-        places += zip(range(at, hunk.start), range(other, hunk.new_start), strict=True)
-        at, other = hunk.end, hunk.new_end
-    return places
+    return equal_places(one, two)
 
 
 def _unfilled(block: TextBlock, labels: set[str]) -> str:

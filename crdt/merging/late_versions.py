@@ -6,7 +6,8 @@ the author still has the base. So the two cooperate:
 1. The receiver lists every changed passage as a conflict, whose second side is its own
    text. These records name the author's first late envelope.
 2. The author takes the receiver's text from the records, merges it three-way, writes
-   the result as a new version, and removes the records.
+   the result as a new version, and removes the records. A device that took over the
+   author's store answers in its place.
 
 If the author never answers, the conflicts stay for a person to settle.
 """
@@ -78,11 +79,16 @@ def own_version(history: TextHistory, text: str, me: int) -> str | None:
 
 
 def answer(
-    history: TextHistory, outcome: Meeting, records: Sequence[ConflictRecord], me: int
+    history: TextHistory,
+    outcome: Meeting,
+    records: Sequence[ConflictRecord],
+    mine: tuple[int, int],
 ) -> Meeting:
-    """Redo a merge for a peer that had forgotten the base of device `me`'s edits. The
+    """Redo a merge for a peer that had forgotten the base of this store's edits. The
     peer's text is rebuilt from its conflict `records`. Return `outcome` if no
     correction is needed.
+
+    `mine` are the device that the records name, and this device.
     """
     graph, merged = history.graph, outcome.merged
     sequence = min(each.late for each in records)
@@ -90,15 +96,14 @@ def answer(
     own = {
         each.sequence: at
         for at, each in reversed([*enumerate(graph.versions)])
-        if each.device == me and 0 < each.sequence <= sequence
+        if each.device == mine[0] and 0 < each.sequence <= sequence
     }
     has_base, first = bool(own), own[max(own)] if own else 0
-    run = takewhile(
-        lambda at: graph.versions[at].device == me, range(first, len(graph.versions))
-    )
+    is_local = [each.device in mine for each in graph.versions]
+    run = takewhile(is_local.__getitem__, range(first, len(is_local)))
     if (last := max(run, default=None)) is None:
         raise GapError
-    foreign = (at for at, each in enumerate(graph.versions) if each.device != me)
+    foreign = (at for at, each in enumerate(is_local) if not each)
     is_unmixed = has_base and not any(graph.pasts[at] >> first & 1 for at in foreign)
     if is_unmixed or (not has_base and graph.text(last) == merged.text):
         return outcome

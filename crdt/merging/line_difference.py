@@ -33,6 +33,15 @@ class _TooLongError(Exception):
     """The two lists differ too much for this algorithm."""
 
 
+def equal_places(one: Sequence[str], two: Sequence[str]) -> list[tuple[int, int]]:
+    """Return the index pairs of the lines that are in no hunk."""
+    places, at, other = list[tuple[int, int]](), 0, 0
+    for hunk in (*hunks(one, two), Hunk(len(one), 0, len(two), 0)):
+        places += zip(range(at, hunk.start), range(other, hunk.new_start), strict=True)
+        at, other = hunk.end, hunk.new_end
+    return places
+
+
 def hunks(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Hunk]:
     """Return the diff in order. Hunks are separated by at least one equal line."""
     numbers: dict[Hashable, int] = {}

@@ -150,17 +150,24 @@ def without_repeats(merged: str, one: str, two: str) -> str:
     """Remove from `merged` the duplicates of lines that occur once in each side.
 
     One edit can reach both sides by separate routes, and end up in different positions.
+    A duplicate stays if other lines stand below it, as they would get a wrong parent.
     """
     counts = [
         Counter(each.key for each in markdown_blocks(with_line_end(text)))
         for text in (one, two)
     ]
-    text, at, seen, kept = with_line_end(merged), 0, set[str](), list[str]()
-    for block in markdown_blocks(text):
+    text, seen, repeats = with_line_end(merged), set[str](), set[TextBlock]()
+    for block in (blocks := markdown_blocks(text)):
+        if block.key in seen:
+            repeats.add(block)
+        elif block.has_words:
+            repeats.difference_update(block.ancestors())
+            if counts[0][block.key] == counts[1][block.key] == 1:
+                seen.add(block.key)
+    at, kept = 0, list[str]()
+    for block in blocks:
         end = text.index(block.text, at) + len(block.text)
-        kept.append(merged[at : end - len(block.text) * (block.key in seen)])
-        if counts[0][block.key] == counts[1][block.key] == 1 and block.has_words:
-            seen.add(block.key)
+        kept.append(merged[at : end - len(block.text) * (block in repeats)])
         at = end
     return "".join((*kept, merged[at:]))
 

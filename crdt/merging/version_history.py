@@ -27,7 +27,7 @@ from crdt.merging.conflict_records import ConflictRecord, ConflictText, base_for
 from crdt.merging.conflict_tracking import relocated, rewritten
 from crdt.merging.results import MergedText, SideAuthor, TextConflict
 from crdt.merging.text_merge import merge_texts, without_repeats
-from crdt.merging.unknown_base import are_edited_copies, both_versions
+from crdt.merging.unknown_base import merge_new_notes
 from crdt.merging.version_graph import GapError, VersionGraph, members
 from crdt.yjs.merges import is_outdated_merge
 from crdt.yjs.versions import Version, VersionKind
@@ -215,8 +215,8 @@ class TextHistory:
         if base is None:
             if (known ^ others) & self.graph.late and not known & others:
                 return MergedText(sides[0], sides[1] if len({*sides}) > 1 else None)
-            if not known & others and are_edited_copies(*sides):
-                return both_versions(*sides)
+            if not known & others:
+                return merge_new_notes(*sides)
             base = self._base(known & others, depth + 1)
         return merge_texts(base_for_choices(base, sides, self._conflicts), *sides)
 

@@ -17,7 +17,8 @@ from crdt.ids import format_id
 from crdt.merging.conflict_records import ConflictRecord, records_in
 from crdt.merging.version_graph import contains
 from crdt.replica.staging.write_batch import WriteBatch
-from crdt.store.text_versions import note_unmerged
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.text_versions import inherited_author, note_unmerged
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import Deletes, new_deletes
@@ -41,7 +42,7 @@ def is_late(batch: WriteBatch, number: int, author: int, update: ParsedUpdate) -
         or any(new_deletes(each, base.deletes) != each for each in _visible(update))
         or (
             not all(map(is_derived, base.clients))
-            and lacks_unnoted(store, author, own_count)
+            and lacks_unnoted(store, author, batch.versions.count_before(number))
         )
     )
 
@@ -74,13 +75,25 @@ def _visible(update: ParsedUpdate) -> Iterator[Deletes]:
             yield {right[0]: [(right[1], right[1] + 1)]}
 
 
-def records_to_answer(batch: WriteBatch, node: Node) -> dict[str, ConflictRecord]:
-    """Return the conflict records that flag an edit of this device as late: based on a
+def records_to_answer(
+    batch: WriteBatch, node: Node
+) -> dict[int, dict[str, ConflictRecord]]:
+    """Return the conflict records that flag an edit in this store as late: based on a
     version that other devices no longer store.
+
+    They are grouped by the number of the author: this device, or one whose store it
+    took over by a restore or a new invitation.
     """
-    me = format_id(batch.device)
-    found = records_in(node.metadata).items()
-    return {name: e for name, e in found if e.late and e.authors[0].device == me}
+    found: dict[int, dict[str, ConflictRecord]] = {}
+    for name, record in records_in(node.metadata).items():
+        if not record.late:
+            continue
+        device = record.authors[0].device
+        if device == format_id(batch.device):
+            found.setdefault(OWN_DEVICE, {})[name] = record
+        elif former := inherited_author(batch.connection, device, record.late):
+            found.setdefault(former, {})[name] = record
+    return found
 
 
 def note_late_records(batch: WriteBatch, number: int, node: Node) -> None:

@@ -7,6 +7,8 @@ Rules of this file:
    merge rewrites the whole text, or keeps another device's rewrite. Of several
    rewrites, all devices keep the same one and only delete the others, so the process
    terminates.
+3. A merge brings a node back from the trash. So it is written there only if Yjs has
+   made a line that nobody wrote.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,11 +19,11 @@ from zlib import crc32
 from crdt.envelopes.payload import BodyChange
 from crdt.errors import PeerError
 from crdt.graph.handovers import REJOINED
-from crdt.graph.origin import is_mixture
+from crdt.graph.origin import is_erased, is_mixture
 from crdt.graph.records import Node
 from crdt.graph.schema import written_metadata
 from crdt.ids import MAX_BODY_BYTES
-from crdt.merging.conflict_records import ConflictRecord, records_in
+from crdt.merging.conflict_records import ConflictRecord, differences, records_in
 from crdt.merging.front_merge import merge_fronts, split_front
 from crdt.merging.late_versions import answer, late_conflicts, own_version
 from crdt.merging.results import MergedText, SideAuthor
@@ -48,15 +50,26 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
     """Stage the three-way merge of a node, if it differs from the Yjs result."""
     versions, node = batch.versions.take(number), batch.node(number)
     replaced = take_replaced(batch.connection, number)
-    if not may_write or node is None or node.deleted_ms is not None:
+    if not may_write or node is None or is_erased(node):
         return
     if is_mixture(node):
         return  # two notes share this key; each device imports its own file again
+    is_in_trash = node.deleted_ms is not None
+    if is_in_trash and not _has_mixed_line(batch.text(number), versions):
+        return
     batch.past.begin(UNDO_REQUEST)  # automatic merges are not offered for undo
     if versions:
         _merge_text(batch, number, node, versions)
     if replaced:
         merge_properties(batch, number, batch.node(number) or node, replaced)
+
+
+def _has_mixed_line(text: str, versions: list[Version]) -> bool:
+    """Whether Yjs's text has a line that nobody wrote in place of a conflict."""
+    with suppress(GapError, PeerError):
+        merged = TextHistory(versions).outcome().merged
+        return bool(merged.conflicts and _as_mixed(merged, text).conflicts)
+    return False
 
 
 def _merge_text(
@@ -66,7 +79,6 @@ def _merge_text(
     former = [*records_in(node.metadata | written_metadata(entries)).values()]
     records = [e for e in records_in(node.metadata).values() if e.part == "text"]
     author_of = partial(_author, cache(partial(last_editors, batch, node.key)))
-    asked = records_to_answer(batch, node)
     try:
         history = TextHistory(
             versions, former, author_of, has_copies=REJOINED in entries
@@ -76,10 +88,12 @@ def _merge_text(
     outcome = None
     with suppress(GapError, PeerError):
         outcome = history.outcome()
-    if asked:
+    if by_author := records_to_answer(batch, node):
+        author = max(by_author)  # a former device wrote before this one
+        asked = by_author[author]
         present = outcome or Meeting(MergedText(batch.text(number)))
         with suppress(GapError, PeerError):
-            outcome = answer(history, present, [*asked.values()], OWN_DEVICE)
+            outcome = answer(history, present, [*asked.values()], (author, OWN_DEVICE))
             rest = {name: e for name, e in node.metadata.items() if name not in asked}
             set_metadata(batch, number, rest)
     if outcome is None:
@@ -125,17 +139,29 @@ def _write_outcome(
 ) -> None:
     merged = outcome.merged
     if len(merged.text.encode()) > MAX_BODY_BYTES:
-        merged = MergedText(batch.text(number), merged.other)
+        merged = _as_mixed(merged, batch.text(number))
     elif outcome.is_correction:
         batch.write_text(number, node.key, lambda _: outcome.merged.text)
     else:
         _write_merge(batch, number, node, outcome)
+    if node.deleted_ms is not None:
+        batch.fold_again(number)
     record_conflicts(batch, number, merged, salt=outcome.base_size)
     if merged.removed_front and (valid := front_of(node)):
         # One side has corrected the front matter, which thus left the text.
         edited, body = split_front(merged.text)
         front = merge_fronts(merged.removed_front, edited, valid)
         write_front(batch, number, front, body)
+
+
+def _as_mixed(merged: MergedText, mixed: str) -> MergedText:
+    """Return Yjs's text in place of a merge, with a conflict at each line that the
+    merge does not have.
+    """
+    lines = {*merged.text.splitlines()}
+    found = differences(mixed, merged.text)
+    conflicts = (e for e in found if not lines.issuperset(e.passage.splitlines()))
+    return MergedText(mixed, merged.other, (*conflicts,))
 
 
 def _write_merge(batch: WriteBatch, number: int, node: Node, outcome: Meeting) -> None:

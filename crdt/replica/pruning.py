@@ -7,9 +7,11 @@ Rules of this file:
 2. The last envelope of each other device is always kept: another one with the same
    number proves that the device signed two histories.
 3. A device that joins later, or returns after a long time, gets a checkpoint.
+4. A removed member may be invited again, and then sends edits of old texts. So versions
+   of texts are kept for its devices too, until they have been silent for `AWAY_MS`.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Final
 
 from crdt.envelope_log.acknowledgements import Acknowledgements
@@ -44,13 +46,19 @@ class Pruning:
         self._fits_until_ms = 0
 
     def step(
-        self, vector: VersionVector, readers: Collection[DeviceId], now_ms: int
+        self,
+        vector: VersionVector,
+        readers: Collection[DeviceId],
+        removed: Iterable[DeviceId],
+        now_ms: int,
     ) -> bool:
         """Delete a few hundred envelopes of `vector`; return whether more are left.
 
-        `readers` are the devices or relays for which envelopes are kept.
+        `readers` are the devices or relays for which envelopes are kept, and `removed`
+        the devices whose unsent edits may still arrive.
         """
-        if self._drop_versions(vector, readers, now_ms):
+        awaited = [*readers, *self._active(removed, now_ms)]
+        if self._drop_versions(vector, awaited, now_ms):
             return True
         if not readers:
             return self._drop_unheard(vector)
@@ -131,10 +139,13 @@ class Pruning:
         self, vector: VersionVector, readers: Collection[DeviceId], now_ms: int
     ) -> VersionVector:
         """Return the vector common to recently active readers; empty without any."""
-        heard_ms = self._acknowledgements.heard_ms
-        active = [each for each in readers if now_ms - heard_ms.get(each, 0) < AWAY_MS]
+        active = self._active(readers, now_ms)
         vectors = self._acknowledgements.vectors
         return held_by_all(vector, active, vectors) if active else {}
+
+    def _active(self, devices: Iterable[DeviceId], now_ms: int) -> list[DeviceId]:
+        heard_ms = self._acknowledgements.heard_ms
+        return [each for each in devices if now_ms - heard_ms.get(each, 0) < AWAY_MS]
 
     def _is_too_much(self, now_ms: int) -> bool:
         """Whether envelopes take more than `KEPT_BYTES`; measured once an hour."""

@@ -503,8 +503,11 @@ class Replica:
     def prune(self, now_ms: int) -> bool:
         """Delete some envelopes that every reader has; return whether more are left."""
         self._follow_ups.merge_versions(now_ms, may_write=self.may_write)
+        members = self.roster.members.values() if self.is_shared else ()
+        removed = (e.device for e in members if e.is_removed and e.role.may_write)
+        keepers = self._membership.keepers
         with store_errors():
-            return self._pruning.step(self.vector, self._membership.keepers, now_ms)
+            return self._pruning.step(self.vector, keepers, removed, now_ms)
 
     def settled_ms(self, now_ms: int) -> int:
         """Return the time up to which all other devices' changes are here, or 0."""

@@ -42,6 +42,7 @@ from crdt.store.sources.notes_folders import (
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_keys, write_statements
 from crdt.store.store_files import DATABASE_NAME, commit_number, write_key_check
+from crdt.store.text_versions import inherit_versions
 from crdt.vectors import EMPTY_CHAIN
 
 _NAMING_DEVICES: Final = (
@@ -134,8 +135,9 @@ def _hand_over(
     connection.execute("UPDATE shard SET own_clock = 0")
     # The first start builds the index anew, with the energies that changed above.
     connection.execute("DELETE FROM index_column; DELETE FROM index_change")
-    # They name the former device as this one.
-    connection.execute("DELETE FROM text_version; DELETE FROM property_change")
+    inherit_versions(connection, former, chain.chain_sequence)
+    # They name envelopes of the former device as this one's.
+    connection.execute("DELETE FROM property_change")
     # Tickets name the device that answers them, which is the former one.
     connection.execute("DELETE FROM circle_invitation")
     reset_feed(connection)

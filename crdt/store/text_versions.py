@@ -17,9 +17,9 @@ import apsw
 
 from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
-from crdt.ids import SHARD_COUNT
+from crdt.ids import SHARD_COUNT, DeviceId, format_id
 from crdt.store.bodies import pack_update, stored_updates, unpack_updates
-from crdt.store.devices import OWN_DEVICE
+from crdt.store.devices import OWN_DEVICE, device_ids, device_number
 from crdt.store.property_changes import note_properties
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.document import merge
@@ -36,6 +36,8 @@ _IS_COVERED: Final = """sequence <= ifnull(?2 ->> format('$."%d"', device), 0)""
 KEPT_MS: Final = 90 * 24 * 3600 * 1000
 """Maximum time for which a text's versions are kept after the last one."""
 _AT_ONCE: Final = 100
+_INHERITED: Final = "inherited envelopes "
+"""With a device's id, the setting for its last envelope that this store wrote."""
 
 
 class TextVersions:
@@ -106,6 +108,15 @@ class TextVersions:
             (node, OWN_DEVICE, int(VersionKind.BASE), device, int(VersionKind.LATE)),
         ).get
         return None if content is None else unpack_updates(self._connection, content)[0]
+
+    def count_before(self, node: int) -> int:
+        """Return how many envelopes of this device can be in a text's base version."""
+        first = self._connection.execute(
+            "SELECT min(sequence) FROM text_version"
+            " WHERE node = ? AND device = ? AND sequence > 0",
+            (node, OWN_DEVICE),
+        ).get
+        return int(first or self.next_sequence) - 1
 
     def was_typing(self, node: int, device: int) -> bool:
         """Whether the last change of a device in a text was typed."""
@@ -230,6 +241,41 @@ def unmerged_nodes(connection: apsw.Connection) -> list[int]:
 def forget_versions(connection: apsw.Connection, node: int) -> None:
     """Delete the versions of a text, in the caller's transaction."""
     connection.execute("DELETE FROM text_version WHERE node = ?", (node,))
+
+
+def inherit_versions(
+    connection: apsw.Connection, former: DeviceId, sequence: int
+) -> None:
+    """Attribute a store's own versions to `former`, as it goes to a new device.
+
+    They may be the only merge base of edits that were never sent. `sequence` is that of
+    the former device's last envelope.
+    """
+    number = device_number(connection, former)
+    connection.execute(
+        "UPDATE text_version SET device = ? WHERE device = ? AND kind != ?",
+        (number, OWN_DEVICE, int(VersionKind.BASE)),
+    )
+    connection.execute(
+        "UPDATE text_version SET knew = json_set(json_remove(knew, ?1), ?2,"
+        " knew ->> ?1) WHERE knew ->> ?1 IS NOT NULL",
+        (f'$."{OWN_DEVICE}"', f'$."{number}"'),
+    )
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (_INHERITED + format_id(former), b"%d" % sequence),
+    )
+
+
+def inherited_author(
+    connection: apsw.Connection, device: str, sequence: int
+) -> int | None:
+    """Return the number of a former device, if it wrote an envelope in this store."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    if sequence > int(connection.execute(query, (_INHERITED + device,)).get or 0):
+        return None
+    known = device_ids(connection).items()
+    return next(number for number, each in known if format_id(each) == device)
 
 
 def settled_nodes(

@@ -14,8 +14,8 @@ from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import Deletes, encode_deletes, new_deletes
 from crdt.yjs.update import parse
 
-_RULES: Final = "\3"
-"""The letter of a merge's mark: the version of the merge rules; 0.8.0 had 2."""
+_RULES: Final = "\4"
+"""The letter of a merge's mark: the version of the merge rules; 0.9.0 had 3."""
 
 
 def is_outdated_merge(update: bytes) -> bool:

@@ -40,6 +40,8 @@ from crdt.graph.records import (
 )
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.merging.results import MergedText
+from crdt.merging.text_merge import merge_texts
 from crdt.read_model.past.node_past import (
     Before,
     EdgeBefore,
@@ -55,7 +57,6 @@ from crdt.read_model.past.node_past import (
 from crdt.read_model.past.undo_trees import ReplacedChildEdge, kept_child_edges
 from crdt.read_model.rows import read_edge, read_node
 from crdt.store.bodies import load_text
-from crdt.yjs.text_difference import applied, difference, rebased
 
 UndoEffect: TypeAlias = Literal["remove", "restore", "change"]
 MAX_PASSED: Final = 200
@@ -118,6 +119,8 @@ class FormerNode(msgspec.Struct, frozen=True):
     fields: FieldsBefore | None = None
     text: str | None = None
     edges: Sequence[EdgeBefore] = ()
+    merge: MergedText | None = None
+    """The merge that gave `text`, if the text was edited since."""
 
 
 class UndoPlan(msgspec.Struct, frozen=True):
@@ -198,10 +201,10 @@ def former_node(
         return FormerNode(fields, text, before.edges)
     if fields is not None:
         fields = _merged_fields(fields, since.fields or present, present)
+    merge = None
     if text is not None and since.text is not None:
-        changes = difference(since.text, text)
-        now = graph.text(number)
-        text = applied(now, rebased(changes, difference(since.text, now)))
+        merge = merge_texts(since.text, graph.text(number), text)
+        text = merge.text
     left = {(edge.type, edge.target): edge for edge in since.edges}
     edges = [
         edge
@@ -209,7 +212,7 @@ def former_node(
         if (after := left.get((edge.type, edge.target))) is None
         or _is_same_edge(after, _present_edge(graph, number, edge))
     ]
-    return FormerNode(fields, text, edges)
+    return FormerNode(fields, text, edges, merge)
 
 
 def _plan(

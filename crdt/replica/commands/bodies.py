@@ -32,6 +32,7 @@ from crdt.replica.commands.preconditions import check_unchanged
 from crdt.replica.commands.text_merging import checked_merge, merged_text
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.text_versions import forget_versions
 from crdt.yjs.document import merge
 from crdt.yjs.versions import VersionKind
 
@@ -96,6 +97,8 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
         document.editors.claim(document.writers, OWN_DEVICE)
         if batch.has_others:
             batch.versions.add_own(number, VersionKind.TYPED, merge(updates))
+        else:
+            forget_versions(batch.connection, number)  # they would lack this edit
         hashes = batch.bodies.save(number, document)
     except UnfoundedError as error:
         raise ConflictError(decoder_message(error), "update") from None

@@ -47,7 +47,7 @@ from crdt.merging.conflict_records import ConflictKind, as_stale
 from crdt.merging.front_merge import merge_fronts, split_front
 from crdt.merging.results import MergedText, SideAuthor, with_authors
 from crdt.merging.stored_fronts import front_in, front_of
-from crdt.merging.unknown_base import are_edited_copies
+from crdt.merging.unknown_base import have_edited_lines
 from crdt.replica.commands.bodies import put_body
 from crdt.replica.commands.conflict_recording import (
     last_editor,
@@ -272,12 +272,12 @@ def _put_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> bool:
     elif had_text(batch.connection, number, command.text):
         base = command.text  # the item is just older
     elif not command.text or (
-        command.is_new and not are_edited_copies(present, command.text)
+        command.is_new and not have_edited_lines(present, command.text)
     ):
         base = ""
     else:
         own = SideAuthor(format_id(batch.device), batch.now_ms)
-        merged = checked_versions(command.text, present)
+        merged = checked_versions(command.text, present, is_new=command.is_new)
         merged = with_authors(merged, last_editor(batch, node.key), own)
         outcome = put_body(batch, PutBody(node.key, merged.text))
         record_conflicts(batch, number, merged)

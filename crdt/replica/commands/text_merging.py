@@ -16,7 +16,7 @@ from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.limits import check_body
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import merge_texts
-from crdt.merging.unknown_base import both_versions
+from crdt.merging.unknown_base import both_versions, merge_new_notes
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
 from fractality_client.messages import Message
@@ -169,9 +169,12 @@ def checked_merge(read: str, written: str, present: str) -> MergedText:
     return merged
 
 
-def checked_versions(written: str, present: str) -> MergedText:
-    """Keep both texts, for lack of a merge base; raise `InvalidError` if too long."""
-    merged = both_versions(present, written)
+def checked_versions(written: str, present: str, *, is_new: bool = False) -> MergedText:
+    """Keep both texts, for lack of a merge base; raise `InvalidError` if too long.
+
+    `is_new` means that `written` was created separately, and is no outdated copy.
+    """
+    merged = (merge_new_notes if is_new else both_versions)(present, written)
     check_body(merged.text)
     return merged
 

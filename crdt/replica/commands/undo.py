@@ -18,6 +18,7 @@ from crdt.read_model.past.node_past import (
     replaced_since,
 )
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
+from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.nodes import from_trash, set_aside
 from crdt.replica.commands.undo_trees import undoing_in_trees
 from crdt.replica.staging.write_batch import WriteBatch
@@ -88,6 +89,8 @@ def revert(
         batch.write_text(number, node.key, lambda _: text)
     if not is_in_trash:
         _revert_fields(batch, number, former)
+    if former.merge is not None and batch.is_visible(number):
+        record_conflicts(batch, number, former.merge)
     for edge in former.edges:
         _revert_edge(batch, node.key, edge, is_undo=is_undo)
 

@@ -72,7 +72,7 @@ from crdt.store.editors import claim_editors
 from crdt.store.journal import TotalsChange
 from crdt.store.shards import EntryKey, Shards
 from crdt.store.sources.given_items import HANDED_OVER, forget_given
-from crdt.store.text_versions import TextVersions
+from crdt.store.text_versions import TextVersions, forget_versions
 from crdt.store.unchecked_trees import note_unchecked
 from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES
@@ -532,6 +532,7 @@ class WriteBatch:
             self.versions.add_own(number, VersionKind.WHOLE, update)
         else:
             update = document.replace(text)
+            forget_versions(self.connection, number)  # they would lack this edit
         hashes = self.bodies.save(number, document)
         self._note_text(number, text, hashes, BodyChange(key, update))
         return True

@@ -258,7 +258,6 @@ class Household:
         partner.run("space", "join", code["code"], *place, *flags, "--yes")
 
     def remove_partner(self, one, space):
-        self.rest()
         one.run("space", "remove", space, PARTNER[one.person], "--yes")
         (folder,) = (name for name, each in self.spaces.items() if each == space)
         self.model.read_only |= {(f"{PARTNER[one.person]}{n}", folder) for n in (0, 1)}

@@ -1,7 +1,8 @@
 """The steps that people take in a simulated household.
 
 Each gets the household, a computer and dice. A step that is not possible does nothing.
-Its weight says how often it is drawn; a step above 4 is in every story.
+Its weight says how often it is drawn; a step above 4 is in every story. A step
+without weight is only for written stories.
 """
 
 import shutil
@@ -11,24 +12,30 @@ from posixpath import dirname
 
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.households import wait_listed
-from tests.support.household.laws import folder_of, is_secret, lines_of, note_of
+from tests.support.household.laws import (
+    folder_of,
+    is_secret,
+    lines_of,
+    note_of,
+    require,
+)
 
 STEPS, WEIGHTS = {}, {}
 
 
 def step(weight):
     def register(function):
-        STEPS[function.__name__], WEIGHTS[function.__name__] = function, weight
+        STEPS[function.__name__] = function
+        if weight:
+            WEIGHTS[function.__name__] = weight
         return function
 
     return register
 
 
+@step(0)
 def rest(house, _one, _dice):
     house.rest()
-
-
-STEPS["rest"] = rest
 
 
 def _edit_lines(house, one, dice, change):
@@ -101,6 +108,29 @@ def save_stale(house, one, dice):
 def add_note(house, one, dice):
     with house.editing(one):
         house.add_note(one, house.pick_folder(one, dice), dice)
+
+
+@step(0)
+def add_daily_note(house, one, dice):
+    """Both computers fill in a template: a section each, and one value differently."""
+    house.rest()
+    path = f"{house.pick_folder(one, dice)}/{house.new_name('note')}.md"
+    work, home, habits = (f"## {house.new_name('part')}" for _ in range(3))
+    a, b, c, d, common, value = (house.new_line(one, dice) for _ in range(6))
+    one.set_apart(is_apart=True)
+    with house.editing(one):
+        house.save(one, path, ["\n\n".join((work, a, b, home, habits)), common, value])
+    other, edited = house.other(one), house.new_value(value, dice)
+    with house.editing(other):
+        top = "\n\n".join((work, home, c, d, habits))
+        house.save(other, path, [top, common, edited])
+    one.scan()
+    house.rest()
+    text, wanted = one.files()[path], "\n\n".join((work, a, b, home, c, d, habits))
+    require(text.startswith(wanted), "text", f"the sections are mixed: {text!r}")
+    disputed = house.model.views[one.person].disputed(note_of(path))
+    values = {*lines_of(f"{value}\n{edited}")}
+    require(disputed == values, "truth", f"{disputed} conflict instead of {values}")
 
 
 @step(2)
@@ -338,7 +368,26 @@ def remove_member(house, one, dice):
     """The partner is removed from a space, and is invited again by the next rest."""
     spaces = [e for e, founder in house.founders.items() if founder == one.person]
     if spaces and not house.repairs and not one.is_revoked:
+        house.rest()
         house.remove_partner(one, dice.choice(spaces))
+
+
+@step(0)
+def remove_editing_member(house, one, dice):
+    """The founder of `box1` and the partner, who is apart, each change another digit
+    of a dose. The partner is removed before that edit is sent.
+    """
+    partner, line = house.partner(one), house.new_line(one, dice)
+    path = f"box1/{house.new_name('note')}.md"
+    with house.editing(one):
+        house.save(one, path, [line])
+    house.rest()
+    partner.set_apart(is_apart=True)
+    for each, dose in ((partner, "3.0"), (one, "2.5")):
+        with house.editing(each):
+            house.save(each, path, [line.replace("2.0", dose)])
+        each.scan()
+    house.remove_partner(one, house.spaces["box1"])
 
 
 @step(2)

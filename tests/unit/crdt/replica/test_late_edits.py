@@ -2,9 +2,9 @@
 
 import pytest
 
-from crdt.graph.commands import EditBody, PutBody, PutNode
+from crdt.graph.commands import DeleteNode, EditBody, PutBody, PutNode, RenameNode, Undo
 from crdt.ids import format_id
-from crdt.merging.conflict_records import records_in
+from crdt.merging.conflict_records import ConflictText, records_in, with_side
 from crdt.read_model.conflicts import read_conflicts
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.bodies import load_body
@@ -17,7 +17,7 @@ from tests.support.replicas.exchanging import (
     running,
     settle,
 )
-from tests.support.replicas.replicas import content
+from tests.support.replicas.replicas import content, next_undo
 from tests.support.replicas.yjs_clients import YjsClient
 
 NOTE = "Give {} ml at night.\n\nShake the bottle{}.\n\nNotes: END\n".format
@@ -174,6 +174,45 @@ def test_history_and_conflicts_name_what_each_device_wrote(pair):
     (record,) = records_in(conflicts(desk)[0].node.metadata).values()
     wanted = ((format_id(e.identity.device), e.now_ms) for e in (laptop, desk))
     assert record.authors == tuple(wanted)
+
+
+@pytest.mark.parametrize("command", [DeleteNode("n"), RenameNode("n", "m")])
+def test_the_trash_keeps_no_mixed_value(pair, command):
+    """Edits that only delete letters do not bring a node back, but a conflict does."""
+    desk, laptop = pair
+    put(desk, NOTE("1.2.3", ""))
+    settle(pair)
+    put(desk, NOTE("1.2", ""))
+    desk.replica.apply([command], desk.now_ms)
+    put(laptop, NOTE("2.3", ""))
+
+    *found, count = result(pair)
+
+    assert ({*found}, count) == ({NOTE("1.2 ml at night.\n\nGive 2.3", "")}, 1)
+
+
+def test_an_undo_conflicts_with_a_later_edit_of_its_value(pair):
+    """Taking back only its own digit would give 3.0."""
+    desk, laptop = pair
+    for device, dose in ((desk, "2.5"), (laptop, "3.5")):
+        put(device, NOTE(dose, ""))
+        settle(pair)
+
+    desk.replica.apply([Undo(step=next_undo(desk).step)], desk.now_ms)
+
+    assert result(pair) == (NOTE("3.5 ml at night.\n\nGive 2.0", ""), 1)
+
+
+def test_a_merge_that_is_too_long_to_write_lists_its_mixed_line(pair, monkeypatch):
+    """The conflict's second side has both values."""
+    monkeypatch.setattr("crdt.replica.merging_versions.MAX_BODY_BYTES", len(BOTH) - 1)
+    for device, dose in zip(pair, ("2.5", "3.0"), strict=True):
+        put(device, NOTE(dose, ""))
+
+    text, _ = result(pair)
+
+    (record,) = records_in(conflicts(pair[0])[0].node.metadata).values()
+    assert with_side(text, [ConflictText(text).find(record)], 1) == BOTH
 
 
 def editor_of(device):
