@@ -81,7 +81,7 @@ def explain_files(files: AttachmentCounts) -> str:
         found.append(
             Message(
                 "sync.files_incoming",
-                "this device is missing {count} of its attachments",
+                "it still has to send {count} of its attachments",
                 count=files.incoming,
             )
         )

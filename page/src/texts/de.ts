@@ -3032,7 +3032,7 @@ export const messages: MessageTable = {
   "sync.exchanging": "{outgoing} Änderungen gehen hin, {incoming} kommen her",
   "sync.failed": "die Synchronisierung brach ab: {reason}",
   "sync.failed.fix": "Es wird automatisch erneut versucht. Wenn es so bleibt, bring beide Geräte auf die neueste Version; „fractality doctor“ sucht nach Fehlern.",
-  "sync.files_incoming": "dieses Gerät hat {count} der Anhänge von dort noch nicht",
+  "sync.files_incoming": "es muss noch {count} seiner Anhänge senden",
   "sync.files_missing": "es hat {count} der Anhänge noch nicht",
   "sync.files_unconfirmed": "es hat {count} der Anhänge nicht bestätigt",
   "sync.held_back": "es hält die Änderungen dieses Geräts zurück, wie nach dem Löschen vieler Notizen",
