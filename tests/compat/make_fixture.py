@@ -15,8 +15,9 @@ import sys
 from contextlib import ExitStack
 from pathlib import Path
 
-from tests.compat.fixtures import FIXTURES, NOT_COPIED, answers
+from tests.compat.fixtures import FIXTURES, NOT_COPIED, answers, graph
 from tests.compat.make_features import make_features
+from tests.compat.make_posting import WITH_MULTILINGUAL, make_posting
 from tests.compat.make_sharing import make_sharing
 from tests.compat.make_vault import make_vault
 from tests.compat.programs import (
@@ -187,7 +188,7 @@ def make(commit, work, out, ending):
         relay = program.relay(ending, work / "relay", "--open-circles")
         use_all_else(program, laptop, relay, work)
         found_circle(laptop, ben, publishes=True, open_at=relay.invitation)
-        wait_until(lambda: laptop.api.export() == phone.api.export())
+        wait_until(lambda: graph(laptop.api.export()) == graph(phone.api.export()))
         keep_places(program, laptop, relay, work, out)
     assert phone.stop() == ben.stop() == 0
     write_on_laptop(laptop)
@@ -211,16 +212,27 @@ def make(commit, work, out, ending):
         shutil.copytree(work / "halfway", out / "halfway", ignore=NOT_COPIED)
 
 
+def link_models(work):
+    """Name the models by links in `work`, since a store keeps the path of its model."""
+    for variables in (WITH_MODEL, WITH_MULTILINGUAL):
+        model = Path(variables["FRACTALITY_MODEL"])
+        (work / model.name).symlink_to(model)
+        variables["FRACTALITY_MODEL"] = str(work / model.name)
+
+
 def main(commit):
     if (FIXTURES / commit / "words").exists():
         sys.exit(f"{commit} has its fixture. A fixture is never made anew.")
     with scratch_folder() as work, ExitStack() as ending:
         (work / "out").mkdir()
+        link_models(work)
         make(commit, work, work / "out", ending)
         features = work / "features", work / "out" / "features"
         make_features(released(commit), *features, ending)
         make_vault(released(commit), work / "vault", work / "out" / "vault", ending)
-        make_sharing(released(commit), work / "out" / "sharing", ending)
+        for name, make_folder in (("sharing", make_sharing), ("posting", make_posting)):
+            with ExitStack() as own_ending:  # both need the fixed place
+                make_folder(released(commit), work / "out" / name, own_ending)
         shutil.copytree(work / "out", Path(FIXTURES, commit), dirs_exist_ok=True)
 
 

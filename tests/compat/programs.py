@@ -22,7 +22,8 @@ RELEASE_0_5 = "a8584339"
 RELEASE_0_6 = "de7ff7c9"
 RELEASE_0_7 = "d4277381"
 RELEASE_0_8 = "0e3e74fa"
-LAST_RELEASE = RELEASE_0_8
+RELEASE_0_9 = "a583cb99"
+LAST_RELEASE = RELEASE_0_9
 """For what has to hold with any release. A test of one release's ways names it."""
 RELEASES = {
     SECOND_RELEASE: None,
@@ -33,6 +34,7 @@ RELEASES = {
     RELEASE_0_6: "0.6.0",
     RELEASE_0_7: "0.7.0",
     RELEASE_0_8: "0.8.0",
+    RELEASE_0_9: "0.9.0",
 }
 """Those that sync with today's program, and the version that each tells others."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")

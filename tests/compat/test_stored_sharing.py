@@ -40,10 +40,10 @@ from tests.support.replicas.remains import in_home
 
 
 class Sharing(Recorded):
-    """The folder `sharing` of a release, put back at the path where it was made."""
+    """A fixture's folder with vaults, put back at the path where it was made."""
 
-    def __init__(self, commit, place):
-        super().__init__(commit, "sharing", place)
+    def __init__(self, commit, place, name="sharing"):
+        super().__init__(commit, name, place)
         self.release, self.space = commit, self.said["space"]
 
     def put_back(self, name):
