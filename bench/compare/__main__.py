@@ -1,4 +1,4 @@
-"""Compares Fractality with 0.8.0 and Yjs: `python -m bench.compare`.
+"""Compares Fractality with 0.9.0 and Yjs: `python -m bench.compare`.
 
 All do the same work in turns, a few times. Prints a table in Markdown.
 """
@@ -23,8 +23,8 @@ from bench.process import PROGRAM
 from bench.report import machine, rounded
 
 NODES: Final = 10_000
-RELEASE: Final = "0e3e74fa"
-"""The commit of 0.8.0."""
+RELEASE: Final = "a583cb99"
+"""The commit of 0.9.0."""
 _RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
 CONTENDERS: Final = {
     "Fractality": Contender(PROGRAM),
