@@ -240,7 +240,7 @@ def test_a_unit_is_started_and_quit_through_systemd(manager, monkeypatch, tmp_pa
 
 
 @pytest.mark.parametrize("system", ["linux", "windows"])
-@pytest.mark.parametrize(("version", "is_taken"), [("0.7.0", True), ("10.0.0", False)])
+@pytest.mark.parametrize(("version", "is_taken"), [("0.9.0", True), ("10.0.0", False)])
 def test_only_an_older_service_is_taken_over(manager, monkeypatch, version, is_taken):
     """The service of a newer installation is left as it is."""
     monkeypatch.setattr(service, "this_manager", lambda *_: manager)
