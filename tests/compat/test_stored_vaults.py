@@ -57,7 +57,17 @@ def connect(api, daemon):
     assert api.request("POST", "/v1/peers", address).status < 300
 
 
-@pytest.mark.parametrize("kept", releases_since(RELEASE_0_7), indirect=True)
+@pytest.mark.parametrize(
+    ("kept", "desk"),
+    [
+        *((each, "home") for each in releases_since(RELEASE_0_7)),
+        *(
+            pytest.param(*each.values, "backup", marks=each.marks)
+            for each in oldest_in_ci(RELEASE_0_7)
+        ),
+    ],
+    indirect=True,
+)
 def test_a_vault_is_written_again_and_its_conflicts_are_settled(kept, desk, tmp_path):
     """With its canvas, settings, empty folder and conflict copies, byte for byte."""
     root, files, then = tmp_path / "notes", kept.said["files"], kept.said["conflicts"]

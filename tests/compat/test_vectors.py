@@ -7,6 +7,7 @@ from tests.compat.programs import (
     RELEASE_0_8,
     TODAY,
     WITH_MODEL,
+    as_cases,
     ask,
     released,
     write,
@@ -53,7 +54,9 @@ def test_a_release_and_today_each_embed_and_keep_syncing(commit, tmp_path, endin
     assert "failed the check" not in old.log + new.log
 
 
-@pytest.mark.parametrize("commit", [RELEASE_0_5, RELEASE_0_8])
+@pytest.mark.parametrize(
+    "commit", as_cases([RELEASE_0_5, RELEASE_0_8], in_ci={RELEASE_0_5})
+)
 def test_passages_of_a_release_are_found_after_the_upgrade(commit, tmp_path, ending):
     """They are embedded again, by the same model. A further start embeds nothing."""
     release = released(commit)
