@@ -21,7 +21,7 @@ class AttachmentCounts(msgspec.Struct, frozen=True):
     skipped: int = 0
     """Attachments that it does not keep, because it has a size limit or is a relay."""
     unconfirmed: int = 0
-    """Attachments that it may have: its version reports them only when connected."""
+    """Attachments that it has not reported, and may never report with its version."""
     incoming: int = 0
     """Attachments that it has, and that this device still has to fetch."""
     only_there: int = 0

@@ -284,9 +284,12 @@ class Overview(msgspec.Struct, frozen=True):
             return AttachmentCounts()
         self.mesh.confirmations.compare_files(device)
         counts = files.compare(device)
-        if counts is None or status.link is not None:
-            return counts
-        if self._confirms_only_changes(device):
+        if counts is None:
+            return None
+        # Older versions never fetch the merge bases of files, or the editor's settings.
+        if self._is_older(device, (0, 8)) or (
+            status.link is None and self._confirms_only_changes(device)
+        ):
             return replace(counts, missing=0, unconfirmed=counts.missing)
         if status.through and files.awaits_confirmation(device):
             # It has confirmed new nodes, and is about to confirm their files.
@@ -298,9 +301,12 @@ class Overview(msgspec.Struct, frozen=True):
         record = self.mesh.view.record(device)
         if record.confirmation is not None:
             return record.confirmation.files is None
-        version = record.last_version
-        is_old = version is not None and not is_upgraded(version, since=(0, 10))
-        return is_old and record.through is not None
+        return self._is_older(device, (0, 10)) and record.through is not None
+
+    def _is_older(self, device: DeviceId, release: tuple[int, int]) -> bool:
+        record = self.mesh.view.record(device)
+        version = record.version or record.last_version
+        return version is not None and not is_upgraded(version, since=release)
 
     def _reported_files(self, member: Member, status: PeerStatus) -> AttachmentCounts:
         view = self.mesh.view
