@@ -8,7 +8,7 @@ import msgspec
 
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
-from crdt.graph.origin import MOVED, SAVED_MS, Origin, moved_to, origin_of
+from crdt.graph.origin import MOVED, SAVED_MS, Origin, became, moved_to, origin_of
 from crdt.graph.records import MINOR_TYPES, SHARED_STATE_KEY, Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED
@@ -187,6 +187,18 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
         (source,),
     )
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
+
+
+def read_predecessors(connection: apsw.Connection) -> dict[str, list[NodeKey]]:
+    """Map each key to the keys in the trash that were renamed or merged to it."""
+    found: dict[str, list[NodeKey]] = {}
+    for row in connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state = {TRASHED}"
+        " AND instr(metadata, '.fractality/became')"
+    ):
+        node = to_node(row)
+        found.setdefault(became(node) or "", []).append(node.key)
+    return found
 
 
 def read_backdated(

@@ -70,15 +70,23 @@ def test_an_older_daemon_gets_only_fields_that_it_knows(browser, circle):
     del answer["items"][0]["new_posts"]
     with signed_in(browser, circle.members[0].api) as page:
         page.route("**/v1/circles", lambda each: each.fulfill(json=answer))
+        page.route("**/preview", as_older_preview)
         open_address(page, f"{address(circle)}/tag/memory")
         with page.expect_request("**/preview") as preview:
             click(page.get_by_role("main"), "Post to a circle…")
         expect(page.get_by_role("radio")).to_have_count(2)
+        row(page, "Segments").locator("input").check()
         with page.expect_request("**/note-posts") as post:
             click(page, "Publish 1 post")
 
         assert set(post.value.post_data_json) == {"items", "with_excerpts"}
         assert "whole" not in preview.value.post_data + post.value.post_data
+
+
+def as_older_preview(route):
+    answer = route.fetch().json()
+    del answer["declined"]
+    route.fulfill(json=answer)
 
 
 def post_the_folder(page, circle):
@@ -163,10 +171,20 @@ def post_without_a_linked_note(page, circle):
     click(main, "Post a folder…")
     page.get_by_role("option", name="Vault/OS").click()
     dialog.get_by_text("Beginning").click()
-    dialog.locator(".posting-filter").fill("call")
-    click(dialog, "Select none")
+    expect(row(page, "Paging")).to_contain_text("You unticked or withdrew this")
+    expect(page.locator(".posting-row :checked")).to_have_count(0)
+    keep_picture(page, "declined-notes")
+    click(dialog, "Select all")
+    for words in ("call", "Chapter"):
+        dialog.locator(".posting-filter").fill(words)
+        click(dialog, "Select none")
     dialog.locator(".posting-filter").fill("")
     row(page, "Segments").locator("input").press("Space")
-    click(dialog, "Publish 1 post")
+    with page.expect_request(
+        lambda e: e.post_data and e.url.endswith("/note-posts")
+    ) as post:
+        click(dialog, "Publish 1 post")
     expect(dialog).to_have_count(0)
+    unticked = post.value.post_data_json["unticked"]
+    assert {"key": "OS/Segments", "heading": None} in unticked
     assert excerpts(circle) == {"Paging": "Pages all have one size, unlike …."}

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.compat.programs import TODAY
-from tests.support.daemons.circle import PROGRAM, VARIABLES, circle_of
+from tests.support.daemons.circle import PROGRAM, VARIABLES, circle_of, found_circle
 from tests.support.daemons.daemons import Daemon, environment, node_path, wait_until
 from tests.support.daemons.device_groups import pair, start
 from tests.support.replicas.replicas import scratch_folder
@@ -51,10 +51,11 @@ def group():
 
 @pytest.fixture
 def circle(group):
-    """The same, without any post."""
-    yield group
-    if ids := [each["id"] for each in posts(group).values()]:
-        ask(group, "/withdraw", ids=ids)
+    """The same in a new circle, for an old one remembers its withdrawn posts."""
+    for each in reversed(group.members):
+        for old in each.api.get("/v1/circles")["items"]:
+            each.api.request("DELETE", f"/v1/circles/{old['id']}")
+    return found_circle(group.members, ("ada", "ben"))
 
 
 def ask(circle, route, status=200, member=0, **body):
@@ -79,6 +80,11 @@ def sent(row, *more):
 def post(circle, rows, *more, **body):
     items = [sent(each, *more) for each in rows if each["ticked"]]
     return ask(circle, "", items=items, **{"with_excerpts": True} | body)
+
+
+def declined(circle, **body):
+    rows = ask(circle, "/preview", **body)["items"]
+    return {e["title"] for e in rows if e["reason"] == "declined" and not e["ticked"]}
 
 
 def relatives(row):
@@ -211,7 +217,7 @@ def test_another_device_knows_headings_and_edits(circle):
     rows = preview(circle, keys=["Book"], headings=True)
     assert [*rows] == ["Storage engines", "Hash indexes", "Summary", "Log compaction"]
     rows["Hash indexes"]["excerpt"] = "In my own words."
-    post(circle, rows.values())
+    post(circle, rows.values(), declined=["OS/Paging"])
     here = posts(circle)
     assert relatives(here["Log compaction"]) == ("Storage engines", [])
     home = circle.members[0].home.parent / "phone"
@@ -227,6 +233,7 @@ def test_another_device_knows_headings_and_edits(circle):
 
         wait_until(lambda: known(posts(circle, 2)) == known(here))
         assert {each["state"] for each in here.values()} == {"posted"}
+        wait_until(lambda: declined(circle, folder="Vault/OS", member=2) == {"Paging"})
     finally:
         circle.members.pop().kill()
 
@@ -245,6 +252,7 @@ def test_the_commands(circle):
     assert run(*wish, typed="n\n", check=False).returncode == 1
     assert posts(circle) == {}
     assert "Added 2 posts" in run(*wish, typed="y\n").stdout
+    assert "[ ] Segments  (you unticked" in run(*wish[:3], "--dry-run").stdout
     write(circle, "Heaps", "The smallest key is on top.")
     run("post-notes", "Heaps", "--excerpt", "In my own words.", "--yes")
     circle.members[0].api.put_node("Heaps", "Binary heaps")
@@ -361,7 +369,8 @@ def test_a_posted_folder_offers_its_new_notes(circle):
         (folder / f"{name}.md").write_text(text)
     wait_until(lambda: len(preview(circle, folder="Vault/Birds")) == 3)
     owls = preview(circle, folder="Vault/Birds")["Owls"]
-    post(circle, [owls], folders=["Vault/Birds"], with_excerpts=False)
+    choices = {"folders": ["Vault/Birds"], "declined": ["Birds/Terns"]}
+    post(circle, [owls], with_excerpts=False, **choices)
     assert preview(circle, changed=True, with_new=True) == {}
 
     for name in ("Terns", "Swifts"):
@@ -374,3 +383,66 @@ def test_a_posted_folder_offers_its_new_notes(circle):
     post(circle, [rows["Terns"]], declined=[rows["Swifts"]["key"]])
     ask(circle, "/withdraw", keys=[rows["Terns"]["key"]])
     assert circle.get(0, "note-posts")["new_notes"] == 0
+
+
+@pytest.mark.parametrize("way", ["unticked", "omitted", "withdrawn", "unpublished"])
+def test_a_declined_note_stays_unticked_in_every_preview(circle, way):
+    """Also under a new name, and once its old name is reused; until it is posted."""
+    api, folder = circle.members[0].api, f"Vault/{way}"
+    files = circle.members[0].home.parent / folder
+    files.mkdir()
+    (files / "Marks.md").write_text(f"I failed. #{way}\n## The second try\nAgain.\n")
+    (files / "Rivers.md").write_text(f"They beat [[{way}/Marks]]. #{way}\n")
+    wait_until(lambda: len(preview(circle, tag=way)) == 2)
+    marks, rivers = preview(circle, tag=way).values()
+    if way == "unticked":
+        post(circle, [rivers], unticked=[{"key": marks["key"]}])
+    elif way == "omitted":
+        post(circle, [rivers], folders=[folder])
+    elif way == "withdrawn":
+        post(circle, [marks, rivers])
+        ask(circle, "/withdraw", keys=[marks["key"]])
+    else:
+        post(circle, [marks, rivers])
+        api.request("DELETE", f"{circle.route}/contributions/{way}%2FMarks")
+
+    keys = [marks["key"], rivers["key"]]
+    for notes in (
+        {"folder": folder},
+        {"folder": "Vault"},
+        {"tag": way},
+        {"keys": keys},
+    ):
+        assert declined(circle, **notes) == {"Marks"}
+    assert declined(circle, tag=way, headings=True) == {"The second try"}
+    assert "Marks" not in preview(circle, tag=way)["Rivers"]["excerpt"]
+
+    (files / "Marks.md").rename(files / "Grades.md")
+    wait_until(lambda: "Grades" in preview(circle, folder=folder))
+    assert declined(circle, folder=folder) == {"Grades"}
+    assert circle.get(0, "note-posts")["new_notes"] == 0
+    (files / "Marks.md").write_text("Signs on a trail.\n")
+    wait_until(lambda: "Marks" in preview(circle, folder=folder))
+    post(circle, [rivers])
+    assert "Grades" in declined(circle, folder=folder)
+
+    alone = preview(circle, keys=[preview(circle, tag=way)["Grades"]["key"]])
+    assert post(circle, alone.values())["added"] == 1
+    assert declined(circle, tag=way) == set()
+
+
+def test_an_unticked_heading_or_update_stays_unticked(circle):
+    """The note around the heading starts unticked too, but not its other headings."""
+    write(circle, "Stacks", "The last one is first.")
+    heading = {"key": "Book", "heading": "Hash indexes"}
+    post(circle, preview(circle, keys=["Stacks"]).values(), unticked=[heading])
+    for notes in ({"keys": ["Book"]}, {"folder": "Vault"}):
+        assert declined(circle, headings=True, **notes) == {"Hash indexes"}
+    assert declined(circle, folder="Vault") == {*preview(circle, keys=["Book"])}
+
+    write(circle, "Stacks", "This is not for them.")
+    ask(circle, "", items=[], unticked=[{"key": "Stacks"}])
+    assert declined(circle, changed=True) == {"Stacks"}
+    post(circle, preview(circle, changed=True, ticked=[{"key": "Stacks"}]).values())
+    write(circle, "Stacks", "This is for them.")
+    assert preview(circle, changed=True)["Stacks"]["ticked"]

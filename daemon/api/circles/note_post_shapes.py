@@ -107,6 +107,8 @@ class NotePreview(msgspec.Struct, frozen=True):
     """Who can read the titles."""
     excerpt_notice: str
     """Who can read the excerpts, parents and links."""
+    declined: int
+    """How many items start unticked because they were unticked or withdrawn before."""
 
 
 class NotePostItem(Request, frozen=True):
@@ -131,7 +133,7 @@ class NotePostsContent(Request, frozen=True):
     """Posts to add or update."""
 
     items: Annotated[list[NotePostItem], _FEW]
-    """May be empty only with `declined`."""
+    """May be empty only with `declined` or `unticked`."""
     with_excerpts: bool = False
     """The consent to send excerpts, parents and links. Without it they are ignored."""
     with_whole_notes: bool = False
@@ -140,6 +142,8 @@ class NotePostsContent(Request, frozen=True):
     """Previewed folders. Notes that are added to them later count as new."""
     declined: Annotated[list[str], _FEW] = msgspec.field(default_factory=list)
     """Keys of new notes that are not to be offered again."""
+    unticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
+    """Like `declined`, for notes and headings. They start unticked from now on."""
 
 
 class NotePostsResult(msgspec.Struct, frozen=True):

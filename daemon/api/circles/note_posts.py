@@ -17,6 +17,7 @@ from daemon.api.circles.note_preview import preview_items, source_of
 from daemon.api.posted_notes import posts_of_notes
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
+from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.note_posting import WantedPost, room_of
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
 from daemon.circles.publishing.posted_folders import PostExtent, new_notes
@@ -61,7 +62,8 @@ async def preview_note_posts(
     def preview(own: OwnPosts) -> shapes.NotePreview:
         items = preview_items(own, body, _with_folders(own, body, keys))
         more = _excerpt_consent(circle, has_whole=any(each.whole for each in items))
-        return shapes.NotePreview(items, room_of(own), notice, more)
+        declined = sum(each.reason == "declined" for each in items)
+        return shapes.NotePreview(items, room_of(own), notice, more, declined)
 
     return json_response(await call.service.note_posting.read(circle.records, preview))
 
@@ -76,9 +78,12 @@ async def preview_note_posts(
 async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Response:
     """Post notes to a circle, or none if one is invalid. Safe to repeat."""
     circle, posting = circle_of(call), call.service.note_posting
-    if not (body.items or body.declined):
+    if not (body.items or body.declined or body.unticked):
         raise InvalidError("items", _NOTHING_NAMED)
-    declined = [check_key(each, "declined") for each in body.declined]
+    unticked = [
+        *(PostSource(check_key(each, "declined")) for each in body.declined),
+        *(PostSource(check_key(e.key, "unticked"), e.heading) for e in body.unticked),
+    ]
     extent: PostExtent = "whole" if body.with_whole_notes else "excerpt"
     extent = extent if body.with_excerpts else "title"
     await call.service.read(partial(_check_notes, keys=[e.key for e in body.items]))
@@ -95,8 +100,10 @@ async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Resp
         for each in body.items
     ]
     done = await posting.post(circle.records, wanted)
-    offered = [*declined, *(each.source.key for each in wanted)]
-    await posting.remember_folders(circle.records, body.folders, extent, offered)
+    posted = [each.source for each in wanted]
+    await posting.remember_choices(
+        circle.records, body.folders, extent, posted=posted, unticked=unticked
+    )
     notice = consent_for(circle)
     if body.with_excerpts:
         notice += f" {_excerpt_consent(circle, has_whole=body.with_whole_notes)}"

@@ -6,6 +6,7 @@ from consensus.records.contribution import Reference
 from crdt.errors import ConflictError
 from crdt.ids import NodeKey
 from daemon.api.circles import note_post_shapes as shapes
+from daemon.circles.publishing.declined_posts import DeclinedPosts
 from daemon.circles.publishing.edited_excerpts import digest_of
 from daemon.circles.publishing.note_drafts import (
     OfferedPost,
@@ -14,7 +15,7 @@ from daemon.circles.publishing.note_drafts import (
 )
 from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.own_posts import OwnPosts
-from daemon.circles.publishing.posted_folders import PostExtent, new_notes
+from daemon.circles.publishing.posted_folders import PostExtent, left_out, new_notes
 from fractality_client.messages import Message
 
 
@@ -32,7 +33,9 @@ def preview_items(
     else:
         parts = _named_parts(own, keys, headings=body.headings)
     titles = {source: post.title for source, post in own.by_source.items()}
-    offered = offered_posts(parts, own.notes.resolve, titles, ticks)
+    offered = offered_posts(
+        parts, own.notes.resolve, titles, ticks, _declined(own, body, parts)
+    )
     titles |= {e.draft.source: e.draft.title for e in offered if e.is_ticked}
     references = {source: own.reference_for(source) for source in titles}
 
@@ -52,6 +55,20 @@ def preview_items(
 
 def source_of(named: shapes.NoteOrHeading | shapes.NotePostItem) -> PostSource:
     return PostSource(NodeKey(named.key), named.heading)
+
+
+def _declined(
+    own: OwnPosts, body: shapes.NotePreviewContent, parts: Sequence[PostablePart]
+) -> set[PostSource]:
+    """Return the rows that were unticked or withdrawn before, themselves or as a part
+    of their note. Naming a single note is a new choice of that note.
+    """
+    declined, sources = DeclinedPosts(own), [each.source for each in parts]
+    if len(body.keys) == 1 and not (body.folder or body.folders or body.tag):
+        headings = (each for each in sources if each.heading is not None)
+        return {e for e in headings if e in declined and declined.has_exactly(e)}
+    notes = left_out(own, [*{each.key for each in sources}])
+    return {each for each in sources if each in declined or each.key in notes}
 
 
 def _changed_parts(own: OwnPosts, sources: Sequence[PostSource]) -> list[PostablePart]:

@@ -52,6 +52,7 @@ UntickedReason: TypeAlias = Literal[
     "single_word",
     "repeated",
     "names_note",
+    "declined",
 ]
 UNPOSTABLE: Final = frozenset({"too_long", "not_one_line"})
 _UNSPACED: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{5}")
@@ -83,11 +84,13 @@ def offered_posts(
     resolve: ResolveLink,
     posted: Mapping[PostSource, str],
     ticks: Mapping[PostSource, bool],
+    declined: Container[PostSource] = (),
 ) -> list[OfferedPost]:
     """Return a preview row for each part; of equal headings in one note, only for the
     first.
 
-    `posted` has the titles that are posted already, `ticks` the person's selections.
+    `posted` has the titles that are posted already, `ticks` the person's selections,
+    and `declined` the rows that the person unticked or withdrew before.
     """
     first: dict[PostSource, PostablePart] = {}
     for part in parts:
@@ -109,7 +112,10 @@ def offered_posts(
             or ("names_note" if is_named else None)
         )
 
-    reasons = {source: reason_of(part) for source, part in first.items()}
+    reasons: dict[PostSource, UntickedReason | None] = {
+        source: reason_of(part) or ("declined" if source in declined else None)
+        for source, part in first.items()
+    }
     ticked = {
         source
         for source, reason in reasons.items()

@@ -30,10 +30,12 @@ from consensus.records.contribution import (
 from consensus.records.excerpt import check_excerpt_text
 from consensus.records.whole_note import check_whole_note_text
 from consensus.rule.parameters import QUOTA, Preset
+from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError, InvalidError, RefusedError
 from crdt.graph.commands import AddNode, DeleteNode, PutUnlisted
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import NodeKey
+from daemon.circles.publishing.declined_posts import declined_fields
 from daemon.circles.publishing.edited_excerpts import (
     digest_of,
     encode_edit,
@@ -46,7 +48,7 @@ from daemon.circles.publishing.note_excerpts import without_unposted_links
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
-from daemon.circles.publishing.posted_folders import PostExtent, folder_fields
+from daemon.circles.publishing.posted_folders import PostExtent, folder_fields, left_out
 from daemon.circles.publishing.publishing import (
     EMBED_TIMEOUT_SECONDS,
     NO_MEANING,
@@ -67,6 +69,8 @@ EmbedTitles: TypeAlias = Callable[
 ]
 """Embeds several texts with a preset's model; the batch form of `EmbedText`."""
 
+_MAX_FIELDS: Final = 1_000
+"""More marks of unticked notes would exceed the size of one command."""
 _TWICE: Final = Message(
     "circle.post_given_twice", "this note or heading is given twice"
 )
@@ -158,6 +162,9 @@ class NotePosting:
         ids = [each.contribution.id for each in published]
         excerpts, whole = await records.excerpts(ids), await records.whole_notes(ids)
         fields = await self._graph.read(lambda reader: reader.shared_state())
+        held = records.sets.maps[ItemKind.CONTRIBUTION].entries_of(records.author)
+        live = {each.contribution.reference for each in published}
+        withdrawn = {each.slot for each in held} - live
 
         def answer(names: "GraphNames") -> Answer:
             notes = NoteReading(names)
@@ -166,6 +173,7 @@ class NotePosting:
                 published,
                 excerpts,
                 whole_notes=whole,
+                withdrawn=withdrawn,
                 fields=fields,
                 notes=notes,
             )
@@ -198,22 +206,36 @@ class NotePosting:
         added = sum(each.former is None for each in due)
         return PostingResult(added, len(due) - added, len(plan) - len(due))
 
-    async def remember_folders(
+    async def remember_choices(
         self,
         records: CircleRecords,
         folders: Sequence[str],
         extent: PostExtent,
-        offered: Sequence[NodeKey],
+        *,
+        posted: Sequence[PostSource],
+        unticked: Sequence[PostSource],
     ) -> None:
-        """Record posted folders in the shared state node, and the `offered` notes, so
-        that only notes added later are suggested for posting.
+        """Record the posted folders and the unticked rows of a preview in the shared
+        state node, for later previews.
         """
+
+        def changes(own: OwnPosts) -> list[Metadata]:
+            # A folder's field loses the former keys of renamed notes at each write.
+            earlier = map(PostSource, left_out(own))
+            marks = [*declined_fields(own, [*unticked, *earlier], posted).items()]
+            offered = [e.key for e in posted] + [
+                e.key for e in unticked if not e.heading
+            ]
+            of_folders = folder_fields(own, folders, extent, offered)
+            starts = range(0, len(marks), _MAX_FIELDS)
+            return [
+                *(dict(marks[at : at + _MAX_FIELDS]) for at in starts),
+                *({name: value} for name, value in of_folders.items()),
+            ]
+
         async with self._turn:
-            fields = await self.read(
-                records, lambda own: folder_fields(own, folders, extent, offered)
-            )
-            for name, value in fields.items():  # together they may exceed a command
-                await self._put_fields({name: value})
+            for fields in await self.read(records, changes):
+                await self._put_fields(fields)
 
     async def post_statements(
         self, records: CircleRecords, notes: Mapping[int, AddNode], *, dry_run: bool

@@ -1,15 +1,15 @@
 """Reads from the graph the notes that posts are made from."""
 
 from collections.abc import Iterator
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
-from crdt.graph.origin import became, origin_of
+from crdt.graph.origin import became, former_items, item_tag, origin_of
 from crdt.graph.records import DEFAULT_EDGE_TYPE, MINOR_TYPES, Node
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.read_model.graph_view import any_node, body_text, if_visible
-from crdt.read_model.origins import read_files, read_item_node
+from crdt.read_model.origins import read_files, read_item_node, read_predecessors
 from daemon.circles.publishing.note_parts import (
     PostableNote,
     PostablePart,
@@ -50,6 +50,32 @@ class NoteReading:
             passed.add(key := heir)
             node = any_node(self._graph, heir)
         return key
+
+    def former_keys(self, key: NodeKey) -> list[NodeKey]:
+        """Return the keys that a note had before renames and merges.
+
+        A key that another file has taken since is found by the note's former paths.
+        """
+        node, found = self._names.node(key), {key: None}
+        due = [*self._predecessors.get(key, ())]
+        if node is not None and (origin := origin_of(node)):
+            paths = ((origin.source, tag) for tag in former_items(node.metadata))
+            due += [self._by_path_tag[e] for e in paths if e in self._by_path_tag]
+        while due:
+            if (each := due.pop()) not in found:
+                found[each] = None
+                due += self._predecessors.get(each, ())
+        return [*found][1:]
+
+    @cached_property
+    def _predecessors(self) -> dict[str, list[NodeKey]]:
+        return self._graph.read_store(read_predecessors)
+
+    @cached_property
+    def _by_path_tag(self) -> dict[tuple[str, str], NodeKey]:
+        files = self._graph.read_store(partial(read_files, prefix=""))
+        parts = ((path.split("/", 1), key) for path, key in files)
+        return {(source, item_tag(item)): key for (source, item), key in parts}
 
     def present_key(self, key: NodeKey) -> NodeKey | None:
         """Return the key of a node after all renames, None if it is deleted."""

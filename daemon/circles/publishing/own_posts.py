@@ -1,6 +1,6 @@
 """Compares a person's posts in one circle with the notes that they were made from."""
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Collection, Container, Mapping, Sequence
 from typing import Literal, TypeAlias
 
 import msgspec
@@ -66,11 +66,13 @@ class OwnPosts:
         excerpts: Mapping[bytes, Excerpt],
         *,
         whole_notes: Mapping[bytes, str],
+        withdrawn: Collection[Reference],
         fields: Metadata,
         notes: NoteReading,
     ) -> None:
         """Find the note of each post; `fields` are those of the shared state node."""
         self.notes = notes
+        self.withdrawn = withdrawn
         self.fields = fields
         self.identity = identity
         self.by_source: dict[PostSource, OwnPost] = {}

@@ -4,7 +4,7 @@ A folder has a field in the shared state node. The field has only hashes, so the
 is found by the paths of its posted notes.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import Final, Literal, TypeAlias
 
@@ -12,8 +12,10 @@ import msgspec
 
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
+from daemon.circles.publishing.declined_posts import DeclinedPosts
 from daemon.circles.publishing.edited_excerpts import short_hash
 from daemon.circles.publishing.note_drafts import against_note
+from daemon.circles.publishing.note_excerpts import says_nothing
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.own_posts import OwnPosts
 
@@ -34,17 +36,38 @@ def new_notes(own: OwnPosts) -> dict[NodeKey, PostExtent]:
     """Return the notes added to posted folders that a preview would select by default,
     each with how much of a note its folder posts.
     """
-    folders = dict(_posted_folders(own))
+    folders, declined = dict(_posted_folders(own)), DeclinedPosts(own)
     offered = {each for folder in folders.values() for each in folder.offered}
     return {
         key: folder.extent
         for path, folder in folders.items()
         for key in own.notes.in_folder(path)
-        if short_hash(key) not in offered
-        and PostSource(key) not in own.by_source
+        if PostSource(key) not in own.by_source
+        and not _was_offered(own, key, offered)
+        and PostSource(key) not in declined
         and (part := own.notes.part(PostSource(key)))
         and against_note(part) is None
     }
+
+
+def left_out(own: OwnPosts, keys: Sequence[NodeKey] | None = None) -> set[NodeKey]:
+    """Return the unposted notes that were offered with a posted folder: those among
+    `keys`, or else all. Up to 0.9.0, that was the only record of an unticked note.
+    """
+    folders = dict(_posted_folders(own, keys or ()))
+    offered = {each for folder in folders.values() for each in folder.offered}
+    if keys is None:
+        keys = [key for path in folders for key in own.notes.in_folder(path)]
+    posted = {each.key for each in own.by_source}
+    return {e for e in keys if e not in posted and _was_offered(own, e, offered)}
+
+
+def _was_offered(own: OwnPosts, key: NodeKey, offered: Container[str]) -> bool:
+    """A note that was offered as "Untitled" is new once it has a name."""
+    return short_hash(key) in offered or any(
+        short_hash(each) in offered and not says_nothing(PurePosixPath(each).name)
+        for each in own.notes.former_keys(key)
+    )
 
 
 def folder_fields(
@@ -53,15 +76,13 @@ def folder_fields(
     """Return the shared state fields that record the `posted` folders, and the notes
     already `offered` for posting.
     """
-    hashes, folders = {*map(short_hash, offered)}, dict(_posted_folders(own))
+    hashes, folders = _hashes(own, offered), dict(_posted_folders(own))
     fields: Metadata = {}
     new = {each.strip("/") for each in posted}
     for path in new | folders.keys():
         keys = own.notes.in_folder(path)
         if path in new:
-            parts = filter(None, (own.notes.part(PostSource(key)) for key in keys))
-            written = (e.note.key for e in parts if against_note(e) != "empty")
-            folders[path] = _PostedFolder(extent, frozenset(map(short_hash, written)))
+            folders[path] = _PostedFolder(extent, _hashes(own, keys))
         known = sorted((folders[path].offered | hashes) & {*map(short_hash, keys)})
         if len(known) <= _MAX_NOTES:
             value = {"extent": folders[path].extent, "offered": known}
@@ -69,10 +90,26 @@ def folder_fields(
     return fields
 
 
-def _posted_folders(own: OwnPosts) -> Iterator[tuple[str, _PostedFolder]]:
-    """Yield the posted folders that still have a post, each before its subfolders."""
+def _hashes(own: OwnPosts, keys: Iterable[NodeKey]) -> frozenset[str]:
+    """Hash the keys of notes with text. An empty note is new once it is written."""
+    parts = filter(None, (own.notes.part(PostSource(key)) for key in keys))
+    return frozenset(
+        short_hash(e.note.key) for e in parts if against_note(e) != "empty"
+    )
+
+
+def _posted_folders(
+    own: OwnPosts, around: Iterable[NodeKey] = ()
+) -> Iterator[tuple[str, _PostedFolder]]:
+    """Yield the posted folders that still have a post, and those in which one of the
+    notes `around` is or was; each before its subfolders.
+    """
     notes = filter(None, (own.notes.note(each.key) for each in own.by_source))
-    paths = {str(e) for n in notes for e in PurePosixPath(n.source, n.path).parents}
+    files = [PurePosixPath(each.source, each.path) for each in notes]
+    for note in filter(None, map(own.notes.note, around)):
+        names = note.path, *own.notes.former_keys(note.key)
+        files += (PurePosixPath(note.source, each) for each in names)
+    paths = {str(parent) for each in files for parent in each.parents}
     for path in sorted(paths):
         try:
             field = own.fields.get(_field_name(own, path))

@@ -129,6 +129,8 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       with_whole_notes: extent === "whole",
       ...(!isOfOlderDaemon(circle) && { folders }),
       declined: declined.map(({ key }) => key),
+      // A phone's computer may still run 0.9.0, which would refuse this field.
+      ...(preview?.declined !== undefined && { unticked: rowsWith(choices.ticks, false) }),
     };
     const done = await ask("POST /v1/circles/{id}/note-posts", {
       path,

@@ -96,22 +96,27 @@ def circle_of(
             daemon = Daemon(home, variables=variables, program=PROGRAM)
             daemons.append(daemon)
             daemon.start(*QUIET)
-        founder = {"name": "The old mill", "alias": aliases[0]}
-        founded = daemons[0].api.request("POST", "/v1/circles", founder)
-        assert founded.status == 201, founded
-        circle = Circle(founded.document["id"], daemons)
-        uses = {"uses": len(aliases)}
-        invited = daemons[0].api.request("POST", f"{circle.route}/invites", uses)
-        assert invited.status == 201, invited
-        for alias, daemon in zip(aliases[1:], daemons[1:], strict=True):
-            wanted = {"ticket": invited.document["ticket"], "alias": alias}
-            joined = daemon.api.request("POST", "/v1/circles/join", wanted)
-            assert joined.status == 201, joined
-        yield circle
+        yield found_circle(daemons, aliases)
     finally:
         for daemon in daemons:
             if daemon.process is not None:
                 daemon.kill()
+
+
+def found_circle(daemons, aliases) -> Circle:
+    """The first daemon founds a circle, and the others join it."""
+    founder = {"name": "The old mill", "alias": aliases[0]}
+    founded = daemons[0].api.request("POST", "/v1/circles", founder)
+    assert founded.status == 201, founded
+    circle = Circle(founded.document["id"], daemons)
+    uses = {"uses": len(aliases)}
+    invited = daemons[0].api.request("POST", f"{circle.route}/invites", uses)
+    assert invited.status == 201, invited
+    for alias, daemon in zip(aliases[1:], daemons[1:], strict=True):
+        wanted = {"ticket": invited.document["ticket"], "alias": alias}
+        joined = daemon.api.request("POST", "/v1/circles/join", wanted)
+        assert joined.status == 201, joined
+    return circle
 
 
 if __name__ == "__main__":

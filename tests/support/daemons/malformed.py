@@ -686,7 +686,7 @@ EXAMPLES: Final = {
         broken={
             "items": (1, None, []),
             **dict.fromkeys(("with_excerpts", "with_whole_notes"), (1, None, "yes")),
-            **dict.fromkeys(("folders", "declined"), (1, None, "a")),
+            **dict.fromkeys(("folders", "declined", "unticked"), (1, None, "a")),
         },
         refusal=404,
     ),

@@ -34,6 +34,7 @@ _REASONS: Final = {
     "single_word": "a single word",
     "repeated": "you use this heading more than once",
     "names_note": "names a note that is not posted",
+    "declined": "you unticked or withdrew it before; --tick posts it",
 }
 _COLUMNS: Final = (
     Column("id", spare=True),
@@ -143,12 +144,15 @@ def post_notes(
         _check_quota(rows, preview["room"])
         question = f"Send {many(len(rows), 'post')} to {safe_line(chosen['name'])}?"
         _confirm(question, "Nothing was posted. Nothing left this device.", yes=yes)
+    if rows or untick:
+        left = [each for each in preview["items"] if not each["ticked"]]
         sent = {
             "items": [*map(_item, rows)],
             "with_excerpts": with_excerpts,
             "with_whole_notes": whole or changed,
             "folders": () if headings or changed else folders,
-            "declined": [e["key"] for e in preview["items"] if new and not e["ticked"]],
+            "declined": [e["key"] for e in left if new and e["state"] == "new"],
+            "unticked": [_named(each) for each in left if each["title"] in untick],
         }
         answer = client.call("POST", path, sent)
     if session.as_json:
