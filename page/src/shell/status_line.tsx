@@ -4,6 +4,7 @@ import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
+import { hasUnsyncedFiles } from "../devices/standing_files.ts";
 import { askForPhrase, isPhraseConfirmed } from "../first_run/phrase_request.ts";
 import { texts } from "../texts/texts.ts";
 import { addressTo } from "./route.ts";
@@ -69,6 +70,9 @@ function doubtOf(attention: readonly AttentionDocument[]): string | null {
 
 /** Returns on how many devices everything is that this device holds. A relay is none: it only says that it has it. */
 export function safety({ spaces }: Status): string {
+  if (hasUnsyncedFiles(spaces[0])) {
+    return texts.shell.filesNotSynced;
+  }
   const all = spaces[0]?.devices ?? [];
   const others = all.filter((each) => each.role !== "relay");
   const count = others.length + 1;
