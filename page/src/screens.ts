@@ -43,5 +43,8 @@ export function screenOf(name: string): Screen | undefined {
   if (spaceId !== null && (name === "circles" || name === "consensus" || name === "post")) {
     return SCREENS["home"]; // a shared space has no circles
   }
+  if (name === "space-settings") {
+    return SCREENS["settings"];
+  }
   return Object.hasOwn(SCREENS, name) ? SCREENS[name] : undefined;
 }

@@ -210,9 +210,12 @@ def remove_ben(admin: Page) -> None:
     expect(admin.get_by_role("link", name="Circles")).to_have_count(0)
     check(admin, "devices")
     line(admin).click()
+    expect(admin.get_by_role("region", name="Personal")).to_be_visible()
     press(admin, "Remove")
     check(admin, "remove")
     admin.get_by_role("dialog").get_by_role("button", name="Remove").click()
+    expect(admin.get_by_role("dialog")).to_have_count(0)
+    press(admin, "Space settings")
     expect(line(admin)).to_contain_text("Only you")
 
 
@@ -241,7 +244,7 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         check(reader, "reader")
         expect_no_edits(reader)
 
-        visit(admin, ada, space, "devices")
+        visit(admin, ada, space, "space-settings/devices")
         remove_ben(admin)
         expect(line(reader)).to_contain_text("You were removed")
 
@@ -249,13 +252,15 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         open_address(tab, reader.url)
         expect(line(tab)).to_be_visible()
         line(reader).click()
+        expect(reader.get_by_role("region", name="Personal")).to_be_visible()
         expect(reader.get_by_role("button", name="Invite")).to_have_count(0)
         press(reader, "Leave")
         check(reader, "leave")
         press(reader, "Leave and delete")
-        expect(reader).to_have_url(
-            f"http://127.0.0.1:{ben.api.port}/#/settings/sharing"
-        )
+        expect(reader.get_by_role("region", name="family")).to_have_count(0)
+        expect(reader.get_by_role("dialog")).to_have_count(0)
+        reader.keyboard.press("Escape")
+        expect(reader).to_have_url(f"http://127.0.0.1:{ben.api.port}/")
         expect(tab.get_by_role("heading")).to_have_text(
             "This space is not on this device"
         )
@@ -300,7 +305,7 @@ def test_personal_files_are_shared_only_after_a_question(
     space = new_space(ada)
     shared = in_space(ada, space)
     with signed_in(browser, ada.api) as page:
-        visit(page, ada, space, "notes")
+        visit(page, ada, space, "space-settings/folders")
         for answer in ("Cancel", "Share the files"):
             assert shared.get("/v1/notes-folders")["items"] == []
             page.locator(".notes-browse > button").click()

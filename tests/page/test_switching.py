@@ -8,7 +8,13 @@ from playwright.sync_api import expect
 from tests.page.test_new_notes import DROP, labels, text_of
 from tests.page.test_spaces import check, line, press
 from tests.page.writing import body_of, expect_body
-from tests.support.daemons.browser import open_address, signed_in, wait_until_idle
+from tests.support.daemons.browser import (
+    keep_picture,
+    open_address,
+    open_settings,
+    signed_in,
+    wait_until_idle,
+)
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.households import files_of, household, save, share, wait_calm
 from tests.support.daemons.spaces import in_space
@@ -101,6 +107,45 @@ def test_the_tree_stays_and_events_follow(page, ada):
     expect(page.locator('[data-path="Home/Shed.md"]')).to_be_visible()
     expect(page.locator(".tree [aria-current=page]")).to_have_count(1)
     assert row.evaluate("(row) => row.isConnected")
+
+
+def test_settings_are_the_persons_after_a_shared_note(page, ada):
+    """By the sidebar, the key and an address. Escape returns to the shared note."""
+    enter(page)
+    expect_shared_plan(page)
+    address = f"{page.url.partition('#')[0]}#/settings"
+    for open_them in (
+        page.get_by_role("link", name="Settings").first.click,
+        lambda: page.keyboard.press("Control+,"),
+    ):
+        open_them()
+        expect(page.get_by_label("Sync Obsidian's settings")).to_be_visible()
+        page.keyboard.press("Escape")
+        expect_shared_plan(page)
+    page.goto("about:blank")
+    open_address(page, address)
+    expect(line(page)).to_have_count(0)
+
+    open_settings(page, "Backup")
+    with page.expect_request(re.compile("/v1/backup")) as backup:
+        press(page, "Back up now")
+    assert "space" not in f"{backup.value.url} {backup.value.headers}"
+
+
+def test_a_space_has_its_own_settings_on_its_card(page):
+    """They name the space. From there too, the sidebar leads to the person's."""
+    open_settings(page, "Sharing")
+    keep_picture(page, "space-card")
+    press(page, "Space settings")
+    expect(page.get_by_role("button", name="Stop sharing")).to_be_visible()
+    keep_picture(page, "space-settings")
+    page.get_by_role("link", name="Advanced").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Settings of “Home”")
+    expect(line(page)).to_contain_text("Home")
+
+    open_settings(page, "Devices")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Settings")
+    expect(line(page)).to_have_count(0)
 
 
 def test_waiting_uploads_stay_in_their_space(page, ada):

@@ -2,9 +2,9 @@
 
 import { useId } from "preact/hooks";
 import type { AttentionDocument } from "../api/schema.ts";
-import { pageOf, spaceId } from "../api/space.ts";
+import { spaceId } from "../api/space.ts";
 import type { Section } from "../settings/sections.ts";
-import { addressTo } from "../shell/route.ts";
+import { settingsAddress } from "../shell/route.ts";
 import { stopsSync } from "../shell/sync_status.ts";
 import { words } from "../spaces/texts.ts";
 import { sentencesOf } from "../texts/messages.ts";
@@ -38,7 +38,6 @@ export function Attention({ entries }: { entries: readonly AttentionDocument[] }
 function Line({ entry }: { entry: AttentionDocument }) {
   const { space, space_name: name, level, kind, subject } = entry;
   const section = kind === "space" && space ? "sharing" : (SECTIONS[kind] ?? "devices");
-  const isHere = space === spaceId || section === "sharing";
   const title = [name, subject].filter(Boolean).join(" · ");
   return (
     <p>
@@ -48,8 +47,8 @@ function Line({ entry }: { entry: AttentionDocument }) {
       <span>
         {title && <strong dir="auto">{title}: </strong>}
         {sentencesOf(entry, "cause", "fix")}{" "}
-        {!(isHere && section === "devices") && (
-          <a href={(isHere ? "" : pageOf(space)) + addressTo("settings", section)}>
+        {!(space === spaceId && section === "devices") && (
+          <a href={settingsAddress(section === "sharing" ? null : space, section)}>
             {words.attention.open}
           </a>
         )}{" "}

@@ -1,11 +1,12 @@
 // What is shown while no note is open: the recent ones, or how to get some.
 
 import { abilities } from "../api/abilities.ts";
+import { spaceId } from "../api/space.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { dialog } from "../shell/beside.ts";
 import { Button, ErrorLine, Headline, SharedSign, ThoughtLine } from "../shell/pieces.tsx";
 import { folderNameOf } from "../shell/reading.ts";
-import { addressTo, go } from "../shell/route.ts";
+import { addressTo, goToAddress, settingsAddress } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { canCreate } from "../spaces/new_notes.ts";
 import { referenceTo } from "../spaces/references.ts";
@@ -26,6 +27,8 @@ export function Home() {
     changesNodes(),
   );
   const isEmpty = value?.length === 0;
+  // In a shared space, the folder chooser would cover the warning about its members.
+  const asksAtOnce = spaceId === null ? ["open"] : [];
   return (
     <div class="home-screen">
       <Headline>{isEmpty ? words.empty : words.recent}</Headline>
@@ -38,8 +41,12 @@ export function Home() {
         )}
         {isEmpty && canEdit.value && abilities.canAdminister && (
           <>
-            <Button onClick={() => go("settings", "folders", "open")}>{words.openFolder}</Button>
-            <Button onClick={() => go("settings", "import")}>{words.import}</Button>
+            <Button onClick={() => goToAddress(settingsAddress(spaceId, "folders", ...asksAtOnce))}>
+              {words.openFolder}
+            </Button>
+            <Button onClick={() => goToAddress(settingsAddress(spaceId, "import"))}>
+              {words.import}
+            </Button>
           </>
         )}
         <Button

@@ -1,7 +1,8 @@
 // Tells if a notes folder waits for the person.
 
+import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { addressTo } from "../shell/route.ts";
+import { settingsAddress } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { PausedCards } from "./paused.tsx";
 import { usePolling } from "./polling.ts";
@@ -17,7 +18,7 @@ export function FolderCards() {
       <PausedCards />
       {waiting.map(({ path, source }) => (
         <p key={path} class="card">
-          <a href={addressTo("settings", "folders")}>{texts.shell.folderWaits(source)}</a>
+          <a href={settingsAddress(spaceId, "folders")}>{texts.shell.folderWaits(source)}</a>
         </p>
       ))}
     </>

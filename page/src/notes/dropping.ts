@@ -1,10 +1,10 @@
 // Takes files and folders that somebody drops on the page. An open thought takes them itself.
 
-import { holdSpace } from "../api/space.ts";
+import { holdSpace, spaceId } from "../api/space.ts";
 import { loadPart } from "../shell/loading.ts";
 import { tell, tellNotLoaded } from "../shell/notice.tsx";
 import { isSwitching } from "../shell/panes.ts";
-import { go, place } from "../shell/route.ts";
+import { goToAddress, place, settingsAddress } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { isInSharedFolder } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
@@ -22,15 +22,15 @@ export function followDrops(): () => void {
         if (!canEdit.value || isSwitching.value) {
           return;
         }
-        if (isInSharedFolder.value && place.value.join("/") !== "settings/import") {
-          go("settings", "import");
+        if (isInSharedFolder.value && place.value.join("/") !== "space-settings/import") {
+          goToAddress(settingsAddress(spaceId, "import"));
           tell(texts.arrange.notImported);
           return;
         }
         // A browser tells what was dropped only during the event.
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
-        go("settings", "import");
+        goToAddress(settingsAddress(spaceId, "import"));
         loadPart(() => import("./importing.ts")).then(({ importDropped }) => holdSpace(importDropped(dropped)), tellNotLoaded);
       }
     },

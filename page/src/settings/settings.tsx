@@ -23,8 +23,9 @@ import { Parts } from "../shell/parts.tsx";
 import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { changesSafety } from "../shell/sync_status.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit, space } from "../spaces/current.ts";
 import { Spaces } from "../spaces/spaces.tsx";
+import { OF_SPACE } from "../texts/places.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { Appearance } from "./appearance.tsx";
 import { General } from "./general.tsx";
@@ -43,17 +44,21 @@ const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   advanced: Advanced,
 };
 
+/** In a shared space it shows that space's settings, which only `settingsAddress` leads to. */
 export function Settings({ names: [name, ...names] }: ScreenProps) {
-  const open = sections().find((each) => each === name) ?? sections()[0];
+  const shared = phone || space.value?.personal ? undefined : space.value;
+  const shown = shared ? OF_SPACE : sections();
+  const open = shown.find((each) => each === name) ?? shown[0];
   const Content = CONTENT[open];
-  const parts = sections().map((each) => ({
+  const parts = shown.map((each) => ({
     title: words.sections[each],
-    href: addressTo("settings", each),
+    href: addressTo(shared ? "space-settings" : "settings", each),
     isOpen: each === open,
   }));
   return (
     <div class="settings">
-      <h1>{texts.sidebar.settings}</h1>
+      <h1>{shared ? words.ofSpace(shared.name) : texts.sidebar.settings}</h1>
+      {shared && <p class="soft">{words.onlyOfSpace}</p>}
       <Parts name={texts.sidebar.settings} parts={parts} />
       <Content names={names} />
     </div>

@@ -34,6 +34,7 @@ const title = computed(() => {
     settings: texts.sidebar.settings,
     circles: texts.circles.name,
     time: texts.sidebar.home,
+    "space-settings": texts.sidebar.settings,
   };
   const [screen] = place.value;
   if (screen === "thought" && opened.value !== null && !hidesTitles.value) {

@@ -8,7 +8,7 @@ import { isComposing } from "./composing.ts";
 import { latinKey } from "./keyboard_layout.ts";
 import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
-import { go, goBack, place } from "./route.ts";
+import { go, goBack, isSettings, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
 import { beginQueryAhead, writingAhead } from "./written_ahead.ts";
 
@@ -42,7 +42,7 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
   }
   if (key === "Escape") {
-    return isNarrow.value && hasTree.value ? toggleTree : ["say", "settings"].includes(place.value[0]) ? goBack : undefined;
+    return isNarrow.value && hasTree.value ? toggleTree : place.value[0] === "say" || isSettings(place.value[0]) ? goBack : undefined;
   }
   return isFree ? { "/": say, "?": () => (dialog.value = "keys") }[key] : undefined;
 }

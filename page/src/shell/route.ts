@@ -41,6 +41,23 @@ export function closeNote(): void {
   }
 }
 
+/** Whether a screen has settings: the person's, or those of a shared space. */
+export function isSettings(screen: string): boolean {
+  return screen === "settings" || screen === "space-settings";
+}
+
+/** Returns the address of a section in the settings of one space. */
+export function settingsAddress(space: string | null, ...section: string[]): string {
+  return addressIn(space, space === null ? "settings" : "space-settings", ...section);
+}
+
+/** Keeps closing the settings from leading into a space that is gone. */
+export function forgetVisitIn(space: string): void {
+  if (beforeSettings?.space === space) {
+    beforeSettings = null;
+  }
+}
+
 /** Closes the search or the settings. */
 export function goBack(): void {
   const isSearch = place.value[0] === "say";
@@ -60,7 +77,7 @@ function remember(now: Place): void {
     behind.value = screen === "say" ? (visits.main.peek()?.place ?? null) : now;
   }
   if (screen !== "say") {
-    beforeSettings = screen === "settings" ? beforeSettings : visits.main.peek();
+    beforeSettings = isSettings(screen) ? beforeSettings : visits.main.peek();
   }
   if (["home", "graph", "alive", "time"].includes(screen)) {
     beforeNote = { place: now, space: wantedSpace.peek() };
@@ -164,7 +181,10 @@ export function followPlaces(): void {
 }
 
 /** Shows both panes, and keeps them in the tab's history. */
-function show(to: Place, main: Visit | null, beside: Visit | null, how: "push" | "replace" | "leftover"): void {
+function show(to: Place, visit: Visit | null, beside: Visit | null, how: "push" | "replace" | "leftover"): void {
+  // Settings are the person's, from whichever space they are opened. A phone's act on no space.
+  const leavesSpace = visit?.place[0] === "settings" && visit.space !== null && !abilities.canWorkOffline;
+  const main = leavesSpace ? { ...visit, space: null } : visit;
   const space = main ? main.space : spaceId;
   const second = beside?.space === space ? beside : null;
   if (space !== wantedSpace.value) {

@@ -8,7 +8,7 @@ import { Entry } from "../devices/parts.tsx";
 import { Form, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressTo, goToAddress, settingsAddress } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { Choice } from "./choice.tsx";
@@ -56,6 +56,11 @@ export function SpaceCard({ space }: { space: Space }) {
           {mayManage && (
             <Button kind="others" onClick={() => setAsked("invite")}>
               {words.invite.command}
+            </Button>
+          )}
+          {!space.closed && (
+            <Button kind="text" onClick={() => goToAddress(settingsAddress(space.id))}>
+              {words.settings}
             </Button>
           )}
           <Button kind="text" onClick={() => setAsked("leave")}>

@@ -2,11 +2,10 @@
 
 import { useState } from "preact/hooks";
 import { ask, Problem } from "../api/client.ts";
-import { pageOf, spaceId } from "../api/space.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { forgetVisitIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { readSpaces, type Space } from "./current.ts";
 import { nameOfSpace, words } from "./texts.ts";
@@ -29,12 +28,9 @@ export function Leave({ space, onClose }: { space: Space; onClose: () => void })
       setLoss(error.message);
       return;
     }
-    if (space.id === spaceId) {
-      location.replace(pageOf(null) + addressTo("settings", "sharing"));
-    } else {
-      tell(words.leave.done(name));
-      await readSpaces();
-    }
+    forgetVisitIn(space.id);
+    tell(words.leave.done(name));
+    await readSpaces();
   };
   return (
     <Dialog title={words.leave.title(name)} onClose={onClose}>

@@ -54,7 +54,7 @@ test("a command keeps the shared space that the daemon has named in it", () => {
   const fix = text.replace("fractality", "fractality --space abc");
   assert.equal(
     messageOf({ fix, messages: { fix: { code: "any", values: {}, text } } }, "fix"),
-    `${fix} Without a terminal: Settings → Devices.`,
+    `${fix} Without a terminal: Settings → Sharing → Space settings.`,
   );
 });
 

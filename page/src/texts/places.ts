@@ -15,8 +15,16 @@ const COMMANDS = {
 };
 type Place = keyof typeof COMMANDS;
 
-export function placesOf(text: string): Place[] {
-  const commands = text.split(/\bfractality (?:--space \w+ )?/).slice(1);
-  const places = Object.keys(COMMANDS) as Place[];
-  return places.filter((place) => commands.some((each) => COMMANDS[place].test(each)));
+/** The sections of the settings that a shared space has for itself. */
+export const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
+
+export function placesOf(text: string): (Place | "space")[] {
+  const commands = text.split(/\bfractality /).slice(1);
+  const found = (Object.keys(COMMANDS) as Place[]).flatMap((place) => {
+    const isOfSpace = OF_SPACE.some((section) => section === place);
+    return commands
+      .filter((each) => COMMANDS[place].test(each.replace(/^--space \w+ /, "")))
+      .map((each) => (isOfSpace && each.includes("--space ") ? "space" : place));
+  });
+  return [...new Set(found)];
 }
