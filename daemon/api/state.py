@@ -220,11 +220,11 @@ def _merge_advice(devices: Sequence[DeviceReport]) -> Iterator[str]:
     older = [
         each.name
         for each in devices
-        if each.version and not is_upgraded(each.version, since=(0, 9))
+        if each.version and not is_upgraded(each.version, since=(0, 10))
     ]
     if older:
         yield (
-            "Versions before 0.9.0 can merge offline edits wrongly, without a"
+            "Versions before 0.10.0 can merge offline edits wrongly, without a"
             " conflict. This device corrects such a merge, unless the note is edited"
             f" there first. Update Fractality on {', '.join(sorted(older))}."
         )
