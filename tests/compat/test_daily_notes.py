@@ -34,3 +34,4 @@ def test_the_merge_of_0_9_0_is_corrected(tmp_path, ending):
         assert read(daemon, "day") == wanted
         listed = daemon.api.get("/v1/conflicts")["items"]
         assert (WATER(5), WATER(2)) in {(e["first"], e["second"]) for e in listed}
+    assert "Update Fractality on desk." in str(laptop.api.get("/v1/status"))

@@ -12,6 +12,7 @@ from daemon.notes.folders.disk.marker_stamp import marker_stamp
 from fractality_client.spaces import folder_of_space
 from tests.compat.fixtures import like
 from tests.compat.make_posting import (
+    BIRDS,
     FILES,
     MOVES,
     RELATED,
@@ -22,6 +23,7 @@ from tests.compat.make_posting import (
     matches,
     offered,
     post_whole,
+    preview,
     whole_posts,
     withheld,
 )
@@ -156,4 +158,6 @@ def test_vectors_and_posted_folders_are_read_without_the_model(kept, source, end
         e["node"]["key"] for e in kept.said["related"]
     ]
     assert [*offered(desk)] == ["Herons"]
+    rows = preview(desk, folder=BIRDS).values()
+    assert {e["title"] for e in rows if not e["ticked"]} == {"Crows", "Gulls", "Swifts"}
     check_circle(desk, kept.said["desk"])
