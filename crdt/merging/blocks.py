@@ -23,7 +23,7 @@ _OPENING: Final = re.compile(
     rf"[\s>]*+(?:{_BULLET} ++)?"
     r"(`{3,}+(?!.*`)|~{3,}+|\$\$(?!.*\$\$)|<!--(?!.*-->))"
 )
-_DELIMITER: Final = re.compile(r"[\s>]*+\|?(?:\s*+:?-++:?\s*+(?:\||$))++\s*")
+_DELIMITER: Final = re.compile(r"[\s>]*+\|?(?>\s*+:?-++:?\s*+(?:\||$))++\s*")
 _PROPERTY: Final = re.compile(
     r"\s*+([\w.-]++(?=::\s)|(?:SCHEDULED|DEADLINE)(?=: <)|<!--SR(?=:))"
 )

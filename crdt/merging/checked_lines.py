@@ -16,7 +16,7 @@ _FRONT_MATTER: Final = re.compile(
     r"\ufeff?---\s*?\n.*?^---\s*?$", re.DOTALL | re.MULTILINE
 )
 _MARKER: Final = re.compile(
-    r"((?:[ \t]*+> ?)*+)"
+    r"((?>[ \t]*+> ?)*+)"
     r"(?:(#{1,6})\s|([ \t]*+)((?:[-*+]|\d++[.)])\s++(\[.\])?)?)"
 )
 _BOLD_LABEL: Final = re.compile(r"(\*\*|__)\*?[^*_]++(?<![.!\u3002\uff01])\*?\1:?\s*")
@@ -139,5 +139,5 @@ def _cells(row: str) -> tuple[str, ...]:
 def _word() -> regex.Pattern[str]:
     """Return the pattern of a word. A date or a decimal number is one word."""
     letters = rf"[\w--[_{UNSPACED}]]++"
-    number = r"\d++(?:[-.,:/]\d++)++"
+    number = r"\d++(?>[-.,:/]\d++)++"
     return regex.compile(rf"[{UNSPACED}]|{number}|{letters}", regex.VERSION1)

@@ -18,9 +18,9 @@ from crdt.properties import front_matter
 from crdt.properties.property_lines import property_text
 from crdt.yjs.text_difference import lines_of
 
-_NAME: Final = re.compile(r"[^\s#-](?:[^:\n]|:(?=\S))*+(?=:)")
+_NAME: Final = re.compile(r"[^\s#-](?>[^:\n]|:(?=\S))*+(?=:)")
 _COMMENT: Final = re.compile(
-    r"""(?:(?<!\w)"[^"]*+"|(?<!\w)'[^']*+'|[^#]|(?<=\S)#)*+(#[^\r\n]*)"""
+    r"""(?>(?<!\w)"[^"]*+"|(?<!\w)'[^']*+'|[^#]|(?<=\S)#)*+(#[^\r\n]*)"""
 )
 
 

@@ -11,7 +11,7 @@ from crdt.yjs.text_difference import lines_of
 
 _LINK: Final = re.compile(
     r"(!?\[\[[^\[\]\n]{1,999}+\]\]"
-    r"|!?\[[^\[\]\n]{0,999}+\]\((?:[^()\n]|\([^()\n]{0,99}+\)){0,999}+\)"
+    r"|!?\[[^\[\]\n]{0,999}+\]\((?>[^()\n]|\([^()\n]{0,99}+\)){0,999}+\)"
     r"|(?<=\]: )\S++)"
 )
 """Matches links. It is part of the merge rules, so it must not change with the parser

@@ -25,14 +25,14 @@ _FIELD: Final = re.compile(
 _ANCHOR: Final = re.compile(r"(?:^|[\s\[{,])&\w")
 _PLAIN: Final = (
     r"(?:[^-?:,\[\]{}#&*!|>'\"%@` \n]|-(?=\w))"
-    r"(?:[^: \n]++|:(?=\S)| ++(?=[^#\n]))*+"
+    r"(?>[^: \n]++|:(?=\S)| ++(?=[^#\n]))*+"
 )
 _QUOTED: Final = r"\"[^\"\\\n]*+\"|'[^'\n]*+'"
-_FLOW_ITEM: Final = re.compile(rf"\w(?: *+[\w./+&()'-]++)*+|{_QUOTED}")
+_FLOW_ITEM: Final = re.compile(rf"\w(?> *+[\w./+&()'-]++)*+|{_QUOTED}")
 _SIMPLE: Final = re.compile(
     r"(?:(?:(\w[\w ./-]{0,99}+(?<! )):|( *+)-)"
     rf"(?: ++({_PLAIN}|{_QUOTED}"
-    rf"|\[ *+(?:(?:{_FLOW_ITEM.pattern}) *+(?:, *+|(?=\])))*+\]))?"
+    rf"|\[ *+(?>(?:{_FLOW_ITEM.pattern}) *+(?:, *+|(?=\])))*+\]))?"
     r"|#.*+)? *+\n"
 )
 """Matches a field, list item, comment or blank line that needs no YAML parser."""

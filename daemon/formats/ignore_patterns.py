@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 _TOKEN: Final = re.compile(
-    r"\\.|\*+|\[([!^]?+)(\]?+(?:\[:\w+:\]|\\.|[^\]\\])*+)\]|.", re.DOTALL
+    r"\\.|\*+|\[([!^]?+)(\]?+(?>\[:\w+:\]|\\.|[^\]\\])*+)\]|.", re.DOTALL
 )
 _IN_BRACKETS: Final = re.compile(r"\[:(\w+):\]|\\?(.)(?:-\\?(.))?", re.DOTALL)
 _CLASSES: Final = {

@@ -7,7 +7,7 @@ FREE_VALUES: Final = 200_000
 """The number of JSON values that is accepted at any input size."""
 BYTES_PER_VALUE: Final = 10
 """Beyond `FREE_VALUES`, the minimum input bytes per value."""
-_TOKEN: Final = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)
+_TOKEN: Final = re.compile(rb'"(?>[^"\\]++|\\.)*+"?|[\[\]{},]', re.DOTALL)
 
 
 def has_too_many_values(content: bytes, depth: int | None = None) -> bool:

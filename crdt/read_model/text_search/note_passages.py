@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from typing import Final, Literal, TypeAlias, cast
 
 _LINE: Final = re.compile(
-    r"""(?P<quote>(?:[ \t]*+>)*+)[ \t]*+
-    (?P<item>(?:(?:[-*+]|[0-9]{1,9}[.)])(?:[ \t]++|$))++
+    r"""(?P<quote>(?>[ \t]*+>)*+)[ \t]*+
+    (?P<item>(?>(?:[-*+]|[0-9]{1,9}[.)])(?:[ \t]++|$))++
         (?:\[(?P<status>[^\]])\](?:[ \t]++|$))?)?
     (?:(?P<fence>`{3,}+(?!.*`)|~{3,}+)|(?P<heading>\#{1,6}(?:[ \t]|$)))?""",
     re.VERBOSE,

@@ -39,17 +39,17 @@ CASE_OPERATORS: Final = ("match-case", "ignore-case")
 _TEXT_OPERATORS: Final = ("content", *PASSAGE_KINDS)
 _OPERATORS: Final = ("tag", "path", "file", *_TEXT_OPERATORS, *CASE_OPERATORS)
 _PHRASE: Final = r'(?:\\"|[^"])*'
-_REGEX: Final = r"(?!\s)(?:\\.|\[(?:\\.|[^\]\\])*+\]|[^/\\])++"
+_REGEX: Final = r"(?!\s)(?>\\.|\[(?>\\.|[^\]\\])*+\]|[^/\\])++"
 _QUOTED: Final = rf'(?<![^\s:(\[-])(?:"{_PHRASE}"|/{_REGEX}/)(?=[\s):\]])'
-_NAME: Final = rf"(?:{_QUOTED}|[^\[\]:])++"
-_VALUE: Final = rf"(?:{_QUOTED}|[^\[\]]|\[\[[^\[\]]*+\]\])*+"
+_NAME: Final = rf"(?>{_QUOTED}|[^\[\]:])++"
+_VALUE: Final = rf"(?>{_QUOTED}|[^\[\]]|\[\[[^\[\]]*+\]\])*+"
 _COMMON_TOKENS: Final = rf"""
     | (?P<minus>-(?=[^\s\d-]))
     | "(?P<phrase>{_PHRASE})"
     | /(?P<regex>{_REGEX})/(?=[\s)]|$)
     | (?P<open>\() | (?P<close>\))
     | (?P<or>OR(?![^\s("]))
-    | (?P<word>[^\s()"](?:[^\s()]|\([^\s()]*+\))*+)
+    | (?P<word>[^\s()"](?>[^\s()]|\([^\s()]*+\))*+)
     | (?P<stray>\S)
 """
 _TOKEN: Final = re.compile(

@@ -16,7 +16,7 @@ _MAX_DEPTH: Final = 20
 _ESCAPE: Final = r"\\(?:x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|k<\w+>|.)"
 _PIECE: Final = re.compile(
     rf"""(?P<escape>{_ESCAPE})
-    | \[(?P<set>(?:\\.|[^\]\\])*+)\]
+    | \[(?P<set>(?>\\.|[^\]\\])*+)\]
     | (?P<open>\((?:\?(?:[:=!]|<[=!]|<\w+>)|(?![?*])))
     | (?P<close>\))
     | (?P<repeat>(?:[*+?]|\{{(?P<least>[0-9]+)(?:,[0-9]*)?\}})\??)

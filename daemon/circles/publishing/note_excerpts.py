@@ -32,12 +32,12 @@ _LEAST_WORDS: Final = 4
 _LABELLED: Final = re.compile(
     r"\W*+(?:tags?|status|links?|related|source|date|up|parent|created|type|topics?)"
     r"[^\w:]*+:|[\d\s:./-]{8,}$"
-    rf"|\W*+\w++[*_]*+:[*_]*+(?:[\s,|]*+{VISIBLE_LINK.pattern})++$",
+    rf"|\W*+\w++[*_]*+:[*_]*+(?>[\s,|]*+{VISIBLE_LINK.pattern})++$",
     re.IGNORECASE,
 )
 """Matches a property-like line at the start of a note, such as `Tags: …` or a date."""
 _LINK_ITEM: Final = re.compile(rf"\s*+[-*+] {VISIBLE_LINK.pattern}")
-_DOTTED_NAME: Final = re.compile(r"[\w-]++(?:\.[\w-]++)++(?:#.*)?")
+_DOTTED_NAME: Final = re.compile(r"[\w-]++(?>\.[\w-]++)++(?:#.*)?")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
 _WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
 _SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？\n]")  # noqa: RUF001  # Chinese

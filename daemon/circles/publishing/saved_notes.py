@@ -25,7 +25,7 @@ SavedKind: TypeAlias = Literal["post", "topic", "map"]
 _START: Final = "<!-- Fractality offers the posts that are not listed here."
 _COMMENT: Final = re.compile(
     rf"^{re.escape(_START)} (post|topic|map) ([0-9a-f]{{16}})"
-    r"((?: [0-9a-f]{10})*+) -->$",
+    r"((?> [0-9a-f]{10})*+) -->$",
     re.MULTILINE,
 )
 _HEADING: Final = re.compile(r"^#{1,6} (.*)$", re.MULTILINE)

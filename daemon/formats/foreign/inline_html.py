@@ -18,7 +18,7 @@ _INLINE: Final = (
     "a|b|i|u|s|em|strong|strike|del|ins|span|font|code|mark|sub|sup|small|td|th"
     "|time|mention"  # Workflowy
 )
-_ATTRIBUTES: Final = r"""(?:\s(?:[^<>"']|"[^<"]*+"|'[^<']*+')*+|/)?"""
+_ATTRIBUTES: Final = r"""(?:\s(?>[^<>"']|"[^<"]*+"|'[^<']*+')*+|/)?"""
 _SIGN_OF_HTML: Final = re.compile(
     rf"</(?:{_BLOCKS}|{_INLINE})>|<br ?/?>|<img\s[^<>]*src=", re.IGNORECASE
 )

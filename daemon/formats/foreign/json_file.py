@@ -28,9 +28,9 @@ _ARRAY: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*[{\]]")
 _LIST: Final = re.compile(rb"\s*\[")
 _SECOND_LINE: Final = re.compile(rb"\s*\{[^\n]*\}[ \t\r]*\n\s*\{")
 _STRICT: Final = re.compile(
-    rb'(?:[^"NI-]++|-(?!I)|"(?:[^"\\\x00-\x1f]++|\\(?!u[dD]).)*+")*+'
+    rb'(?>[^"NI-]++|-(?!I)|"(?>[^"\\\x00-\x1f]++|\\(?!u[dD]).)*+")*+'
 )
-_LENIENT: Final = re.compile(rb'NaN|-?Infinity|"(?:[^"\\]++|\\.)*+"', re.DOTALL)
+_LENIENT: Final = re.compile(rb'NaN|-?Infinity|"(?>[^"\\]++|\\.)*+"', re.DOTALL)
 """A constant, or a string with a control character or a surrogate."""
 _START_BYTES: Final = 256
 _Parts = list[msgspec.Raw] | dict[str, msgspec.Raw]

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from markdown_it.token import Token
 
 _MAX_NESTING: Final = 100
-_PROSE: Final = re.compile(r"\n\n(?:[^\W\d_][^\n\r\[#$>]*+\n\n)++")
+_PROSE: Final = re.compile(r"\n\n(?>[^\W\d_][^\n\r\[#$>]*+\n\n)++")
 """Paragraphs without a link, a tag or the end of a block: most of a note. One letter
 can stand for them, and the parser takes time for each one."""
 

@@ -28,8 +28,8 @@ from daemon.formats.markdown.passages import (
 
 _INNER: Final = r"\[[^\[\]\n]*\]"
 WIKI_LINK: Final = (
-    rf"\[\[(?!{_INNER}\]\])(?:[^\[\]\n]++|{_INNER})++\]\]"
-    r"|\[\[(?:[^\[\]\n]|\[(?!\[)|\](?!\]))++\]\]"
+    rf"\[\[(?!{_INNER}\]\])(?>[^\[\]\n]++|{_INNER})++\]\]"
+    r"|\[\[(?>[^\[\]\n]|\[(?!\[)|\](?!\]))++\]\]"
 )
 """The name may have brackets in it. Obsidian also takes the third bracket of `[[[a]]]`
 for a part of the name: this is a link to `[a`."""
@@ -41,9 +41,9 @@ _LINK_OR_TAG: Final = re.compile(r"\[\[|\]\((?!https?:)|#(?<![A-Za-z0-9]#)\S")
 """A passage without it has no tag, and only web links and reference links."""
 _WIKI_LINKS: Final = re.compile(WIKI_LINK)
 LINK_TARGET: Final = re.compile(
-    r"\(\s*+(?:<((?:\\.|[^<>\\\n])*+)>"
-    r"|((?:\\.|[^\s()\\]++|\((?:\\.|[^\s()\\]|\((?:\\.|[^\s()\\])*+\))*+\))++))"
-    r"(?:\s++(?:\"[^\"]*\"|'[^']*'|\([^()]*\)))?+\s*+\)"
+    r"\(\s*+(?:<((?>\\.|[^<>\\\n])*+)>"
+    r"|((?>\\.|[^\s()\\]++|\((?>\\.|[^\s()\\]|\((?>\\.|[^\s()\\])*+\))*+\))++))"
+    r"(?>\s++(?:\"[^\"]*\"|'[^']*'|\([^()]*\)))?+\s*+\)"
 )
 """What follows the text of a Markdown link; a target may hold balanced brackets."""
 _LINKED: Final = re.compile(rf"\]{LINK_TARGET.pattern}")
@@ -64,7 +64,7 @@ _NUMBER: Final = re.compile(r"[0-9]+")
 _STAMP: Final = "\ue001"
 _STAMPED: Final = re.compile(rf"{_STAMP}(\d+){_STAMP}")
 _BAR: Final = re.compile(r"\\?\|")
-_REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
+_REST: Final = re.compile(r"(?>[^()\n]|\([^()\n]*\))*+\)")
 """The rest of a Markdown link after the target's name."""
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256

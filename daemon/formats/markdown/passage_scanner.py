@@ -13,7 +13,7 @@ from daemon.formats.markdown.passages import Passages
 
 _BLOCK_START: Final = re.compile(
     r"(?P<heading>#{1,6}+)(?![^ \t])"
-    r"|(?P<rule>(?P<sign>[-*_])[ \t]*+(?:(?P=sign)[ \t]*+){2,}+$)"
+    r"|(?P<rule>(?P<sign>[-*_])[ \t]*+(?>(?P=sign)[ \t]*+){2,}+$)"
     r"|(?P<item>[-*+]|(?P<number>[0-9]{1,9}+)[.)])(?:[ \t]++|$)"
     r"|(?P<quote>>)"
     r"|(?P<fence>`{3,}+(?!.*`)|~{3,}+)"

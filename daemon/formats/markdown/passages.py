@@ -11,22 +11,22 @@ from typing import Final
 
 import msgspec
 
-_BLANK_LINES: Final = re.compile(r"\A(?:[ \t]*+[\r\n])++")
+_BLANK_LINES: Final = re.compile(r"\A(?>[ \t]*+[\r\n])++")
 _TOP_HEADING: Final = re.compile(
     r"(?:\A|[\r\n])[ \t]*+(?:#(?![^ \t\r\n])[^\r\n]*+|=++[ \t]*+(?![^\r\n]))"
 )
 """A line that may be a heading of the first level, or may underline one."""
 _TWO_LINES: Final = re.compile(r"[^\r\n]*+(?:\r\n?|\n)?[^\r\n]*+")
 _UNDER_HEADER: Final = re.compile(
-    r"\|?[ \t]*+:?-+:?[ \t]*+(?:\|[ \t]*+:?-+:?[ \t]*+)*+\|?$"
+    r"\|?[ \t]*+:?-+:?[ \t]*+(?>\|[ \t]*+:?-+:?[ \t]*+)*+\|?$"
 )
-_CELL: Final = re.compile(r"(?:\[\[(?:[^\[\]]|\[[^\[\]]*\])*+\]\]|`[^`]*`|\\.|[^|])++")
+_CELL: Final = re.compile(r"(?>\[\[(?>[^\[\]]|\[[^\[\]]*\])*+\]\]|`[^`]*`|\\.|[^|])++")
 _DEFINITION: Final = re.compile(r"\[([^\[\]^][^\[\]]*)\]:[ \t]*(?:<([^<>]*)>|(\S+))")
 _ATTRIBUTE: Final = (
-    r"\s+[A-Za-z_:][\w.:-]*+(?:\s*=\s*(?:[^\s\"'=<>`]++|'[^']*'|\"[^\"]*\"))?+"
+    r"\s+[A-Za-z_:][\w.:-]*+(?>\s*=\s*(?:[^\s\"'=<>`]++|'[^']*'|\"[^\"]*\"))?+"
 )
 HTML_TAG: Final = (
-    rf"<(?:[A-Za-z][A-Za-z0-9-]*+(?:{_ATTRIBUTE})*+\s*/?|/[A-Za-z][A-Za-z0-9-]*\s*)>"
+    rf"<(?:[A-Za-z][A-Za-z0-9-]*+(?>{_ATTRIBUTE})*+\s*/?|/[A-Za-z][A-Za-z0-9-]*\s*)>"
 )
 
 

@@ -22,7 +22,7 @@ from fractality_client.messages import Message
 from fractality_client.text_edits import AppendText, ReplaceText, TextEdit
 
 _CRLF: Final = re.compile("\r\n")
-_LEADING_GAP: Final = re.compile(r"\A(?:[ \t]*+\n)++")
+_LEADING_GAP: Final = re.compile(r"\A(?>[ \t]*+\n)++")
 
 
 class NoteEdits(list[TextEdit]):

@@ -37,7 +37,7 @@ _SIGN: Final = re.compile(
     r"|\{\{(?=\w+ )|#\+BEGIN_COMMENT|:LOGBOOK:|(?<![^\s(])#[^\s#!-,.:-@\[-^`{-~]++"
 )
 _NAME_IN_CODE: Final = re.compile(
-    r"(?<![\w\])])\[\[(?![\s\"':\\\[]|[\d\s.,]++\])(?:[^\[\]\n]|\[[^\[\]\n]*\])++\]\]"
+    r"(?<![\w\])])\[\[(?![\s\"':\\\[]|[\d\s.,]++\])(?>[^\[\]\n]|\[[^\[\]\n]*\])++\]\]"
 )
 """Matches `[[note name]]` in code, but not arrays, indexes or shell tests."""
 _MARKUP: Final = re.compile(

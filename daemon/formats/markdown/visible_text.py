@@ -41,7 +41,7 @@ _CONTROLS: Final = re.compile(
     r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufeff]"
 )
 _EMPTY_LINES: Final = re.compile(r"\n\n++")
-_MARKERS: Final = r"(?:[ \t]*+(?:>|[-*+](?=\s)|\d{1,9}[.)](?=\s)))*+[ \t]*+"
+_MARKERS: Final = r"(?>[ \t]*+(?:>|[-*+](?=\s)|\d{1,9}[.)](?=\s)))*+[ \t]*+"
 _LINE_START: Final = re.compile(_MARKERS)
 _DEFINITION: Final = re.compile(
     rf"^{_MARKERS}\[([^\[\]\n]++)\]:[ \t]*+<?([^\s>]*+)", re.MULTILINE

@@ -19,7 +19,7 @@ _MAY_HOLD_NOTES: Final = {
     *_OF_NOTE_APPS,
     *(".gexf", ".json", ".org", ".tgz", ".xml"),
 }
-_HIDDEN_JSON: Final = re.compile(r"(?:[^./][^/]*/)*+\.(?!_)[^/]*\.json")
+_HIDDEN_JSON: Final = re.compile(r"(?>[^./][^/]*/)*+\.(?!_)[^/]*\.json")
 _OF_KEEP: Final = re.compile(r"(?:^|/)(?:Google )?(?:Keep|Notizen)/[^/]+\.json$")
 _KINDS_SHOWN: Final = 5
 

@@ -14,7 +14,7 @@ from daemon.formats.unconverted import Unconverted
 
 _MARKED: Final = '[style*="-en-"], [style*="-evernote-"]'
 _MARKER: Final = re.compile(
-    r"""(?<![\w-])(--?(?:en|evernote)-([\w-]++))\s*+:\s*+("(?:[^"\\]|\\.)*+"|[^;]*+)"""
+    r"""(?<![\w-])(--?(?:en|evernote)-([\w-]++))\s*+:\s*+("(?>[^"\\]|\\.)*+"|[^;]*+)"""
 )
 _BLOCKS: Final = ("formulablock", "mermaidblock", "callout", "calendarevent")
 _CONVERTED: Final = """

@@ -16,9 +16,9 @@ _SOURCE: Final = "annotation[encoding$=tex i]"
 _DRAWN: Final = ".katex, .mwe-math-element, mjx-container"
 """Containers that have both MathML and its rendering."""
 _TEX_COMMENT: Final = re.compile(r"(\\.)|%.*")
-_DELIMITED: Final = re.compile(r"(\$\$?)((?:\\.|[^$\\])*+)\1")
+_DELIMITED: Final = re.compile(r"(\$\$?)((?>\\.|[^$\\])*+)\1")
 _ENDS_FORMULA: Final = re.compile(
-    r"(\\(?:text[a-z]*|[mh]box)\{(?:[^{}$]|\$(?:[^{}$]|\{[^{}$]*+\})++\$)*+\}|\\.)"
+    r"(\\(?:text[a-z]*|[mh]box)\{(?>[^{}$]|\$(?>[^{}$]|\{[^{}$]*+\})++\$)*+\}|\\.)"
     r"|\$|\\$"
 )
 """Matches a dollar or final backslash, which would break a Markdown formula. The group

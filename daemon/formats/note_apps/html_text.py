@@ -50,7 +50,7 @@ _OPEN, _DONE, _LINE_END, _SIGN = map(chr, range(0xFDD0, 0xFDD4))
 _ESCAPE: Final = re.compile(r"\\[!-/:-@\[-`{-~]?")
 _HIDDEN_SIGN: Final = re.compile(rf"{_SIGN}([2-7][0-9a-f])")
 _TASK: Final = re.compile(
-    rf"^([ >]*+)((?:(?:[-*+]|\d+[.)]) +)*+)[\xa0 ]*+([{_OPEN}{_DONE}])[\xa0 ]*",
+    rf"^([ >]*+)((?>(?:[-*+]|\d+[.)]) +)*+)[\xa0 ]*+([{_OPEN}{_DONE}])[\xa0 ]*",
     re.MULTILINE,
 )
 _LAST_TASK: Final = re.compile(

@@ -9,7 +9,7 @@ import msgspec
 
 from daemon.formats.markdown.links import replaced
 
-_TOKEN: Final = re.compile(r'("(?:[^"\\]++|\\.)*+")(\s*:)?|[\[\]{}]')
+_TOKEN: Final = re.compile(r'("(?>[^"\\]++|\\.)*+")(\s*:)?|[\[\]{}]')
 _CHARACTER: Final = re.compile(r"\\u[dD][89abAB]..\\u....|\\u....|\\.|.", re.DOTALL)
 _CARD_DEPTH: Final = 3
 """A card is an object in the array `nodes` of the outermost object."""
