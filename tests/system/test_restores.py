@@ -9,6 +9,7 @@ import pytest
 
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import make_home, node_path, serving, wait_until
+from tests.support.runs.requirements import unavailable
 
 PICTURE = b"a picture" * 40_000
 
@@ -127,6 +128,8 @@ def test_cut_requests_leave_nothing_open(tmp_path):
     """SQLite keeps only the descriptors of the three exports that may run at once."""
     with serving(tmp_path / "home") as daemon:
         api, descriptors = daemon.api, Path(f"/proc/{daemon.pid}/fd")
+        if not os.access(descriptors, os.R_OK):
+            unavailable("needs root, to count the descriptors of a daemon")
         token, before = (
             (daemon.home / "token").read_text(),
             len(os.listdir(descriptors)),

@@ -11,7 +11,7 @@ from typing import Final
 import msgspec
 
 from relay.server.running import RelayOptions, serving_relay
-from tests.support.relay.postgres import run_sql
+from tests.support.relay.postgres import require_postgresql, run_sql
 
 _QUOTA_BYTES: Final = 256 * 1024 * 1024
 
@@ -44,6 +44,7 @@ class ServedRelay(msgspec.Struct, frozen=True):
 @contextmanager
 def served_relay() -> Iterator[ServedRelay]:
     """Serve a relay in a thread, until the block ends."""
+    require_postgresql()
     begun: Future[tuple[str, asyncio.AbstractEventLoop, asyncio.Event]] = Future()
 
     async def serve(folder: Path) -> None:

@@ -15,6 +15,7 @@ from relay.database.server_programs import (
     server_account,
     server_programs,
 )
+from tests.support.relay.postgres import require_postgresql
 
 
 @pytest.fixture
@@ -59,6 +60,7 @@ def test_the_database_decides(database: int | None, expected: int | None) -> Non
 
 def test_this_machine_has_suitable_programs() -> None:
     """Those that `make postgresql` found or installed are found, with pgvector."""
+    require_postgresql()
     chosen = choose(programs_in(program_places(), server_account()))
 
     assert chosen is not None

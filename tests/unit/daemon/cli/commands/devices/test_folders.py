@@ -80,13 +80,14 @@ def test_add_says_what_keeps_a_folder_from_working(
 
 
 def test_the_command_for_other_devices_names_no_home(
-    daemon: FakeDaemon, command_line: CommandLine
+    daemon: FakeDaemon, command_line: CommandLine, tmp_path: Path
 ) -> None:
     """Their homes are not where this one is, so they can take it as it stands."""
-    answer = {"path": "/home/ada/notes", "source": "notes"}
+    (folder := tmp_path / "notes").mkdir()
+    answer = {"path": str(folder), "source": "notes"}
     daemon.answers["POST", "/v1/notes-folders"] = ok(answer, 201)
 
-    result = command_line.run("folder", "add", "/home/ada/notes")
+    result = command_line.run("folder", "add", str(folder))
 
     said = result.stderr.splitlines()
     assert said[0] == "On your other devices: fractality folder add FOLDER"
