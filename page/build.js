@@ -88,7 +88,7 @@ const languages = {
         if (path === "guest") {
           return `${name}: () => import("languages:${name}-guest")`;
         }
-        const parts = name === "en" ? ["texts", "later"] : ["texts", "later", "messages"];
+        const parts = name === "en" ? ["texts"] : ["texts", "messages"];
         return `${name}: { ${parts.map((part) => `${part}: () => import("languages:${name}-${part}")`)} }`;
       });
       return { contents: `export default { ${entries} };`, watchDirs: [resolveDir] };
@@ -175,7 +175,7 @@ const document = (folder, entry) => ({
       // A guest's first text does not share the network with fonts.
       const fonts = outputs.filter(([name]) => folder !== GUEST && /-latin-wght-normal.*woff2$/.test(name));
       // A phone has all files, so both languages cost it less than to wait for one.
-      const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-(?:texts|later)$/.test(entryPoint));
+      const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-texts$/.test(entryPoint));
       // Each table for guests imports the same helpers, which would cost one more round trip.
       const helpers = folder === GUEST ? neededBy([outputOf("languages:en-guest")[0]], metafile) : [];
       const chunks = [...new Set([...neededBy([script, main], metafile), ...helpers]), ...tables.map(([name]) => name)];

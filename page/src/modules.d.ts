@@ -30,7 +30,6 @@ declare module "pdfjs-dist/legacy/build/pdf.worker.mjs";
 declare module "languages:" {
   export interface Language {
     texts(): Promise<{ default: import("./texts/en.ts").Texts }>;
-    later(): Promise<{ default: import("./texts/en.ts").LaterTexts }>;
     /** English has none: it is what the daemon sends. */
     messages?(): Promise<{ default: import("./texts/translate.ts").MessageTable }>;
   }

@@ -26,7 +26,6 @@ export const SCREENS: Record<string, Screen> = {
   trash: { where: "whole", load: async () => (await import("./lists/trash.tsx")).Trash },
   settings: { where: "whole", hasMessages: true, load: async () => (await import("./settings/settings.tsx")).Settings },
   alive: { where: "whole", load: async () => (await import("./lists/alive.tsx")).Alive },
-  say: { where: "over", load: async () => (await import("./say/say.tsx")).Say },
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
   tag: { where: "over", load: async () => (await import("./tree/tagged.tsx")).Tagged },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },

@@ -15,7 +15,6 @@ from tests.support.daemons.daemons import Api, node_path
 
 SOURCE = Path(__file__).parents[2] / "page" / "src"
 
-
 def test_each_module_has_one_dynamic_import() -> None:
     """Safari can end the second of two early. The build refuses top-level awaits."""
     imported = Counter(
@@ -28,7 +27,6 @@ def test_each_module_has_one_dynamic_import() -> None:
     assert SOURCE / "editor" / "editor.ts" in imported
     assert [path for path, count in imported.items() if count > 1] == []
 
-
 @pytest.mark.parametrize(
     ("part", "address", "key", "shown"),
     [
@@ -36,10 +34,8 @@ def test_each_module_has_one_dynamic_import() -> None:
         ("main", "", None, ".home-recent a"),
         ("en-texts", "", None, ".home-recent a"),
         ("ground_worker", "#/graph", None, ".land-name"),
-        ("en-later", "#/thought/roof", None, ".cm-content"),
         ("settings", "#/devices", None, ".devices"),
         ("formulas", "#/thought/formula", None, "math"),
-        ("palette", "", "Control+p", "dialog"),
         ("today", "", "Alt+t", ".cm-content"),
     ],
 )
@@ -71,24 +67,32 @@ def test_a_missing_part_offers_a_reload(
         expect(page.locator(shown).first).to_be_visible()
         expect(page.get_by_text("Reload", exact=True)).to_have_count(0)
 
+def hold_scripts(page):
+    held = []
+    page.route("**/files/*.js", lambda route: held.extend([route]))
+    return held
 
-def test_a_new_line_typed_before_the_field_keeps_nothing(
+
+def release(page, held):
+    page.route("**/files/*.js", lambda route: route.continue_())
+    for route in held:
+        route.continue_()
+
+
+def test_a_new_line_right_after_the_shortcut_keeps_nothing(
     browser: Browser, mill: Api
 ) -> None:
-    """Shift+Enter is not Enter, also while the field is still being loaded."""
+    """The search needs no further script, and Shift+Enter is not Enter."""
     with signed_in(browser, mill) as page:
-        held = []
-        page.route("**/files/say-*.js", lambda route: held.append(route))  # noqa: PLW0108  # Playwright sets an attribute on it
-        with page.expect_request("**/files/say-*.js"):
-            page.keyboard.press("/")
+        held = hold_scripts(page)
+        page.keyboard.press("/")
         page.keyboard.type("Bank ")
         page.keyboard.insert_text("meeting")
         page.keyboard.press("Shift+Enter")
-        held[0].continue_()
+        release(page, held)
 
         field = page.get_by_role("textbox", name="Search notes")
         expect(field).to_have_value("Bank meeting\n")
-
 
 @pytest.mark.parametrize(
     ("word", "enter", "shown", "text"),
@@ -98,22 +102,19 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
         ("Rowan", "Alt+Enter", ".kept-search a", re.compile("Rowan jelly")),
     ],
 )
-def test_enter_before_the_search_keeps_its_modifier(
+def test_enter_right_after_the_shortcut_keeps_its_modifier(
     browser, api, *, word, enter, shown, text
 ):
-    """It opens the hit, creates a note or keeps the search, as in the loaded field."""
+    """It opens the hit, creates a note or keeps the search."""
     api.put_node(word, f"{word} jelly")
     with signed_in(browser, api, WIDE) as page:
-        held = []
-        page.route("**/files/say-*.js", lambda route: held.append(route))  # noqa: PLW0108
-        with page.expect_request("**/files/say-*.js"):
-            page.keyboard.press("/")
+        held = hold_scripts(page)
+        page.keyboard.press("/")
         page.keyboard.type(word)
         page.keyboard.press(enter)
-        held[0].continue_()
+        release(page, held)
 
         expect(page.locator(shown)).to_have_text(text)
-
 
 @pytest.mark.parametrize(
     ("shortcut", "field", "title", "enter"),
@@ -140,40 +141,34 @@ def test_letters_typed_while_a_note_is_created_begin_its_text(
         expect(page.locator(".sheet h1")).to_have_text(title)
         expect(page.get_by_role("textbox", name="Text")).to_have_text("Of larch.")
 
-
-def test_keys_typed_before_the_palette_do_not_edit_the_note(browser, api):
-    """A hidden field takes them until the palette is loaded."""
+def test_keys_typed_for_the_palette_do_not_edit_the_note(browser, api):
+    """The palette needs no further script."""
     put_note(api, "pond", "Still water.")
     with signed_in(browser, api) as page:
         open_note(page, api, "pond").click()
-        held = []
-        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
-        with page.expect_request("**/palette-*.js"):
-            page.keyboard.press("Control+p")
-        for key in (*"trax", "Backspace", "Delete", *"sh", "Shift+Tab", "Enter"):
+        held = hold_scripts(page)
+        page.keyboard.press("Control+p")
+        for key in (*"trax", "Backspace", "Delete", *"sh", "Enter"):
             page.keyboard.press(key)
-        held[0].continue_()
+        release(page, held)
 
         expect(page).to_have_title("Trash · Fractality")
         wait_until_idle(page)
         assert body_of(api, "pond") == "Still water."
 
-
-def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
+def test_edits_for_the_palette_do_not_reach_the_note(browser, api):
     """Text without keys reaches the palette, and the selection comes back after it."""
     put_note(api, "well", "Deep water.")
     clipboard = ["clipboard-read", "clipboard-write"]
     with signed_in(browser, api, permissions=clipboard) as page:
         open_note(page, api, "well").click()
         page.keyboard.press("Control+a")
-        held = []
-        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
-        with page.expect_request("**/palette-*.js"):
-            page.keyboard.press("Control+p")
+        held = hold_scripts(page)
+        page.keyboard.press("Control+p")
         page.keyboard.press("Control+x")
         page.keyboard.insert_text("é")  # as an emoji picker does, without a key
         paste(page, "open\r\ntrash")
-        held[0].continue_()
+        release(page, held)
 
         expect(page.get_by_role("dialog").locator("input")).to_have_value("éopen trash")
         wait_until_idle(page)
@@ -182,22 +177,6 @@ def test_edits_before_the_palette_do_not_reach_the_note(browser, api):
         expect(page.locator(".cm-content")).to_be_focused()
         page.keyboard.type("Dry.")
         expect_body(api, "well", "Dry.")
-
-
-def test_a_click_ends_typing_ahead(browser, api):
-    """Otherwise a palette that does not load would keep all keys."""
-    put_note(api, "barn", "Dry.")
-    with signed_in(browser, api) as page:
-        text = open_note(page, api, "barn")
-        page.route("**/palette-*.js", lambda _: None)
-        with page.expect_request("**/palette-*.js"):
-            page.keyboard.press("Control+p")
-        text.click()
-        page.keyboard.press("Control+End")
-        page.keyboard.type(" Hay.")
-
-        expect(text).to_have_text("Dry. Hay.")
-
 
 def test_a_note_that_is_found_late_does_not_close_the_search(browser, api):
     """The search opens between the daemon's answer and the next frame."""

@@ -13,7 +13,7 @@ import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
 import { Enter } from "./enter.tsx";
 import { Guests } from "./guests/guests.tsx";
@@ -36,7 +36,7 @@ const PARTS = new Map([
   ["all", { Part: AllPosts, title: titleOfEverything }],
   ["round", { Part: Round, title: () => words.round }],
   ["report", { Part: Report, title: () => words.report }],
-  ["guests", { Part: Guests, title: () => laterTexts().guests.title }],
+  ["guests", { Part: Guests, title: () => texts.guests.title }],
   ["people", { Part: People, title: ({ counts }: CircleDocument) => texts.circles.people(counts.members) }],
   ["told", { Part: Told, title: ({ counts }: CircleDocument) => texts.circles.told(counts.mine) }],
 ]);
@@ -144,7 +144,7 @@ function CircleParts({ circle, part }: { circle: CircleDocument; part: string })
   const open = PARTS.has(part) ? part : TOPICS;
   const parts = tabsOf(circle, open).map((each) =>
     each === MAP
-      ? { title: laterTexts().mindMap.mindMap, href: addressTo("consensus", id), isOpen: false }
+      ? { title: texts.mindMap.mindMap, href: addressTo("consensus", id), isOpen: false }
       : { title: PARTS.get(each)?.title(circle) ?? texts.circles.resonance, href: addressTo("circles", id, each), isOpen: each === open },
   );
   return <Parts name={name} parts={parts} />;

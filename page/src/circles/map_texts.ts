@@ -1,5 +1,5 @@
 // The texts about the collective map.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().map;
+export const words = texts.map;

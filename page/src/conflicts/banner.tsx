@@ -7,10 +7,10 @@ import { Button } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
-import { clock, dayName, laterTexts } from "../texts/texts.ts";
+import { clock, dayName, texts } from "../texts/texts.ts";
 import { Version } from "./version.tsx";
 
-const words = laterTexts().conflict;
+const words = texts.conflict;
 const SIDES = ["first", "second"] as const;
 const CHOICES = [...SIDES, "both"] as const;
 type Choice = (typeof CHOICES)[number];

@@ -8,12 +8,12 @@ import { usePolling } from "../notes/polling.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { AddField } from "./parts.tsx";
 
 const LOOK_MS = 500;
 
-export const words = laterTexts().addPhone;
+export const words = texts.addPhone;
 
 export function AddPhone({ onClose }: { onClose: () => void }) {
   const { value: now, refresh } = useAnswer("GET /v1/phones/invitation", {});

@@ -5,7 +5,7 @@ import { Problem, ask } from "../api/client.ts";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell } from "../shell/notice.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
 const AGAIN_MS = 300;
 
@@ -23,7 +23,7 @@ export function JoinForm({ name: before, isAgain, onJoined, onClose }: JoinFormP
   const [name, setName] = useState(before);
   const [endpoint, setEndpoint] = useState("");
   const { add } = texts.devices;
-  const { firstRun } = laterTexts();
+  const { firstRun } = texts;
   const join = async () => {
     const body = { code, name: name.trim() || before, endpoint: endpoint.trim() || null, again: isAgain };
     const joined = await ask("POST /v1/pairing/join", { body });

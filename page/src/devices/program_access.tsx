@@ -4,10 +4,10 @@ import { useState } from "preact/hooks";
 import { shownText } from "../api/published_text.ts";
 import type { ProgramDocument } from "../api/schema.ts";
 import { Button } from "../shell/pieces.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { FolderPicker } from "../tree/folder_picker.tsx";
 
-const words = laterTexts().access;
+const words = texts.access;
 
 type Access = Pick<
   ProgramDocument,

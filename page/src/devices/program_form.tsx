@@ -7,10 +7,10 @@ import { copy } from "../shell/copying.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { FolderScope } from "./program_access.tsx";
 
-const words = laterTexts().access;
+const words = texts.access;
 
 export function ProgramForm({ onMade, onClose }: { onMade: (made: ProgramToken) => void; onClose: () => void }) {
   const [name, setName] = useState("");

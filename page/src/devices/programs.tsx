@@ -7,13 +7,13 @@ import { changesTokenRequests, useAnswer } from "../api/use_answer.ts";
 import { Dialog, Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
-import { ago, laterTexts, texts } from "../texts/texts.ts";
+import { ago, texts } from "../texts/texts.ts";
 import { Entry, Part } from "./parts.tsx";
 import { AccessSummary } from "./program_access.tsx";
 import { ProgramForm, Token } from "./program_form.tsx";
 import { TokenRequestList } from "./token_requests.tsx";
 
-const words = laterTexts().access;
+const words = texts.access;
 
 type Open = { kind: "form" } | { kind: "token"; made: ProgramToken } | { kind: "uses" | "end"; of: ProgramDocument };
 

@@ -8,9 +8,9 @@ import { Form, Question } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Crossing } from "../spaces/share.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-const words = laterTexts().remedies;
+const words = texts.remedies;
 type Remedy = keyof typeof words;
 
 const BY_CODE: Partial<Record<string, readonly Remedy[]>> = {

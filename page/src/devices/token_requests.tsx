@@ -11,11 +11,11 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { space } from "../spaces/current.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { Entry } from "./parts.tsx";
 import { AccessSummary, FolderScope } from "./program_access.tsx";
 
-const words = laterTexts().access;
+const words = texts.access;
 /** No event tells that a request has expired. */
 const REFRESH_MS = 15_000;
 /** The origins for which this tab shows no banner any more. The settings still list them. */

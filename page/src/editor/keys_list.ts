@@ -1,5 +1,5 @@
 // The keys of a text, for the list of all keys.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const KEYS = laterTexts().editorKeys;
+export const KEYS = texts.editorKeys;

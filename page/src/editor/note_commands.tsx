@@ -3,14 +3,14 @@
 import type { MenuEntry } from "../shell/menu.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
 import { canEdit } from "../spaces/current.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { chooseFiles } from "../thought/files.tsx";
 import type { NoteMenuContext } from "../thought/note_menu.tsx";
 import type { TemplatePickerProps } from "../tree/template_picker.tsx";
 import { editorFor } from "./open_editors.ts";
 import { askForProperty } from "./properties.tsx";
 
-const words = laterTexts().writing;
+const words = texts.writing;
 const TemplatePicker = onDemand<TemplatePickerProps>(
   async () => (await import("../tree/template_picker.tsx")).TemplatePicker,
 );
@@ -29,7 +29,7 @@ export function editingCommands({
       run: () => show((close, now) => <TemplatePicker node={now.node} onClose={close} />),
     },
     mayEdit && { name: words.insertTable, isDisabled, run: () => editor?.insertTable() },
-    mayEdit && { name: laterTexts().editor.addProperty, run: () => askForProperty(node.key) },
+    mayEdit && { name: texts.editor.addProperty, run: () => askForProperty(node.key) },
     mayEdit && { name: texts.files.add, run: () => chooseFiles(node.key) },
     { name: words.foldAll, isDisabled, run: () => editor?.foldAll() },
     { name: words.unfoldAll, isDisabled, run: () => editor?.unfoldAll() },

@@ -6,12 +6,12 @@ import { fitHeight } from "../shell/field_height.ts";
 import { tell } from "../shell/notice.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
 import { canEdit } from "../spaces/current.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { type Item, itemsOf, kindOf, partsOfTime, piecesOf, timeLike } from "./property_kinds.ts";
 import type { PropertyLinkProps } from "./property_link.tsx";
 import { valueOf as meantValue, writtenOf } from "./property_values.ts";
 
-const words = laterTexts().writing;
+const words = texts.writing;
 const Link = onDemand<PropertyLinkProps>(
   async () => (await import("./property_link.tsx")).PropertyLink,
 );

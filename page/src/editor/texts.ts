@@ -1,5 +1,5 @@
 // What the editor says.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().editor;
+export const words = texts.editor;

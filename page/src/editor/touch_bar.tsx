@@ -1,10 +1,10 @@
 // Buttons above an on-screen keyboard, for what other keyboards have shortcuts for.
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import type { OpenEditor, TouchCommand } from "./editor.ts";
 
-const words = laterTexts().note;
+const words = texts.note;
 
 const ICONS: Record<TouchCommand, string> = {
   task: "M2.5 2.5h11v11h-11zM5 8l2.2 2.2L11 6",

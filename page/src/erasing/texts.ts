@@ -1,5 +1,5 @@
 // The texts of erasing.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().erasing;
+export const words = texts.erasing;

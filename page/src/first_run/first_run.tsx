@@ -7,14 +7,14 @@ import { Button, Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
 import { setup } from "./setup.ts";
 import { Unlock } from "./unlock.tsx";
 
 const FORMS = { device: WithDevice, backup: WithBackup, words: WithWords };
-const { ways } = laterTexts().firstRun;
+const { ways } = texts.firstRun;
 
 export function FirstRun() {
   const [form, setForm] = useState<keyof typeof FORMS | null>(null);
@@ -49,7 +49,7 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
   return (
     <>
       <Rings />
-      <Headline more={laterTexts().firstRun.promise}>{laterTexts().firstRun.name}</Headline>
+      <Headline more={texts.firstRun.promise}>{texts.firstRun.name}</Headline>
       {setup.value?.state === "empty" ? (
         <>
           <ul class="ways">

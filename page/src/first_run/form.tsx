@@ -7,7 +7,7 @@ import type { NewcomerContent } from "../api/schema.ts";
 import { Field, Labelled, PRIVATE } from "../shell/field.tsx";
 import { Headline } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { setup } from "./setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
@@ -68,7 +68,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
           {action}
         </button>
         <button type="button" class="button" disabled={isBusy} onClick={onBack}>
-          {laterTexts().firstRun.back}
+          {texts.firstRun.back}
         </button>
         <span class="faint" role="status">
           {isBusy && setup.value && messageOf(setup.value, "detail")}
@@ -91,9 +91,9 @@ export function Trouble({ problem }: { problem: Problem | null }) {
 
 /** Takes the 24 words, and says how many there are. */
 export function WordsField({ value, onText }: { value: string; onText: (text: string) => void }) {
-  const hint = laterTexts().firstRun.wordsSoFar(wordsIn(value).length, WORD_COUNT);
+  const hint = texts.firstRun.wordsSoFar(wordsIn(value).length, WORD_COUNT);
   return (
-    <Labelled name={laterTexts().firstRun.yourWords} hint={hint}>
+    <Labelled name={texts.firstRun.yourWords} hint={hint}>
       {(ids) => (
         <textarea
           {...ids}
@@ -116,15 +116,15 @@ export function Wishes() {
   };
   return (
     <details class="wishes" open={first === "passphrase"}>
-      <summary>{laterTexts().firstRun.wishes}</summary>
+      <summary>{texts.firstRun.wishes}</summary>
       <Field
-        name={laterTexts().firstRun.deviceName}
+        name={texts.firstRun.deviceName}
         value={given.name ?? setup.value?.name ?? ""}
         onText={(name) => onGiven({ ...given, name })}
       />
       <Field
-        name={laterTexts().firstRun.passphrase}
-        hint={laterTexts().firstRun.lockedBy[first]}
+        name={texts.firstRun.passphrase}
+        hint={texts.firstRun.lockedBy[first]}
         isSecret
         value={given.passphrase ?? ""}
         onText={lock}

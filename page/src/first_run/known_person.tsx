@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { Way, WordsField } from "./form.tsx";
 import { restored } from "./setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
@@ -18,17 +18,17 @@ export function WithDevice({ onBack }: KnownProps) {
   const [endpoint, setEndpoint] = useState("");
   return (
     <Way
-      title={laterTexts().firstRun.withDevice}
-      more={laterTexts().firstRun.withDeviceHow}
-      action={laterTexts().firstRun.join}
+      title={texts.firstRun.withDevice}
+      more={texts.firstRun.withDeviceHow}
+      action={texts.firstRun.join}
       canBegin={code.trim() !== ""}
       onBegin={(wishes) =>
         ask("POST /v1/setup/join", { body: { ...wishes, code, ...(endpoint.trim() ? { endpoint: endpoint.trim() } : {}) } })
       }
       onBack={onBack}
     >
-      <Field name={laterTexts().firstRun.code} hint={laterTexts().firstRun.codeLike} value={code} onText={setCode} />
-      <Field name={laterTexts().firstRun.address} hint={laterTexts().firstRun.addressWhen} value={endpoint} onText={setEndpoint} />
+      <Field name={texts.firstRun.code} hint={texts.firstRun.codeLike} value={code} onText={setCode} />
+      <Field name={texts.firstRun.address} hint={texts.firstRun.addressWhen} value={endpoint} onText={setEndpoint} />
     </Way>
   );
 }
@@ -40,9 +40,9 @@ export function WithBackup({ onBack }: KnownProps) {
   const [words, setWords] = useState("");
   return (
     <Way
-      title={laterTexts().firstRun.withBackup}
-      more={laterTexts().firstRun.withBackupHow}
-      action={laterTexts().firstRun.restore}
+      title={texts.firstRun.withBackup}
+      more={texts.firstRun.withBackupHow}
+      action={texts.firstRun.restore}
       canBegin={(file !== null || path.trim() !== "") && wordsIn(words).length === WORD_COUNT}
       onBegin={async (wishes) => {
         if (path.trim() === "") {
@@ -53,12 +53,12 @@ export function WithBackup({ onBack }: KnownProps) {
       }}
       onBack={onBack}
     >
-      <Labelled name={laterTexts().firstRun.file}>
+      <Labelled name={texts.firstRun.file}>
         {(ids) => (
           <input {...ids} type="file" onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)} />
         )}
       </Labelled>
-      <Field name={laterTexts().firstRun.path} hint={laterTexts().firstRun.pathWhen} value={path} onText={setPath} />
+      <Field name={texts.firstRun.path} hint={texts.firstRun.pathWhen} value={path} onText={setPath} />
       <WordsField value={words} onText={setWords} />
     </Way>
   );
@@ -70,9 +70,9 @@ export function WithWords({ onBack }: KnownProps) {
   const [words, setWords] = useState("");
   return (
     <Way
-      title={laterTexts().firstRun.withWords}
-      more={laterTexts().firstRun.withWordsHow}
-      action={laterTexts().firstRun.recover}
+      title={texts.firstRun.withWords}
+      more={texts.firstRun.withWordsHow}
+      action={texts.firstRun.recover}
       canBegin={place.trim() !== "" && wordsIn(words).length === WORD_COUNT}
       onBegin={(wishes) =>
         ask("POST /v1/setup/recover", {
@@ -82,7 +82,7 @@ export function WithWords({ onBack }: KnownProps) {
       onBack={onBack}
     >
       <WordsField value={words} onText={setWords} />
-      <Field name={laterTexts().firstRun.place} hint={laterTexts().firstRun.placeLike} value={place} onText={setPlace} />
+      <Field name={texts.firstRun.place} hint={texts.firstRun.placeLike} value={place} onText={setPlace} />
     </Way>
   );
 }

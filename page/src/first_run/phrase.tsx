@@ -7,11 +7,11 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell, useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { phraseRequest } from "./phrase_request.ts";
 
-const words = laterTexts().firstRun;
-const { settings } = laterTexts();
+const words = texts.firstRun;
+const { settings } = texts;
 
 const putOff = () => phraseRequest.value?.close(false);
 

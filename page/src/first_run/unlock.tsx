@@ -5,10 +5,10 @@ import { ask, type Problem } from "../api/client.ts";
 import { Labelled } from "../shell/field.tsx";
 import { Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { Trouble } from "./form.tsx";
 
-const { lifecycle: words, firstRun } = laterTexts();
+const { lifecycle: words, firstRun } = texts;
 
 export function Unlock() {
   const field = useRef<HTMLInputElement>(null);

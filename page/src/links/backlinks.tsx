@@ -12,7 +12,7 @@ import { openElsewhere } from "../spaces/opening.ts";
 import { addressElsewhere, referenceTo } from "../spaces/references.ts";
 import { useOtherSpaces } from "../spaces/refreshing.ts";
 import { nameOfSpace } from "../spaces/texts.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { linkTexts } from "./texts.ts";
 
 const FIRST = 30;
@@ -25,7 +25,7 @@ export function Backlinks({ of: key }: { of: string }) {
   const total = elsewhere.reduce((sum, each) => sum + each.total, own);
   useOtherSpaces(asked.refresh, sharedFolders.value.length > 0);
   if (total === 0) {
-    return asked.value && <p class="faint">{laterTexts().panel.noBacklinks}</p>;
+    return asked.value && <p class="faint">{texts.panel.noBacklinks}</p>;
   }
   const hasMore = [{ items, total: own }, ...elsewhere].some((each) => each.items.length < Math.min(each.total, MOST));
   return (

@@ -1,5 +1,5 @@
 // The texts of links.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const linkTexts = laterTexts().links;
+export const linkTexts = texts.links;

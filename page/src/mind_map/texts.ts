@@ -1,5 +1,5 @@
 // The texts of mind maps. They are loaded on demand.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().mindMap;
+export const words = texts.mindMap;

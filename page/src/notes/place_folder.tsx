@@ -5,11 +5,11 @@ import { ask } from "../api/client.ts";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell } from "../shell/notice.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { unquoted } from "./browse.tsx";
 import { words as noteWords } from "./texts.ts";
 
-const words = laterTexts().placeFolder;
+const words = texts.placeFolder;
 
 export function PlaceFolder({ source, onClose }: { source: string; onClose: () => void }) {
   const [path, setPath] = useState(`~/${source}`);

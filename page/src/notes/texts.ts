@@ -1,6 +1,6 @@
 // The texts of import, notes folders, export and backups.
 
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().notes;
+export const words = texts.notes;
 export const { browse, places } = texts.arrange;

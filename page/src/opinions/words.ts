@@ -1,5 +1,5 @@
 // The texts about what a circle thinks.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().opinions;
+export const words = texts.opinions;

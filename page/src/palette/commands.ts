@@ -16,7 +16,7 @@ import { chooseTheme, THEMES } from "../shell/theme.ts";
 import { undoByKey } from "../shell/undo.ts";
 import { canEdit, space } from "../spaces/current.ts";
 import { canCreate, isInSharedFolder } from "../spaces/new_notes.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { noteActions } from "../thought/open_note.ts";
 import { showTab, TABS, togglePanel } from "../thought/panel_state.ts";
 import { arranging, askForFolder, askForNote } from "../tree/arranging.ts";
@@ -27,7 +27,7 @@ export type Command = MenuItem;
 
 const { does } = words;
 const { sidebar } = texts;
-const { panel, settings } = laterTexts();
+const { panel, settings } = texts;
 
 /** Returns the commands that fit now. */
 export function commands(): Command[] {
@@ -35,7 +35,7 @@ export function commands(): Command[] {
     { name: texts.say.name, keys: "/", run: () => go("say") },
     ...ofCreating(),
     ...(opened.value === null ? [] : ofNote(opened.value.key)),
-    isSplit.value && { name: laterTexts().sheet.closeSecond, run: closeSecond },
+    isSplit.value && { name: texts.sheet.closeSecond, run: closeSecond },
     canEdit.value && { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
     ...ofViews(),

@@ -1,13 +1,12 @@
 // Every command by its name, and the list of all keys.
 
-import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import { words as mapWords } from "../mind_map/texts.ts";
 import { KEYS } from "../editor/keys_list.ts";
 import { dialog } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
-import { takeQueryAhead } from "../shell/written_ahead.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
@@ -18,20 +17,16 @@ const close = () => (dialog.value = null);
 
 export function Palette() {
   const id = useId();
-  const [[typed, afterEnter]] = useState(takeQueryAhead);
-  const [text, setText] = useState(typed.replaceAll("\n", " "));
+  const [text, setText] = useState("");
   const [chosen, setChosen] = useState(0);
-  const field = useRef<HTMLInputElement>(null);
   const wanted = text.toLowerCase().split(/\s+/);
   const all = commands();
   const found = all.filter(({ name }) => wanted.every((word) => name.toLowerCase().includes(word)));
-  useLayoutEffect(() => field.current?.setSelectionRange(text.length, text.length), []);
   useEffect(() => void document.getElementById(`${id}-${chosen}`)?.scrollIntoView({ block: "nearest" }), [chosen]);
   const run = (command: Command) => {
     close();
     setTimeout(() => void attempt(command.run)); // when the dialog has given the focus back
   };
-  useEffect(() => void (afterEnter !== undefined && found[0] && run(found[0])), []); // Enter was typed ahead
   const onKeyDown = (event: KeyboardEvent) => {
     const command = found[chosen];
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
@@ -50,7 +45,6 @@ export function Palette() {
     <Dialog title={words.title} onClose={close}>
       <div class="small-field">
         <input
-          ref={field}
           {...PRIVATE}
           role="combobox"
           aria-label={words.field}

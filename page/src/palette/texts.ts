@@ -1,5 +1,5 @@
 // The texts of the palette and of the list of keys.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().palette;
+export const words = texts.palette;

@@ -5,8 +5,6 @@ import { isReachable } from "../api/client.ts";
 import { becomePhone } from "../api/companion.ts";
 import { followEvents } from "../api/events.ts";
 import { isReady } from "../first_run/setup.ts";
-import { Say } from "../say/say.tsx";
-import { SCREENS } from "../screens.ts";
 import { Later } from "../shell/later.tsx";
 import { ownScript } from "../shell/own_worker.ts";
 import { renderApp } from "../shell/render_app.tsx";
@@ -48,7 +46,6 @@ becomePhone({
   Standing,
   Photo,
 });
-SCREENS["say"] = { where: "over", load: async () => Say, content: Say };
 // "This device" would be taken for the phone.
 Object.assign(texts.thought, words.ofThought);
 Object.assign(texts.shell, words.ofAll);

@@ -1,5 +1,5 @@
 // The texts about posting notes to a circle.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().posting;
+export const words = texts.posting;

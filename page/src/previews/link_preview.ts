@@ -15,7 +15,7 @@ import { nameOf } from "../shell/reading.ts";
 import { placeOf } from "../shell/route.ts";
 import { addStyles } from "../shell/styles.ts";
 import { referenceTo, type VaultNode } from "../spaces/references.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { element, withAttributes } from "../viewers/elements.ts";
 import viewerStyles from "../viewers/viewers.css" with { type: "text" };
 import styles from "./link_preview.css" with { type: "text" };
@@ -40,7 +40,7 @@ export async function showPreview(link: HTMLElement, signal: AbortSignal): Promi
   adopt(root, sheet);
   const title = withAttributes(element("p", "link-preview-title", nameOf(node)), { dir: "auto" });
   const popup = withAttributes(element("aside", "link-preview", title, host), {
-    "aria-label": laterTexts().finding.previewOf(nameOf(node)),
+    "aria-label": texts.finding.previewOf(nameOf(node)),
     tabindex: "0",
   });
   document.body.append(popup);

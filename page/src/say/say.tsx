@@ -12,7 +12,7 @@ import type { ScreenProps } from "../screens.ts";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
-import { takeQueryAhead, writeAheadAfter } from "../shell/written_ahead.ts";
+import { writeAheadAfter } from "../shell/written_ahead.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
@@ -50,8 +50,7 @@ const NEW = "say-new";
 /** Its names are none, or `all` with the words, a tag, a folder and a number of days. */
 export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: ScreenProps) {
   const field = useRef<HTMLTextAreaElement>(null);
-  const [[typed, afterEnter, earlyEnter]] = useState(takeQueryAhead);
-  const [text, setText] = useState((afterEnter ? `${typed}\n${afterEnter}` : typed) || asked || keptDraft());
+  const [text, setText] = useState(asked || keptDraft());
   const [filters, setFilters] = useState<Filters>({ tag, folder, days });
   const [picked, setPicked] = useState<string | null>(null);
   const [told, setTold] = useState<NodeDocument | null>(null);
@@ -181,7 +180,6 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
-    void (earlyEnter && afterEnter === "" && onKey(earlyEnter));
   }, []);
   useLayoutEffect(() => {
     if (isAway || abilities.canStoreDrafts || keptDraft() !== "") {

@@ -3,7 +3,7 @@
 import { useEffect } from "preact/hooks";
 import type { SearchList } from "../api/schema.ts";
 import { loadMessages, messageOf } from "../texts/messages.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
 /** An older daemon sends no remark. */
 export interface Remarked extends Partial<Pick<SearchList, "remark" | "messages">> {
@@ -12,7 +12,7 @@ export interface Remarked extends Partial<Pick<SearchList, "remark" | "messages"
 }
 
 export function SearchRemark({ answer }: { answer: Remarked | null }) {
-  const remark = answer?.ignoresOperators ? laterTexts().finding.offlineOperators : answer?.remark;
+  const remark = answer?.ignoresOperators ? texts.finding.offlineOperators : answer?.remark;
   useEffect(() => void (remark && loadMessages()), [remark]);
   return remark ? (
     <p class="soft" role="status">

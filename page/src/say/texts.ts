@@ -1,5 +1,5 @@
 // The texts of finding.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const finding = laterTexts().finding;
+export const finding = texts.finding;

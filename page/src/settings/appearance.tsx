@@ -5,9 +5,9 @@ import { Part } from "../devices/parts.tsx";
 import { dialog, hidesTitles } from "../shell/beside.ts";
 import { Button } from "../shell/pieces.tsx";
 import { chooseTheme, THEMES, theme } from "../shell/theme.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-const { settings: words, palette } = laterTexts();
+const { settings: words, palette } = texts;
 
 export function Appearance() {
   return (

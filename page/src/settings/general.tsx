@@ -7,10 +7,10 @@ import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { hasUnsaved } from "../shell/unsaved.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { StartAtLogin } from "./start_at_login.tsx";
 
-const words = laterTexts().lifecycle;
+const words = texts.lifecycle;
 
 export function General() {
   const autostart = useAnswer("GET /v1/autostart", {});

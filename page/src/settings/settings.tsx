@@ -26,12 +26,12 @@ import { changesSafety } from "../shell/sync_status.ts";
 import { canEdit, space } from "../spaces/current.ts";
 import { Spaces } from "../spaces/spaces.tsx";
 import { OF_SPACE } from "../texts/places.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { Appearance } from "./appearance.tsx";
 import { General } from "./general.tsx";
 import { type Section, sections } from "./sections.ts";
 
-const words = laterTexts().settings;
+const words = texts.settings;
 
 const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   folders: FolderSettings,
@@ -82,7 +82,7 @@ function BackupSettings() {
     <>
       <Backup />
       {value && (
-        <Part title={words.phrase} about={laterTexts().firstRun.purpose}>
+        <Part title={words.phrase} about={texts.firstRun.purpose}>
           {value.confirmed || isPhraseConfirmed.value ? (
             <p>{words.phraseConfirmed}</p>
           ) : (

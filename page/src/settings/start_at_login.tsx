@@ -4,9 +4,9 @@ import { useState } from "preact/hooks";
 import { ask, type Problem } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-const words = laterTexts().lifecycle;
+const words = texts.lifecycle;
 
 export function StartAtLogin({ hasPassphrase }: { hasPassphrase: boolean }) {
   const { value, problem } = useAnswer("GET /v1/autostart", {});

@@ -14,6 +14,8 @@ import { erasing } from "../erasing/erasing.ts";
 import { phraseRequest } from "../first_run/phrase_request.ts";
 import { isReady, setup } from "../first_run/setup.ts";
 import { followDrops } from "../notes/dropping.ts";
+import { Keys, Palette } from "../palette/palette.tsx";
+import { Say } from "../say/say.tsx";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { followSpaces, hasShared, listProblem, space, spaces } from "../spaces/current.ts";
 import { useSwitching } from "../spaces/switching.ts";
@@ -32,15 +34,12 @@ import { Button, ErrorLine } from "./pieces.tsx";
 import { behind, goBack, place } from "./route.ts";
 import { Sidebar, Tabs } from "./sidebar.tsx";
 import { SignIn } from "./sign_in.tsx";
-import { focusedBeforeQuery } from "./written_ahead.ts";
 
 const FIRST_RUN: Screen = {
   where: "whole",
   hasMessages: true,
   load: async () => (await import("../first_run/first_run.tsx")).FirstRun,
 };
-
-const loadPalette = () => import("../palette/palette.tsx");
 
 export function Frame() {
   if (session.value === null) {
@@ -115,10 +114,8 @@ function SignedIn() {
           </p>
         )}
       </main>
-      {isShown && dialog.value === "palette" && (
-        <Later load={async () => (await loadPalette()).Palette} />
-      )}
-      {dialog.value === "keys" && <Later load={async () => (await loadPalette()).Keys} />}
+      {isShown && dialog.value === "palette" && <Palette />}
+      {dialog.value === "keys" && <Keys />}
       {isShown && erasing.value && (
         <Later
           needs={loadMessages}
@@ -142,7 +139,7 @@ function SignedIn() {
 
 /** Stands over the screen, and gives the focus back to it. */
 function Search() {
-  const [opener] = useState(() => focusedBeforeQuery() ?? focused());
+  const [opener] = useState(focused);
   useEffect(
     () => () => {
       requestAnimationFrame(() => {
@@ -163,7 +160,7 @@ function Search() {
         aria-label={texts.common.close}
         onClick={goBack}
       />
-      <Opened screen={screenOf("say") as Screen} names={place.value.slice(1)} />
+      <Say names={place.value.slice(1)} />
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
 import { go, goBack, isSettings, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
-import { beginQueryAhead, writingAhead } from "./written_ahead.ts";
+import { writingAhead } from "./written_ahead.ts";
 
 /** Begins to listen for the keys; returns how to end this. */
 export function followKeys(): () => void {
@@ -50,12 +50,10 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
 function say(): void {
   if (place.value[0] !== "say") {
     go("say");
-    beginQueryAhead();
   }
 }
 
 function openPalette(): void {
-  beginQueryAhead();
   dialog.value = "palette";
 }
 

@@ -2,7 +2,6 @@
 
 import { Problem } from "../api/client.ts";
 import { busyUntil } from "../api/idle.ts";
-import { loadLaterTexts } from "../texts/tables.ts";
 import { texts } from "../texts/texts.ts";
 
 const GONE = 410;
@@ -15,13 +14,13 @@ export class PartNotLoaded extends Problem {
   }
 }
 
-/** Imports a module after the texts that it reads, and after what else it `needs`. Throws `PartNotLoaded`. */
+/** Imports a module after what it `needs`. Throws `PartNotLoaded`. */
 export async function loadPart<Part>(
   load: () => Promise<Part>,
   needs?: () => Promise<void>,
 ): Promise<Part> {
   try {
-    await busyUntil(Promise.all([loadLaterTexts(), needs?.()]));
+    await (needs && busyUntil(needs()));
     return await busyUntil(load());
   } catch (error) {
     throw new PartNotLoaded(error);

@@ -3,11 +3,11 @@
 import { render } from "preact";
 import { Problem, send } from "../api/client.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { proxyFault } from "./notice.tsx";
 import { Rings } from "./rings.tsx";
 
-const words = laterTexts().proxy;
+const words = texts.proxy;
 /** The daemon sends the first bytes of the event stream at once. */
 const FIRST_BYTES_MS = 10_000;
 

@@ -8,7 +8,7 @@ import { Problem, ask, isReachable } from "../api/client.ts";
 import { spaceHolds, spaceId } from "../api/space.ts";
 import { newThought } from "../say/new_thought.ts";
 import { isWritable, spaceWith } from "../spaces/current.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
@@ -21,7 +21,7 @@ const RETRY_MS = 1000;
 const CHECK_MS = 50;
 const MOST_SHOWN = 20_000; // letters; the buttons take all
 
-const words = laterTexts().saving;
+const words = texts.saving;
 
 /** All that is not stored, also what is only on its way. */
 const kept = new Map<object, { describe: () => Unsaved; timer: ReturnType<typeof setTimeout> }>();

@@ -4,13 +4,13 @@ import type { ComponentChildren } from "preact";
 import { useContext, useId } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { InPane } from "./panes.ts";
 import { closeNote, closeSecond } from "./route.ts";
 import { Title } from "./title.tsx";
 import { hasUnsaved } from "./unsaved.ts";
 
-const words = laterTexts().sheet;
+const words = texts.sheet;
 
 interface SheetProps {
   /** Small words over the title: its folder, or what kind of thing this is. */

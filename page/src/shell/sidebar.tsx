@@ -5,6 +5,7 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { phone } from "../api/companion.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
 import { NewCount } from "../circles/new_count.tsx";
+import { newMap } from "../mind_map/new_map.ts";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
 import { noteVisit } from "../say/recent.ts";
 import { canEdit } from "../spaces/current.ts";
@@ -16,7 +17,6 @@ import { hasTree, isNarrow } from "./beside.ts";
 import { Icon, type IconName } from "./icon.tsx";
 import { openToday, toggleTree } from "./keys.ts";
 import { Later } from "./later.tsx";
-import { loadPart } from "./loading.ts";
 import { MenuButton } from "./menu.tsx";
 import { attempt } from "./notice.tsx";
 import { visits } from "./panes.ts";
@@ -28,10 +28,7 @@ const words = texts.sidebar;
 
 const NEW_MENU = [
   { name: words.newNote, keys: "Alt+N", run: askForNote },
-  {
-    name: words.newMap,
-    run: async () => (await loadPart(() => import("../mind_map/new_map.ts"))).newMap(),
-  },
+  { name: words.newMap, run: newMap },
 ];
 const NEW_FOLDER = { name: words.newFolder, run: askForFolder };
 

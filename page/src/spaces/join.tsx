@@ -7,7 +7,7 @@ import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { roleName, words } from "./texts.ts";
 
 type SpaceOffer = Answer<"POST /v1/spaces/joining">;
@@ -31,7 +31,7 @@ export function Join() {
 function CodeForm(props: { onOffer: (offer: SpaceOffer) => void; onClose: () => void }) {
   const [code, setCode] = useState("");
   const [endpoint, setEndpoint] = useState("");
-  const { firstRun } = laterTexts();
+  const { firstRun } = texts;
   const look = async () => {
     const body = { code: code.trim(), ...(endpoint.trim() && { endpoint: endpoint.trim() }) };
     props.onOffer(await ask("POST /v1/spaces/joining", { body, space: null }));

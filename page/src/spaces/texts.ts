@@ -1,11 +1,11 @@
 // The texts of spaces, and how a space and its readers are named.
 
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import type { Space } from "./current.ts";
 
 const SHOWN_OF_ID = 6;
 
-export const words = laterTexts().spaces;
+export const words = texts.spaces;
 
 export function nameOfSpace({ personal, name, id, closed }: Space): string {
   if (closed) {

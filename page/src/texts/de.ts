@@ -1,7 +1,7 @@
 // All texts of the page in German.
 
 import type { StanceCount } from "../api/schema.ts";
-import type { GuestTexts, LaterTexts, Texts } from "./en.ts";
+import type { GuestTexts, Texts } from "./en.ts";
 import type { MessageTable } from "./translate.ts";
 import { figuresIn, numberWords, upper } from "./words.ts";
 
@@ -38,6 +38,146 @@ const TYPES = new Map([
 ]);
 
 const named = (name: string, others: number) => `„${name}“${others > 0 ? ` und ${others} weitere` : ""}`;
+
+// Members and guests share these. They are constants so that the build can leave out the other tables.
+const stances = { affirm: "Ich stimme zu", dissent: "Ich widerspreche", pass: "Enthalten" };
+const textsLeft = (count: number) => `Noch ${figure(count)}`;
+const undoVote = "Letzte Stimme zurücknehmen";
+const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+  affirm + dissent + passed === 0 ? "Noch keine Stimmen." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen, ${figure(passed)} enthalten.`;
+const sideName = (name: string) => `Gruppe ${name}`;
+const tooFew = "Zu wenige Stimmen, um Meinungsgruppen zu erkennen: Dazu braucht es 20 Personen mit je 7 Stimmen. Dies sind die Gesamtzahlen.";
+const noSides = "Die Stimmen zeigen keine Meinungsgruppen, die über Zufall hinausgehen. Dies sind die Gesamtzahlen.";
+
+const hiddenTexts = (count: number) => `Die Gründer haben ${many(count, "einen Beitrag", "Beiträge")} ausgeblendet.`;
+const membersIn = (count: number) => many(count, "1 Mitglied", "Mitglieder");
+const guestsIn = (count: number) => many(count, "1 Gast", "Gäste");
+const votesIn = (count: number) => many(count, "1 Stimme", "Stimmen");
+
+const guestReport: GuestTexts["report"] = {
+  turnout: (members, memberVotes, guests, guestVotes) =>
+    `${membersIn(members)} mit ${votesIn(memberVotes)} und ${guestsIn(guests)} mit ${votesIn(guestVotes)}.`,
+  texts: (count) => `Es gibt ${many(count, "einen Beitrag", "Beiträge")}.`,
+  hidden: hiddenTexts,
+  isOpen: "Die Runde ist noch offen.",
+  isClosed: "Die Runde ist geschlossen.",
+  byLink: "Die Gäste kamen über einen offenen Link. Ein offener Link kann nicht verhindern, dass eine Person mehrmals abstimmt.",
+  byCodes: (count) => `Jeder Gast brauchte einen Einmalcode. Ausgegebene Codes: ${figure(count)}.`,
+  uncounted: (count) => `Nicht gezählt: ${guestsIn(count)} mit Stimmen aus der Zeit, als noch kein Code nötig war.`,
+  confidence: "Eine Mehrheit wird nur mit 90 % Konfidenz behauptet. Der Bericht spricht für die Abstimmenden, die nicht repräsentativ sein müssen.",
+  too_few: tooFew,
+  no_sides: noSides,
+  verdicts: { common: "Gemeinsamkeiten", rejected: "Abgelehnt", divided: "Umstritten", mixed: "Kein klares Ergebnis", too_few: "Zu wenige Stimmen" },
+  withGroups: {
+    common: "Jede Gruppe stimmt zu, und ohne Enthaltungen mehr als zwei Drittel aller.",
+    rejected: "Jede Gruppe lehnt ab, und ohne Enthaltungen mehr als zwei Drittel aller.",
+    divided: "Eine Gruppe ist dafür, eine andere dagegen.",
+  },
+  withoutGroups: {
+    common: "Ohne Enthaltungen stimmen mehr als zwei Drittel zu.",
+    rejected: "Ohne Enthaltungen lehnen mehr als zwei Drittel ab.",
+    divided: "Ohne Enthaltungen hat mindestens ein Drittel gegen den Rest gestimmt.",
+  },
+  groups: "Meinungsgruppen",
+  groupsMean: (count) =>
+    `Die Stimmen zeigen ${count} Gruppen, die Teile eines Spektrums sein können. Ähnliche Gruppen stehen näher beieinander. Wer weniger als 7 Stimmen abgegeben hat, ist in keiner Gruppe, zählt aber in den Summen.`,
+  groupOf: (name, count) => `Was Gruppe ${name} unterscheidet (${figure(count)} Personen)`,
+  agrees: "Stimmt zu:",
+  disagrees: "Lehnt ab:",
+  you: "Du",
+  ownGroup: (name) => `Deine Stimmen sind Gruppe ${name} am nächsten. Das wird nur dir angezeigt.`,
+  noOwnGroup: "Ab 7 Stimmen siehst du hier deinen eigenen Platz.",
+  allPosts: "Jeder Beitrag",
+  tableMeans: "Die Stimmen stehen als dafür / dagegen / enthalten.",
+  post: "Beitrag",
+  result: "Ergebnis",
+  unlisted: (count) => `Weitere Beiträge mit zu wenigen Stimmen, die hier nicht stehen: ${figure(count)}.`,
+  method: (version) => `Methode ${version}.`,
+  print: "Bericht drucken",
+  save: "Als HTML speichern",
+  outdated: "Aktualisiere Fractality auf deinem Computer, um die Ergebnisse hier zu sehen.",
+  nothingYet: "Noch nichts.",
+  members: "Mitglieder",
+  guests: "Gäste",
+  side: sideName,
+  votes: stanceCount,
+  membersDiffer: "Mitglieder und Gäste neigen zu entgegengesetzten Antworten.",
+  hash: "Hash dieses Berichts:",
+};
+
+export const guest: GuestTexts = {
+  language: "de",
+  parts: "Abschnitte",
+  vote: "Abstimmen",
+  toReport: "Bericht",
+  seeReport: "Bericht ansehen",
+  stances,
+  left: textsLeft,
+  undo: undoVote,
+  more: "Weiterlesen",
+  less: "Weniger anzeigen",
+  again: "Erneut versuchen",
+  loading: "Lädt …",
+  seen: "Das Relay und die Gründer sehen deine Stimmen, unter einem zufälligen Schlüssel und ohne Namen.",
+  noTexts: "Noch gibt es nichts abzustimmen. Neue Beiträge erscheinen hier.",
+  allVoted: "Du hast über alle Beiträge abgestimmt. Danke. Neue Beiträge erscheinen hier.",
+  unknown: "Unter diesem Link gibt es keine Runde.",
+  unknownMeans: "Vielleicht ist sie noch nicht offen, oder ein Teil des Links fehlt.",
+  notLoaded: "Die Runde wurde nicht geladen.",
+  closed: "Diese Runde ist geschlossen.",
+  closedMeans: "Stimmen lassen sich nicht mehr abgeben, ändern oder zurückziehen.",
+  noStorage: "Dieser Browser lässt die Seite nichts speichern. Du kannst abstimmen, aber lass diesen Tab offen: Danach kannst du deine Stimmen nicht mehr ändern und deinen Code nicht noch einmal benutzen.",
+  sending: "Wird gesendet …",
+  saved: (count) => (count === 0 ? "Deine Stimmen sind zurückgezogen." : `${votesIn(count)} gespeichert.`),
+  waiting: (count) => `${many(count, "1 Stimme wartet", "Stimmen warten")} auf das Senden.`,
+  refused: (count) => `${many(count, "1 Stimme wurde", "Stimmen wurden")} abgelehnt.`,
+  reasons: {
+    offline: "Das Relay ist nicht erreichbar.",
+    busy: "Das Relay ist ausgelastet.",
+    too_fast: "Das Relay ist ausgelastet.",
+    unknown: "Das Relay kennt diese Runde nicht mehr.",
+    closed: "Die Runde ist geschlossen.",
+    full: "Die Runde hat ihre Grenze erreicht.",
+    code_needed: "Für diese Runde brauchst du einen Code.",
+    wrong_code: "Dieser Code gehört nicht zu dieser Runde. Prüfe jedes Zeichen.",
+    used_code: "Dieser Code wurde schon in einem anderen Browser benutzt.",
+    private_report: "Der Bericht dieser Runde ist nicht öffentlich.",
+    invalid_text: "Er enthält ein Zeichen, das sich nicht veröffentlichen lässt, etwa ein sehr neues Emoji.",
+    too_many_proposals: "Du hast die Höchstzahl an Vorschlägen für Gäste erreicht.",
+    invalid: "Das Relay hat die Anfrage nicht angenommen.",
+  },
+  code: {
+    name: "Dein Code",
+    hint: "Für diese Runde brauchst du einen Einmalcode von den Veranstaltern. Er gilt dann nur in diesem Browser.",
+    enter: "Weiter",
+    checking: "Wird geprüft …",
+    hasCode: "Dieser Browser hat schon einen Code und braucht keinen weiteren.",
+  },
+  own: {
+    title: (count) => (count === 0 ? "Stimmen" : `Stimmen (${figure(count)})`),
+    none: "In diesem Browser hast du keine Stimmen.",
+    saved: "Gespeichert",
+    gone: "Dieser Beitrag wurde entfernt, daher zählt die Stimme nicht.",
+    answer: { waiting: "Wartet auf das Senden", refused: "Abgelehnt. Eine frühere Stimme zu diesem Beitrag zählt weiter." },
+    withdrawal: { waiting: "Das Zurückziehen wartet auf das Senden", refused: "Das Zurückziehen wurde abgelehnt." },
+    withdraw: "Zurückziehen",
+    withdrawAll: "Alle Stimmen zurückziehen …",
+    withdrawAllNow: "Alle zurückziehen",
+    keepAll: "Behalten",
+  },
+  propose: {
+    title: "Vorschlag",
+    link: "Einen Beitrag vorschlagen",
+    name: "Dein Beitrag",
+    hint: "Eine Aussage, der andere zustimmen oder widersprechen können. Sie sehen sie erst, wenn die Gründer sie angenommen haben, und ohne Namen.",
+    size: (size, most) => `${size} von ${most} Zeichen`,
+    send: "Vorschlag senden",
+    sent: "Gesendet. Die Gründer müssen den Beitrag annehmen, bevor andere ihn sehen.",
+    notSent: "Der Beitrag wurde nicht gesendet.",
+    own: "Deine Vorschläge",
+  },
+  report: guestReport,
+};
 
 export const de: Texts = {
   language: "de",
@@ -720,149 +860,6 @@ export const de: Texts = {
       `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
     close: "Schließen",
   },
-};
-
-// Members and guests share these. They are constants so that the build can leave out the other tables.
-const stances = { affirm: "Ich stimme zu", dissent: "Ich widerspreche", pass: "Enthalten" };
-const textsLeft = (count: number) => `Noch ${figure(count)}`;
-const undoVote = "Letzte Stimme zurücknehmen";
-const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
-  affirm + dissent + passed === 0 ? "Noch keine Stimmen." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen, ${figure(passed)} enthalten.`;
-const sideName = (name: string) => `Gruppe ${name}`;
-const tooFew = "Zu wenige Stimmen, um Meinungsgruppen zu erkennen: Dazu braucht es 20 Personen mit je 7 Stimmen. Dies sind die Gesamtzahlen.";
-const noSides = "Die Stimmen zeigen keine Meinungsgruppen, die über Zufall hinausgehen. Dies sind die Gesamtzahlen.";
-
-const hiddenTexts = (count: number) => `Die Gründer haben ${many(count, "einen Beitrag", "Beiträge")} ausgeblendet.`;
-const membersIn = (count: number) => many(count, "1 Mitglied", "Mitglieder");
-const guestsIn = (count: number) => many(count, "1 Gast", "Gäste");
-const votesIn = (count: number) => many(count, "1 Stimme", "Stimmen");
-
-const guestReport: GuestTexts["report"] = {
-  turnout: (members, memberVotes, guests, guestVotes) =>
-    `${membersIn(members)} mit ${votesIn(memberVotes)} und ${guestsIn(guests)} mit ${votesIn(guestVotes)}.`,
-  texts: (count) => `Es gibt ${many(count, "einen Beitrag", "Beiträge")}.`,
-  hidden: hiddenTexts,
-  isOpen: "Die Runde ist noch offen.",
-  isClosed: "Die Runde ist geschlossen.",
-  byLink: "Die Gäste kamen über einen offenen Link. Ein offener Link kann nicht verhindern, dass eine Person mehrmals abstimmt.",
-  byCodes: (count) => `Jeder Gast brauchte einen Einmalcode. Ausgegebene Codes: ${figure(count)}.`,
-  uncounted: (count) => `Nicht gezählt: ${guestsIn(count)} mit Stimmen aus der Zeit, als noch kein Code nötig war.`,
-  confidence: "Eine Mehrheit wird nur mit 90 % Konfidenz behauptet. Der Bericht spricht für die Abstimmenden, die nicht repräsentativ sein müssen.",
-  too_few: tooFew,
-  no_sides: noSides,
-  verdicts: { common: "Gemeinsamkeiten", rejected: "Abgelehnt", divided: "Umstritten", mixed: "Kein klares Ergebnis", too_few: "Zu wenige Stimmen" },
-  withGroups: {
-    common: "Jede Gruppe stimmt zu, und ohne Enthaltungen mehr als zwei Drittel aller.",
-    rejected: "Jede Gruppe lehnt ab, und ohne Enthaltungen mehr als zwei Drittel aller.",
-    divided: "Eine Gruppe ist dafür, eine andere dagegen.",
-  },
-  withoutGroups: {
-    common: "Ohne Enthaltungen stimmen mehr als zwei Drittel zu.",
-    rejected: "Ohne Enthaltungen lehnen mehr als zwei Drittel ab.",
-    divided: "Ohne Enthaltungen hat mindestens ein Drittel gegen den Rest gestimmt.",
-  },
-  groups: "Meinungsgruppen",
-  groupsMean: (count) =>
-    `Die Stimmen zeigen ${count} Gruppen, die Teile eines Spektrums sein können. Ähnliche Gruppen stehen näher beieinander. Wer weniger als 7 Stimmen abgegeben hat, ist in keiner Gruppe, zählt aber in den Summen.`,
-  groupOf: (name, count) => `Was Gruppe ${name} unterscheidet (${figure(count)} Personen)`,
-  agrees: "Stimmt zu:",
-  disagrees: "Lehnt ab:",
-  you: "Du",
-  ownGroup: (name) => `Deine Stimmen sind Gruppe ${name} am nächsten. Das wird nur dir angezeigt.`,
-  noOwnGroup: "Ab 7 Stimmen siehst du hier deinen eigenen Platz.",
-  allPosts: "Jeder Beitrag",
-  tableMeans: "Die Stimmen stehen als dafür / dagegen / enthalten.",
-  post: "Beitrag",
-  result: "Ergebnis",
-  unlisted: (count) => `Weitere Beiträge mit zu wenigen Stimmen, die hier nicht stehen: ${figure(count)}.`,
-  method: (version) => `Methode ${version}.`,
-  print: "Bericht drucken",
-  save: "Als HTML speichern",
-  outdated: "Aktualisiere Fractality auf deinem Computer, um die Ergebnisse hier zu sehen.",
-  nothingYet: "Noch nichts.",
-  members: "Mitglieder",
-  guests: "Gäste",
-  side: sideName,
-  votes: stanceCount,
-  membersDiffer: "Mitglieder und Gäste neigen zu entgegengesetzten Antworten.",
-  hash: "Hash dieses Berichts:",
-};
-
-export const guest: GuestTexts = {
-  language: "de",
-  parts: "Abschnitte",
-  vote: "Abstimmen",
-  toReport: "Bericht",
-  seeReport: "Bericht ansehen",
-  stances,
-  left: textsLeft,
-  undo: undoVote,
-  more: "Weiterlesen",
-  less: "Weniger anzeigen",
-  again: "Erneut versuchen",
-  loading: "Lädt …",
-  seen: "Das Relay und die Gründer sehen deine Stimmen, unter einem zufälligen Schlüssel und ohne Namen.",
-  noTexts: "Noch gibt es nichts abzustimmen. Neue Beiträge erscheinen hier.",
-  allVoted: "Du hast über alle Beiträge abgestimmt. Danke. Neue Beiträge erscheinen hier.",
-  unknown: "Unter diesem Link gibt es keine Runde.",
-  unknownMeans: "Vielleicht ist sie noch nicht offen, oder ein Teil des Links fehlt.",
-  notLoaded: "Die Runde wurde nicht geladen.",
-  closed: "Diese Runde ist geschlossen.",
-  closedMeans: "Stimmen lassen sich nicht mehr abgeben, ändern oder zurückziehen.",
-  noStorage: "Dieser Browser lässt die Seite nichts speichern. Du kannst abstimmen, aber lass diesen Tab offen: Danach kannst du deine Stimmen nicht mehr ändern und deinen Code nicht noch einmal benutzen.",
-  sending: "Wird gesendet …",
-  saved: (count) => (count === 0 ? "Deine Stimmen sind zurückgezogen." : `${votesIn(count)} gespeichert.`),
-  waiting: (count) => `${many(count, "1 Stimme wartet", "Stimmen warten")} auf das Senden.`,
-  refused: (count) => `${many(count, "1 Stimme wurde", "Stimmen wurden")} abgelehnt.`,
-  reasons: {
-    offline: "Das Relay ist nicht erreichbar.",
-    busy: "Das Relay ist ausgelastet.",
-    too_fast: "Das Relay ist ausgelastet.",
-    unknown: "Das Relay kennt diese Runde nicht mehr.",
-    closed: "Die Runde ist geschlossen.",
-    full: "Die Runde hat ihre Grenze erreicht.",
-    code_needed: "Für diese Runde brauchst du einen Code.",
-    wrong_code: "Dieser Code gehört nicht zu dieser Runde. Prüfe jedes Zeichen.",
-    used_code: "Dieser Code wurde schon in einem anderen Browser benutzt.",
-    private_report: "Der Bericht dieser Runde ist nicht öffentlich.",
-    invalid_text: "Er enthält ein Zeichen, das sich nicht veröffentlichen lässt, etwa ein sehr neues Emoji.",
-    too_many_proposals: "Du hast die Höchstzahl an Vorschlägen für Gäste erreicht.",
-    invalid: "Das Relay hat die Anfrage nicht angenommen.",
-  },
-  code: {
-    name: "Dein Code",
-    hint: "Für diese Runde brauchst du einen Einmalcode von den Veranstaltern. Er gilt dann nur in diesem Browser.",
-    enter: "Weiter",
-    checking: "Wird geprüft …",
-    hasCode: "Dieser Browser hat schon einen Code und braucht keinen weiteren.",
-  },
-  own: {
-    title: (count) => (count === 0 ? "Stimmen" : `Stimmen (${figure(count)})`),
-    none: "In diesem Browser hast du keine Stimmen.",
-    saved: "Gespeichert",
-    gone: "Dieser Beitrag wurde entfernt, daher zählt die Stimme nicht.",
-    answer: { waiting: "Wartet auf das Senden", refused: "Abgelehnt. Eine frühere Stimme zu diesem Beitrag zählt weiter." },
-    withdrawal: { waiting: "Das Zurückziehen wartet auf das Senden", refused: "Das Zurückziehen wurde abgelehnt." },
-    withdraw: "Zurückziehen",
-    withdrawAll: "Alle Stimmen zurückziehen …",
-    withdrawAllNow: "Alle zurückziehen",
-    keepAll: "Behalten",
-  },
-  propose: {
-    title: "Vorschlag",
-    link: "Einen Beitrag vorschlagen",
-    name: "Dein Beitrag",
-    hint: "Eine Aussage, der andere zustimmen oder widersprechen können. Sie sehen sie erst, wenn die Gründer sie angenommen haben, und ohne Namen.",
-    size: (size, most) => `${size} von ${most} Zeichen`,
-    send: "Vorschlag senden",
-    sent: "Gesendet. Die Gründer müssen den Beitrag annehmen, bevor andere ihn sehen.",
-    notSent: "Der Beitrag wurde nicht gesendet.",
-    own: "Deine Vorschläge",
-  },
-  report: guestReport,
-};
-
-export const later: LaterTexts = {
   access: {
     canReplace: "Ersetzen von Text in kleinen Änderungen erlauben",
     seesMatches: "Lesen passender Beiträge aus Kreisen erlauben",

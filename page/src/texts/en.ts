@@ -1,8 +1,7 @@
 // All texts of the page in English. The table of each other language has the same names.
 //
 // Each screen has a part of its own. A text with figures is a function. The build loads each
-// export separately: `en` at the start, and `later` with the first screen that needs it.
-// The page for guests loads only `guest`.
+// export separately: the page for guests loads only `guest`.
 
 import type { StanceCount } from "../api/schema.ts";
 import { figuresIn, numberWords, upper } from "./words.ts";
@@ -36,6 +35,146 @@ const TYPES = new Map([
 ]);
 
 const named = (name: string, others: number) => `“${name}”${others > 0 ? ` and ${others} more` : ""}`;
+
+// Members and guests share these. They are constants so that the build can leave out the other tables.
+const stances = { affirm: "I agree", dissent: "I disagree", pass: "Pass" };
+const textsLeft = (count: number) => `${figure(count)} left`;
+const undoVote = "Undo last vote";
+const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+  affirm + dissent + passed === 0 ? "No votes yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`;
+const sideName = (name: string) => `Group ${name}`;
+const tooFew = "Too few votes to find opinion groups: that takes 20 people with 7 votes each. These are the totals.";
+const noSides = "The votes show no distinct opinion groups beyond chance. These are the totals.";
+
+const hiddenTexts = (count: number) => `A founder has hidden ${many(count, "1 post", "posts")}.`;
+const membersIn = (count: number) => many(count, "1 member", "members");
+const guestsIn = (count: number) => many(count, "1 guest", "guests");
+const votesIn = (count: number) => many(count, "1 vote", "votes");
+
+const guestReport = {
+  turnout: (members: number, memberVotes: number, guests: number, guestVotes: number) =>
+    `${membersIn(members)} cast ${votesIn(memberVotes)}, and ${guestsIn(guests)} cast ${votesIn(guestVotes)}.`,
+  texts: (count: number) => (count === 1 ? "There is 1 post." : `There are ${figure(count)} posts.`),
+  hidden: hiddenTexts,
+  isOpen: "The round is still open.",
+  isClosed: "The round is closed.",
+  byLink: "Guests joined through an open link. An open link cannot stop one person from voting many times.",
+  byCodes: (count: number) => `Each guest needed a one-time code. Codes issued: ${figure(count)}.`,
+  uncounted: (count: number) => `Not counted: ${guestsIn(count)} who voted before a code was needed.`,
+  confidence: "A majority is claimed only with 90 % confidence. The report speaks for those who voted, who need not be representative.",
+  too_few: tooFew,
+  no_sides: noSides,
+  verdicts: { common: "Common ground", rejected: "Rejected", divided: "Divisive", mixed: "No clear result", too_few: "Too few votes" },
+  withGroups: {
+    common: "Each group agrees, and so do more than two thirds of all who decided.",
+    rejected: "Each group disagrees, and so do more than two thirds of all who decided.",
+    divided: "One group agrees, and another disagrees.",
+  },
+  withoutGroups: {
+    common: "More than two thirds of those who decided agree.",
+    rejected: "More than two thirds of those who decided disagree.",
+    divided: "Not counting passes, at least a third voted against the rest.",
+  },
+  groups: "Opinion groups",
+  groupsMean: (count: number) =>
+    `The votes show ${count} groups, which may be parts of a spectrum. Groups that vote alike are drawn closer. People with fewer than 7 votes are in no group, but count in the totals.`,
+  groupOf: (name: string, count: number) => `What sets group ${name} apart (${figure(count)} people)`,
+  agrees: "Agrees:",
+  disagrees: "Disagrees:",
+  you: "You",
+  ownGroup: (name: string) => `Your votes are closest to group ${name}. This is shown only to you.`,
+  noOwnGroup: "With 7 votes, you see your own place here.",
+  allPosts: "Every post",
+  tableMeans: "Votes are given as for / against / passed.",
+  post: "Post",
+  result: "Result",
+  unlisted: (count: number) => `More posts with too few votes, not listed: ${figure(count)}.`,
+  method: (version: number) => `Method ${version}.`,
+  print: "Print report",
+  save: "Save as HTML",
+  outdated: "Update Fractality on your computer to see the results here.",
+  nothingYet: "Nothing yet.",
+  members: "Members",
+  guests: "Guests",
+  side: sideName,
+  votes: stanceCount,
+  membersDiffer: "Members and guests lean opposite ways.",
+  hash: "Hash of this report:",
+};
+
+export const guest = {
+  language: "en",
+  parts: "Sections",
+  vote: "Vote",
+  toReport: "Report",
+  seeReport: "See the report",
+  stances,
+  left: textsLeft,
+  undo: undoVote,
+  more: "Read more",
+  less: "Show less",
+  again: "Try again",
+  loading: "Loading…",
+  seen: "The relay and the founders see your votes, under a random key and without a name.",
+  noTexts: "There is nothing to vote on yet. New posts will appear here.",
+  allVoted: "You have voted on every post. Thank you. New posts will appear here.",
+  unknown: "There is no round at this link.",
+  unknownMeans: "It may not be open yet, or a part of the link is missing.",
+  notLoaded: "The round could not be loaded.",
+  closed: "This round is closed.",
+  closedMeans: "Votes can no longer be cast, changed or withdrawn.",
+  noStorage: "This browser blocks storage for this page. You can vote, but keep this tab open: once you close it, you cannot change your votes or use your code again.",
+  sending: "Sending…",
+  saved: (count: number): string => (count === 0 ? "Your votes are withdrawn." : `${votesIn(count)} saved.`),
+  waiting: (count: number) => `${many(count, "1 vote is", "votes are")} waiting to be sent.`,
+  refused: (count: number) => `${many(count, "1 vote was", "votes were")} refused.`,
+  reasons: {
+    offline: "The relay cannot be reached.",
+    busy: "The relay is busy.",
+    too_fast: "The relay is busy.",
+    unknown: "This round is no longer on the relay.",
+    closed: "The round is closed.",
+    full: "The round has reached its limit.",
+    code_needed: "This round needs a code.",
+    wrong_code: "This code does not belong to this round. Check each character.",
+    used_code: "This code was already used, in another browser.",
+    private_report: "The report of this round is not public.",
+    invalid_text: "It has a character that cannot be published, such as a very new emoji.",
+    too_many_proposals: "You have reached the limit of proposals for a guest.",
+    invalid: "The relay rejected the request.",
+  },
+  code: {
+    name: "Your code",
+    hint: "This round needs a one-time code from its organisers. It then works only in this browser.",
+    enter: "Continue",
+    checking: "Checking…",
+    hasCode: "This browser already has a code. You do not need another.",
+  },
+  own: {
+    title: (count: number) => (count === 0 ? "Your votes" : `Your votes (${figure(count)})`),
+    none: "You have no votes in this browser.",
+    saved: "Saved",
+    gone: "This post was removed, so the vote does not count.",
+    answer: { waiting: "Waiting to be sent", refused: "Refused. An earlier vote on this post still counts." },
+    withdrawal: { waiting: "The withdrawal is waiting to be sent", refused: "The withdrawal was refused." },
+    withdraw: "Withdraw",
+    withdrawAll: "Withdraw all votes…",
+    withdrawAllNow: "Withdraw all",
+    keepAll: "Keep them",
+  },
+  propose: {
+    title: "Propose",
+    link: "Propose a post",
+    name: "Your post",
+    hint: "One statement that others can agree or disagree with. They see it only after a founder has accepted it, and without a name.",
+    size: (size: number, most: number) => `${size} of ${most} characters`,
+    send: "Send proposal",
+    sent: "Sent. A founder must accept it before others see it.",
+    notSent: "It was not sent.",
+    own: "Your proposals",
+  },
+  report: guestReport,
+};
 
 export const en = {
   language: "en",
@@ -720,149 +859,6 @@ export const en = {
       `Attachments missing from the backup: ${count}. They will sync from a notes folder or a device that has them.`,
     close: "Close",
   },
-};
-
-// Members and guests share these. They are constants so that the build can leave out the other tables.
-const stances = { affirm: "I agree", dissent: "I disagree", pass: "Pass" };
-const textsLeft = (count: number) => `${figure(count)} left`;
-const undoVote = "Undo last vote";
-const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
-  affirm + dissent + passed === 0 ? "No votes yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`;
-const sideName = (name: string) => `Group ${name}`;
-const tooFew = "Too few votes to find opinion groups: that takes 20 people with 7 votes each. These are the totals.";
-const noSides = "The votes show no distinct opinion groups beyond chance. These are the totals.";
-
-const hiddenTexts = (count: number) => `A founder has hidden ${many(count, "1 post", "posts")}.`;
-const membersIn = (count: number) => many(count, "1 member", "members");
-const guestsIn = (count: number) => many(count, "1 guest", "guests");
-const votesIn = (count: number) => many(count, "1 vote", "votes");
-
-const guestReport = {
-  turnout: (members: number, memberVotes: number, guests: number, guestVotes: number) =>
-    `${membersIn(members)} cast ${votesIn(memberVotes)}, and ${guestsIn(guests)} cast ${votesIn(guestVotes)}.`,
-  texts: (count: number) => (count === 1 ? "There is 1 post." : `There are ${figure(count)} posts.`),
-  hidden: hiddenTexts,
-  isOpen: "The round is still open.",
-  isClosed: "The round is closed.",
-  byLink: "Guests joined through an open link. An open link cannot stop one person from voting many times.",
-  byCodes: (count: number) => `Each guest needed a one-time code. Codes issued: ${figure(count)}.`,
-  uncounted: (count: number) => `Not counted: ${guestsIn(count)} who voted before a code was needed.`,
-  confidence: "A majority is claimed only with 90 % confidence. The report speaks for those who voted, who need not be representative.",
-  too_few: tooFew,
-  no_sides: noSides,
-  verdicts: { common: "Common ground", rejected: "Rejected", divided: "Divisive", mixed: "No clear result", too_few: "Too few votes" },
-  withGroups: {
-    common: "Each group agrees, and so do more than two thirds of all who decided.",
-    rejected: "Each group disagrees, and so do more than two thirds of all who decided.",
-    divided: "One group agrees, and another disagrees.",
-  },
-  withoutGroups: {
-    common: "More than two thirds of those who decided agree.",
-    rejected: "More than two thirds of those who decided disagree.",
-    divided: "Not counting passes, at least a third voted against the rest.",
-  },
-  groups: "Opinion groups",
-  groupsMean: (count: number) =>
-    `The votes show ${count} groups, which may be parts of a spectrum. Groups that vote alike are drawn closer. People with fewer than 7 votes are in no group, but count in the totals.`,
-  groupOf: (name: string, count: number) => `What sets group ${name} apart (${figure(count)} people)`,
-  agrees: "Agrees:",
-  disagrees: "Disagrees:",
-  you: "You",
-  ownGroup: (name: string) => `Your votes are closest to group ${name}. This is shown only to you.`,
-  noOwnGroup: "With 7 votes, you see your own place here.",
-  allPosts: "Every post",
-  tableMeans: "Votes are given as for / against / passed.",
-  post: "Post",
-  result: "Result",
-  unlisted: (count: number) => `More posts with too few votes, not listed: ${figure(count)}.`,
-  method: (version: number) => `Method ${version}.`,
-  print: "Print report",
-  save: "Save as HTML",
-  outdated: "Update Fractality on your computer to see the results here.",
-  nothingYet: "Nothing yet.",
-  members: "Members",
-  guests: "Guests",
-  side: sideName,
-  votes: stanceCount,
-  membersDiffer: "Members and guests lean opposite ways.",
-  hash: "Hash of this report:",
-};
-
-export const guest = {
-  language: "en",
-  parts: "Sections",
-  vote: "Vote",
-  toReport: "Report",
-  seeReport: "See the report",
-  stances,
-  left: textsLeft,
-  undo: undoVote,
-  more: "Read more",
-  less: "Show less",
-  again: "Try again",
-  loading: "Loading…",
-  seen: "The relay and the founders see your votes, under a random key and without a name.",
-  noTexts: "There is nothing to vote on yet. New posts will appear here.",
-  allVoted: "You have voted on every post. Thank you. New posts will appear here.",
-  unknown: "There is no round at this link.",
-  unknownMeans: "It may not be open yet, or a part of the link is missing.",
-  notLoaded: "The round could not be loaded.",
-  closed: "This round is closed.",
-  closedMeans: "Votes can no longer be cast, changed or withdrawn.",
-  noStorage: "This browser blocks storage for this page. You can vote, but keep this tab open: once you close it, you cannot change your votes or use your code again.",
-  sending: "Sending…",
-  saved: (count: number): string => (count === 0 ? "Your votes are withdrawn." : `${votesIn(count)} saved.`),
-  waiting: (count: number) => `${many(count, "1 vote is", "votes are")} waiting to be sent.`,
-  refused: (count: number) => `${many(count, "1 vote was", "votes were")} refused.`,
-  reasons: {
-    offline: "The relay cannot be reached.",
-    busy: "The relay is busy.",
-    too_fast: "The relay is busy.",
-    unknown: "This round is no longer on the relay.",
-    closed: "The round is closed.",
-    full: "The round has reached its limit.",
-    code_needed: "This round needs a code.",
-    wrong_code: "This code does not belong to this round. Check each character.",
-    used_code: "This code was already used, in another browser.",
-    private_report: "The report of this round is not public.",
-    invalid_text: "It has a character that cannot be published, such as a very new emoji.",
-    too_many_proposals: "You have reached the limit of proposals for a guest.",
-    invalid: "The relay rejected the request.",
-  },
-  code: {
-    name: "Your code",
-    hint: "This round needs a one-time code from its organisers. It then works only in this browser.",
-    enter: "Continue",
-    checking: "Checking…",
-    hasCode: "This browser already has a code. You do not need another.",
-  },
-  own: {
-    title: (count: number) => (count === 0 ? "Your votes" : `Your votes (${figure(count)})`),
-    none: "You have no votes in this browser.",
-    saved: "Saved",
-    gone: "This post was removed, so the vote does not count.",
-    answer: { waiting: "Waiting to be sent", refused: "Refused. An earlier vote on this post still counts." },
-    withdrawal: { waiting: "The withdrawal is waiting to be sent", refused: "The withdrawal was refused." },
-    withdraw: "Withdraw",
-    withdrawAll: "Withdraw all votes…",
-    withdrawAllNow: "Withdraw all",
-    keepAll: "Keep them",
-  },
-  propose: {
-    title: "Propose",
-    link: "Propose a post",
-    name: "Your post",
-    hint: "One statement that others can agree or disagree with. They see it only after a founder has accepted it, and without a name.",
-    size: (size: number, most: number) => `${size} of ${most} characters`,
-    send: "Send proposal",
-    sent: "Sent. A founder must accept it before others see it.",
-    notSent: "It was not sent.",
-    own: "Your proposals",
-  },
-  report: guestReport,
-};
-
-export const later = {
   access: {
     canReplace: "Allow replacing text in small edits",
     seesMatches: "Allow reading matching posts from circles",
@@ -2048,5 +2044,4 @@ function was(count: number): string {
 }
 
 export type Texts = typeof en;
-export type LaterTexts = typeof later;
 export type GuestTexts = typeof guest;

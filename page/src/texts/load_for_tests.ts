@@ -1,5 +1,5 @@
 // The build puts this before each test, as an entry comes before the app.
 
-import { loadLaterTexts, loadTexts } from "./tables.ts";
+import { loadTexts } from "./tables.ts";
 
-await Promise.all([loadTexts(), loadLaterTexts()]);
+await loadTexts();

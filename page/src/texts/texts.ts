@@ -1,14 +1,9 @@
 // The texts in the language of the browser, and how times and figures are said in it.
 
-import { loadedTable } from "./tables.ts";
+import { loadedTexts } from "./tables.ts";
 import { figuresIn, whenNeeded } from "./words.ts";
 
-export const texts = loadedTable("texts");
-
-/** Returns the texts that are loaded with a part of the page, and not at its start. */
-export function laterTexts() {
-  return loadedTable("later");
-}
+export const texts = loadedTexts();
 
 const UNITS = [
   ["year", 31_557_600],

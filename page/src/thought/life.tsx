@@ -8,7 +8,7 @@ import { opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { canEdit } from "../spaces/current.ts";
-import { figure, laterTexts, texts } from "../texts/texts.ts";
+import { figure, texts } from "../texts/texts.ts";
 import { pulse } from "./pulses.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
@@ -18,7 +18,7 @@ const HEIGHT = 24;
 export function Life({ node }: { node: NodeDocument }) {
   const { key, energy } = node;
   return (
-    <section aria-label={laterTexts().panel.energy}>
+    <section aria-label={texts.panel.energy}>
       <div class="thought-life">
         <Ember atp={energy.atp} />
         <span class="life-energy">{texts.thought.energy(figure(energy.atp))}</span>

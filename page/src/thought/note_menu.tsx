@@ -17,7 +17,7 @@ import { canSplit, type Pane } from "../shell/panes.ts";
 import { go, openBeside } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { moveCommands } from "../spaces/move.tsx";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
@@ -42,7 +42,7 @@ export interface NoteMenuContext {
 export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
   const { node, pane, isPinned, hasFolders } = context;
   const { key } = node;
-  const { palette, panel, sheet, writing } = laterTexts();
+  const { palette, panel, sheet, writing } = texts;
   const [mayEdit, isMain, hasText] = [canEdit.value, pane === "main", fileOf(node) === null];
   const within = isMain ? "main > :not(.second-pane)" : ".second-pane";
   const isOnlyName = ["placeholder", "tag"].includes(node.type) && !node.body;
@@ -102,7 +102,7 @@ function circleCommands({ node, circles, show }: NoteMenuContext): MenuEntry[] {
     })),
     circles.length > 0 &&
       node.type !== "file" && {
-        name: laterTexts().posting.postHeadings,
+        name: texts.posting.postHeadings,
         kind: "others",
         run: () => askToPost({ notes: { keys: [key], headings: true } }),
       },

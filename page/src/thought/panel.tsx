@@ -11,7 +11,7 @@ import { Backlinks } from "../links/backlinks.tsx";
 import { followHovering } from "../previews/hovering.ts";
 import { onDemand } from "../shell/on_demand.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { Around } from "./around.tsx";
 import { Echoes } from "./echoes.tsx";
 import { Life } from "./life.tsx";
@@ -19,7 +19,7 @@ import { Outline } from "./outline.tsx";
 import { panel, showTab, TABS, tab, togglePanel, uncoverNote } from "./panel_state.ts";
 import { Past } from "./past.tsx";
 
-const words = laterTexts().panel;
+const words = texts.panel;
 
 followHovering(); // from the first note on, so that the start does not load it
 

@@ -9,11 +9,11 @@ import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit, space } from "../spaces/current.ts";
-import { ago, clock, dayName, laterTexts, texts } from "../texts/texts.ts";
+import { ago, clock, dayName, texts } from "../texts/texts.ts";
 
 const FIRST_ASKED = 50;
 const MOST_ASKED = 1000; // the daemon answers no more
-const words = laterTexts().panel;
+const words = texts.panel;
 
 export function Past({
   node: { key },

@@ -1,5 +1,5 @@
 // The texts of a note's menu, outline and buttons.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().note;
+export const words = texts.note;

@@ -9,7 +9,7 @@ import { attempt } from "../shell/notice.tsx";
 import { canSplit, wantsBeside } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { openBeside } from "../shell/route.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { beginDrag, dragLeave, dragOver, drop, endDrag } from "./dragging.ts";
 import { askToDelete, shownName } from "./moves.ts";
@@ -227,7 +227,7 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
   const { key } = item;
   const beside = key !== null &&
     items.length === 1 &&
-    canSplit.value && { name: laterTexts().sheet.openBeside, run: () => openBeside(key) };
+    canSplit.value && { name: texts.sheet.openBeside, run: () => openBeside(key) };
   if (item.path === "") {
     return [beside, move, deletion];
   }

@@ -11,10 +11,10 @@ import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { spaceOfNew } from "../spaces/new_notes.ts";
-import { laterTexts, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { whereabouts } from "./whereabouts.ts";
 
-const words = laterTexts().writing;
+const words = texts.writing;
 
 export interface TemplatePickerProps {
   node: NodeDocument;

@@ -1,5 +1,5 @@
 // What the viewers of diagrams, PDFs and canvases say.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().viewers;
+export const words = texts.viewers;

@@ -1,5 +1,5 @@
 // The texts of a founder's screen for guests.
 
-import { laterTexts } from "../../texts/texts.ts";
+import { texts } from "../../texts/texts.ts";
 
-export const words = laterTexts().guests;
+export const words = texts.guests;

@@ -1,5 +1,5 @@
 // The texts about topics, matches and saved notes.
 
-import { laterTexts } from "../../texts/texts.ts";
+import { texts } from "../../texts/texts.ts";
 
-export const words = laterTexts().topics;
+export const words = texts.topics;

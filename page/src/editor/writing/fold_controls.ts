@@ -11,7 +11,7 @@ import {
   ViewPlugin,
   WidgetType,
 } from "@codemirror/view";
-import { laterTexts } from "../../texts/texts.ts";
+import { texts } from "../../texts/texts.ts";
 import { element } from "../../viewers/elements.ts";
 import { isReplaced } from "../preview/blocks.ts";
 import {
@@ -24,7 +24,7 @@ import {
   toggleFoldAt,
 } from "./sections.ts";
 
-const words = laterTexts().writing;
+const words = texts.writing;
 
 /** A first heading that repeats the title is not shown, so nothing could unfold it. */
 function isShown(state: EditorState, start: number): boolean {

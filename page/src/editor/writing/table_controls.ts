@@ -5,14 +5,14 @@ import type { EditorState, StateCommand } from "@codemirror/state";
 import { type Command, Decoration, EditorView, keymap, WidgetType } from "@codemirror/view";
 import { h, render } from "preact";
 import { Menu, type MenuAnchor, type MenuEntry } from "../../shell/menu.tsx";
-import { laterTexts } from "../../texts/texts.ts";
+import { texts } from "../../texts/texts.ts";
 import { isActive } from "../preview/state.ts";
 import { hasTableMenu, setTableMenu, tableNodeAt } from "../preview/table.ts";
 import { quietButton } from "./fold_controls.ts";
 import { tableCaret } from "./table_caret.ts";
 import { breakInCell, isInTable, moveDown, tableCommands } from "./table_commands.ts";
 
-const words = laterTexts().writing;
+const words = texts.writing;
 const KEYS: Record<string, string> = { rowUp: "Alt+↑", rowDown: "Alt+↓" };
 /** In a table that runs from the right, the column before is on the right. */
 const MIRRORED: Record<string, keyof typeof tableCommands> = {
