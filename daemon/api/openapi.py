@@ -33,7 +33,7 @@ class EventData(Event, frozen=True, kw_only=True):
     """The `data` of a server-sent event, with the fields that its type needs."""
 
     space: str
-    """The id of the space."""
+    """The id of the space. With `all_spaces`, personal events do not have it."""
 
 
 @route(
@@ -122,6 +122,7 @@ def _operation(route: Route, schemas: dict[str, Any]) -> dict[str, Any]:
         "tags": [_FIRST_TAG, _tag(route)],
         "x-program-right": route.programs,
         "x-phone": route.phones,
+        "x-scope": route.scope,
         "security": _security(route),
         "parameters": [
             *_path_parameters(route),
