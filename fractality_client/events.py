@@ -17,7 +17,7 @@ class Event(msgspec.Struct, frozen=True, omit_defaults=True):
     knowing it), `node.erased`, `history.erased`, `store.scrubbed`,
     `peer.online`, `peer.offline`, `sync.state`, `sync.progress`,
     `embedding.progress`, `thought.resonance`, `consensus.changed`,
-    `circle.changed` or `matches.changed`."""
+    `circle.changed`, `matches.changed` or `spaces.changed`."""
     key: str
     """Key of a node or consensus node, or id of an edge or device. It is empty if the
     event concerns the whole space or circle."""

@@ -31,7 +31,7 @@ from crdt.store.settings import (
     read_folders,
     read_schedule,
     write_folders,
-    write_pause,
+    write_restore_pause,
     write_schedule,
     write_waiting_joins,
 )
@@ -97,12 +97,14 @@ def replace_device(database: Database, former: DeviceId, new: Membership) -> Non
 def pause_outside(connection: Connection) -> None:
     """Pause all that a restored store would do outside its home."""
     with store_errors(), connection:
-        write_pause(connection, is_paused=True)
+        write_restore_pause(connection)
         shared = read_folders(connection)
         write_folders(connection, [replace(each, access="none") for each in shared])
         for number, folder in read_notes_folders(connection).items():
             # Its baseline stays, but counts only for files that prove to be the same.
             paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)
+            if not folder.is_restored:
+                paused = replace(paused, was_paused=folder.is_paused)
             write_notes_folder(connection, paused, number)
         if (schedule := read_schedule(connection)) is not None:
             write_schedule(connection, replace(schedule, is_paused=True))

@@ -49,6 +49,21 @@ def is_paused_with_all(connection: apsw.Connection) -> bool:
     return connection.execute(query).fetchone() is not None
 
 
+def is_paused_by_restore(connection: apsw.Connection) -> bool:
+    """Whether synchronisation is paused only because the store was restored."""
+    query = "SELECT 1 FROM setting WHERE name = 'paused' AND value = x'03'"
+    return connection.execute(query).fetchone() is not None
+
+
+def write_restore_pause(connection: apsw.Connection) -> None:
+    """Pause a restored store, in the caller's transaction; a person's pause stays."""
+    if is_paused_with_all(connection):  # a restored space resumes only on request
+        write_pause(connection, is_paused=True)
+    connection.execute(
+        "INSERT OR IGNORE INTO setting (name, value) VALUES ('paused', x'03')"
+    )
+
+
 def write_pause(
     connection: apsw.Connection, *, is_paused: bool, with_all: bool = False
 ) -> None:
@@ -83,6 +98,8 @@ class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
     access: Literal["write", "read", "none"] = "write"
     """A recovered device only reads it and a restored one leaves it alone, until the
     person adds it again."""
+    all_spaces: bool = False
+    """In the personal space: whether it carries the shared spaces, too."""
 
 
 def read_folders(connection: apsw.Connection) -> tuple[SharedFolder, ...]:

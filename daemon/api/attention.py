@@ -89,6 +89,10 @@ async def owner_attention(
     for space in [own] if own else sorted({*held, *coordinator.person.records}):
         if phone is None or space in phone.spaces:
             documents += await _of_shared(coordinator, space, held.get(space))
+    for path in service.peering.folders.for_all_spaces():
+        same = [e for e in documents if (e.kind, e.subject) == ("shared_folder", path)]
+        for repeated in same[1:]:
+            documents.remove(repeated)
     return sorted(documents, key=lambda each: _LEVELS.index(each.level))
 
 

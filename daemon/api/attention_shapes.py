@@ -22,6 +22,9 @@ class AttentionDocument(WithMessages, frozen=True):
     cause: str
     fix: str | None
     """Advice for the user; commands in it name the affected space."""
+    after_restore: bool = False
+    """Whether it exists only because a restore left something paused, which
+    `POST /v1/restore/resume` resumes."""
 
 
 def attention_document(

@@ -36,7 +36,9 @@ _MOST_CONFLICTS: Final = 100
 def sync_attention(service: ScopedService) -> Iterator[Attention]:
     """Yield the problems that block sync. This reads only memory."""
     if service.devices.is_paused:
-        yield Attention("problem", "space", "", *explain(SyncPaused(is_here=True)))
+        cause, fix = explain(SyncPaused(is_here=True))
+        is_restored = service.mesh.view.is_paused_by_restore
+        yield Attention("problem", "space", "", cause, fix, is_restored)
     elif not service.mesh.view.this_device.is_removed:
         if service.mesh.view.awaits_member:
             yield Attention("waiting", "space", "", _AWAITS_MEMBER)
@@ -82,7 +84,14 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
     elif backups.paused_folder is not None:
         cause = Message("folder.paused_since_restore", "paused since the restore")
         command = paused_part("backup_schedule", backups.paused_folder).command
-        yield Attention("notice", "backup", backups.paused_folder, cause, command)
+        yield Attention(
+            "notice",
+            "backup",
+            backups.paused_folder,
+            cause,
+            command,
+            after_restore=True,
+        )
     elif not service.is_shared:
         try:
             backup_age(service.home)
@@ -151,7 +160,9 @@ def _shared_folders(service: ScopedService) -> Iterator[Attention]:
             yield Attention("notice", "shared_folder", each.path, ABSENT, each.fix)
         elif each.cause or not each.is_complete:
             cause = each.cause or _SYNCING
-            yield Attention("waiting", "shared_folder", each.path, cause, each.fix)
+            yield Attention(
+                "waiting", "shared_folder", each.path, cause, each.fix, each.is_restored
+            )
 
 
 def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:
@@ -161,7 +172,14 @@ def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:
     elif folder.cause == UNWATCHED[0]:
         level = "notice"
     if folder.cause is not None:
-        yield Attention(level, "notes_folder", folder.path, folder.cause, folder.fix)
+        yield Attention(
+            level,
+            "notes_folder",
+            folder.path,
+            folder.cause,
+            folder.fix,
+            folder.is_restored,
+        )
     if folder.cause is not None and level != "notice":
         return
     # A folder that is not in sync never goes without an entry.

@@ -15,6 +15,7 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
+from daemon.core.home.space_folders import home_of
 from daemon.formats.ignore_rules import add_patterns
 from daemon.notes.folders.browsing import DirectoryListing, list_directories
 from daemon.notes.folders.editor_paths import EditorChoice
@@ -22,6 +23,7 @@ from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.choices import forget_folders
 from daemon.spaces.open_space import CATCH_UP_SECONDS, may_catch_up, wait_while
+from daemon.sync.store_and_forward.disk import resolved_place
 from fractality_client.shapes import WithMessages
 
 _PLACING_SECONDS: Final = 10.0
@@ -103,6 +105,15 @@ class NotesFolderPlace(shapes.Request, frozen=True):
     """The absolute path of a folder on this machine."""
 
     path: str
+
+
+class NotesFolderPreview(msgspec.Struct, frozen=True):
+    """What adding a folder would bring into a space."""
+
+    path: str
+    """Its absolute path."""
+    files: int
+    """The number of its notes and attachments that are not ignored."""
 
 
 class NotesFolderResumption(shapes.Request, frozen=True):
@@ -221,6 +232,23 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
         has_status_note=body.status_note,
     )
     return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
+
+
+@route(
+    "POST /v1/notes-folders/preview",
+    "Count the files that a folder would bring into the space",
+    {200: NotesFolderPreview},
+)
+async def preview_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response:
+    """Count the existing files that adding a folder would sync. Nothing is changed."""
+    from daemon.notes.folders.folder_checks import existing_files  # slow to load
+
+    def preview() -> NotesFolderPreview:
+        path = resolved_place(body.path, home_of(call.service.home))
+        files = existing_files(Path(path), is_shared=call.service.is_shared)
+        return NotesFolderPreview(path, len(files))
+
+    return json_response(await asyncio.to_thread(preview))
 
 
 @route(

@@ -33,7 +33,7 @@ class EventData(Event, frozen=True, kw_only=True):
     """The `data` of a server-sent event, with the fields that its type needs."""
 
     space: str
-    """The id of the space. With `all_spaces`, personal events do not have it."""
+    """The id of the space."""
 
 
 @route(

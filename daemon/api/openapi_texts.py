@@ -122,7 +122,7 @@ TAGS: Final = {
     "energy": ("Networks, statistics and the land.", "networks numbers land"),
     "transfer": (
         "Import, export, backups and notes folders.",
-        "transfer backups notes_folders path_states",
+        "transfer backups restore notes_folders path_states",
     ),
     "access": ("Tokens, sessions, programs and phones.", "access"),
     "devices": ("Pairing, sync, relays and recovery.", "devices recovery_phrase"),

@@ -22,6 +22,7 @@ from daemon.api import (
     pasting,
     path_states,
     recovery_phrase,
+    restore,
     sharing,
     spaces,
     state,
@@ -98,14 +99,14 @@ _DECLARED: Final = (
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
     *_declared(conflicts, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
-    *_declared(phones, spaces, sharing, lifecycle),
+    *_declared(phones, spaces, sharing, lifecycle, restore),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_OF_CIRCLES,
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
-    *_declared(recovery_phrase, path_states, lifecycle),
+    *_declared(recovery_phrase, path_states, lifecycle, restore),
     state.put_model,
 )
 _PERSONAL: Final = (

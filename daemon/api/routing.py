@@ -32,12 +32,17 @@ from daemon.api.service import ScopedService, Service
 from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.core.faults import decoding_fault, places
 from daemon.core.home.space_commands import with_space
+from daemon.spaces.spaces import SharedSpace
 from fractality_client.messages import Message, message_enc_hook
 
 logger = logging.getLogger(__name__)
 
 MAX_BODY_BYTES: Final = 256 * 1024
 """The limit of a JSON body: it fits the longest label, metadata and names, escaped."""
+PERSONAL_ONLY: Final = Message(
+    "space.personal_only",
+    "This is only possible in your personal space, not in a shared one.",
+)
 _BROKEN_ESCAPE: Final = re.compile("%(?![0-9A-Fa-f]{2})")
 
 
@@ -57,6 +62,15 @@ class Call(ScopedCall, frozen=True):
     """One request that has passed all checks, and is not a program's."""
 
     service: Service
+
+    def shared_spaces(self) -> list[SharedSpace[Service]]:
+        """Return the shared spaces that the caller may use; none if it named one."""
+        holder, held = self.holder, self.service.spaces.held
+        if self.service.is_shared:
+            return []
+        return [
+            e for e in held if not isinstance(holder, Phone) or e.id in holder.spaces
+        ]
 
 
 _Handle: TypeAlias = Callable[[web.Request], Awaitable[web.StreamResponse]]
@@ -371,11 +385,7 @@ def _check_route(route: Route, holder: Holder | None, *, is_shared: bool) -> Non
         )
         raise NotGrantedError(message)
     if is_shared and route.scope == "personal":
-        message = Message(
-            "space.personal_only",
-            "This is only possible in your personal space, not in a shared one.",
-        )
-        raise ConflictError(message)
+        raise ConflictError(PERSONAL_ONLY)
 
 
 def _check_phrase(service: Service) -> None:

@@ -10,7 +10,7 @@ import msgspec
 from aiohttp import web
 
 from consensus.embedding.published_models import ENGLISH
-from crdt.errors import InvalidError
+from crdt.errors import ConflictError, InvalidError
 from crdt.graph.digest import format_digest
 from crdt.graph.origin import item_in
 from crdt.graph.records import OTHER_VERSION
@@ -19,6 +19,7 @@ from crdt.read_model.changes import read_node_events
 from crdt.store.database import CIPHER
 from crdt.store.programs import Program
 from crdt.store.sources.note_rules import is_upgraded
+from daemon.access.programs import NotGrantedError
 from daemon.api.attention import attention_documents
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.circles.circles import circle_documents
@@ -30,7 +31,9 @@ from daemon.api.graph.changes import program_of
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import NAMED_SPACE, ProblemError
 from daemon.api.remnants import trash_notice
-from daemon.api.routing import Call, ScopedCall, json_response, route
+from daemon.api.routing import PERSONAL_ONLY, Call, ScopedCall, json_response, route
+from daemon.api.shapes import TicketQuery
+from daemon.api.space_events import send_all_events
 from daemon.api.streaming import watch_connection
 from daemon.core import metrics
 from daemon.core.event_loop import longest_stall_seconds
@@ -39,6 +42,7 @@ from daemon.core.home.paused_parts import PausedPart, paused_part
 from daemon.core.version import VERSION
 from daemon.core.writer.event_log import EventsLost, Numbered
 from daemon.formats.timestamps import format_time
+from daemon.spaces.membership_report import is_on_own_devices
 from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.report import DeviceReport
 from daemon.system.backups.backups import backed_up_ms
@@ -131,6 +135,17 @@ class Status(msgspec.Struct, frozen=True):
     """As in `/v1/attention`; unlike the other fields, it covers shared spaces too."""
     paused: Sequence[PausedPart] = ()
     """The features paused since a restore or recovery, and sync if it is paused."""
+    unsynced_spaces: list[str] = []
+    """In the personal space: the ids of the shared spaces that are closed or paused, or
+    of which one of the person's own devices lacks something."""
+
+
+class EventsQuery(TicketQuery, frozen=True):
+    """The spaces whose events are wanted."""
+
+    all_spaces: bool = False
+    """Stream the events of all spaces that the caller may use, and `spaces.changed`.
+    Only those of shared spaces have `space`, and none has an `id`."""
 
 
 class Health(msgspec.Struct, frozen=True):
@@ -192,7 +207,8 @@ async def get_status(call: Call) -> web.Response:
             ),
             circles=circles,
             folders=[
-                folder_document(each) for each in service.peering.folders.reports()
+                folder_document(call, each)
+                for each in service.peering.folders.reports()
             ],
             notes_folders=[
                 notes_folder_document(call, each)
@@ -211,6 +227,12 @@ async def get_status(call: Call) -> web.Response:
             other_versions=[node.key for node in others],
             attention=attention,
             conflicts=[*names.values()],
+            unsynced_spaces=sorted(
+                each.id
+                for each in call.shared_spaces()
+                if each.served is None
+                or not is_on_own_devices(service.coordinator.person, each.served)
+            ),
         )
     )
 
@@ -312,11 +334,13 @@ async def get_metrics(call: Call) -> web.Response:
     programs="read",
     phones=True,
 )
-async def get_events(call: ScopedCall) -> web.StreamResponse:
+async def get_events(call: ScopedCall, query: EventsQuery) -> web.StreamResponse:
     """Stream events as they happen, until the client disconnects.
 
     The stream begins with an `id`. Send the last one as `Last-Event-ID` to resume it.
     """
+    if query.all_spaces:
+        return await _all_events(call, query)
     request, log = call.request, call.service.events
     after = log.last
     given = request.headers.get(_LAST_EVENT_ID)
@@ -327,10 +351,7 @@ async def get_events(call: ScopedCall) -> web.StreamResponse:
                 Message("request.invalid_event_id", "must be the id of an event"),
             )
         after = int(given)
-    response = web.StreamResponse(
-        headers={"Content-Type": "text/event-stream", "Cache-Control": "no-store"}
-    )
-    await begin_stream(request, response)
+    response = await _begin_events(request)
     # The client learns at once that the stream is open, and where to resume it.
     await response.write(b": listening\n\nid: %d\n\n" % after)
     try:
@@ -344,6 +365,33 @@ async def get_events(call: ScopedCall) -> web.StreamResponse:
                     await response.write(_event(call, each.number, each.event))
     except* ConnectionError:
         pass  # the client has gone
+    return response
+
+
+async def _all_events(call: ScopedCall, query: EventsQuery) -> web.StreamResponse:
+    if not isinstance(call, Call) or query.ticket is not None:
+        message = Message(
+            "events.one_space",
+            "A program or a ticket gets the events of one space only.",
+        )
+        raise NotGrantedError(message)
+    if call.service.is_shared:
+        raise ConflictError(PERSONAL_ONLY)
+    response = await _begin_events(call.request)
+    try:
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(_keep_alive(response))
+            await send_all_events(call, response.write)
+    except* ConnectionError:
+        pass  # the client has gone
+    return response
+
+
+async def _begin_events(request: web.Request) -> web.StreamResponse:
+    response = web.StreamResponse(
+        headers={"Content-Type": "text/event-stream", "Cache-Control": "no-store"}
+    )
+    await begin_stream(request, response)
     return response
 
 

@@ -63,6 +63,18 @@ def membership_attention(
             yield Attention("notice", "space", "", _OFFERED, fix)
 
 
+def is_on_own_devices(person: PersonSpaces, space: RunningSpace) -> bool:
+    """Whether a space syncs, and each of the person's devices has all of it."""
+    if space.devices.is_paused or space.devices.files_here().missing:
+        return False
+    joined = person.others(space.space, "joined")
+    reports = (
+        space.devices.report(joined[each].device) if each in joined else None
+        for each in person.personal.mesh.view.other_devices
+    )
+    return all(each and each.is_safe and not each.is_removed for each in reports)
+
+
 def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
     if space.mesh.view.member(space.identity.device) is None:
         yield Attention("waiting", "space", "", _JOINING, WAITS_FOR_ADMIN)

@@ -118,6 +118,13 @@ class SharedSpaces(RunningPart, Generic[Served]):
         self._open_space = open_space
         self._spaces: dict[str, SharedSpace[Served]] = {}
         self._tasks: dict[str, asyncio.Task[None]] = {}
+        self.changed = asyncio.Event()
+        """Set and replaced when a space opens, closes, is deleted or gets a phone."""
+
+    def tell_change(self) -> None:
+        """Wake those who wait for `changed`."""
+        self.changed.set()
+        self.changed = asyncio.Event()
 
     async def _start(self, parts: AsyncExitStack) -> None:
         parts.push_async_callback(self.close)
@@ -210,6 +217,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
             async with self.unfinished() as folder:
                 self._rename(space.folder, folder / space.id)
                 del self._spaces[space.id], self._tasks[space.id]
+                self.tell_change()
 
     async def reopen(
         self, space: SharedSpace[Served], change: Callable[[Path], None]
@@ -245,7 +253,10 @@ class SharedSpaces(RunningPart, Generic[Served]):
         self, space: SharedSpace[Served], opening: AbstractAsyncContextManager[Served]
     ) -> None:
         seconds = _FIRST_RETRY_SECONDS
-        while type(await _run(space, opening)) in (StoreError, DiskFullError):
+        while type(await _run(space, opening, self.tell_change)) in (
+            StoreError,
+            DiskFullError,
+        ):
             if await wait_at_most(space.stop, seconds):
                 return
             seconds = min(2 * seconds, _LONGEST_RETRY_SECONDS)
@@ -253,13 +264,16 @@ class SharedSpaces(RunningPart, Generic[Served]):
 
 
 async def _run(
-    space: SharedSpace[Served], opening: AbstractAsyncContextManager[Served]
+    space: SharedSpace[Served],
+    opening: AbstractAsyncContextManager[Served],
+    tell_change: Callable[[], None],
 ) -> Exception | None:
     """Keep a space open until it is stopped; return the error that ends it earlier."""
     try:
         async with opening as served:
             space.served, space.cause = served, _STOPPED
             space.is_settled.set()
+            tell_change()
             try:
                 await space.stop.wait()
             finally:
@@ -272,6 +286,7 @@ async def _run(
         return error
     finally:
         space.is_settled.set()
+        tell_change()
     return None
 
 

@@ -286,6 +286,10 @@ class VaultFolders:
             has_new_thoughts=record.has_new_thoughts,
             others=[each.notes_folders for each in others if each is not space],
             shares_existing=True,
+            is_paused=any(
+                each.was_paused and each.source == record.source
+                for each, _ in space.notes_folders.running()
+            ),
         )
         local.paths[record.source] = record.path
         local.placed.add(record.source)

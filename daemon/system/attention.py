@@ -35,3 +35,5 @@ class Attention(msgspec.Struct, frozen=True):
     """The name of a device, a path, or nothing."""
     cause: str
     fix: str | None = None
+    after_restore: bool = False
+    """Whether it exists only because a restore left something paused."""

@@ -97,8 +97,11 @@ async def serve_peers(
         await enter(mesh.outer)
     await enter(circles)
     step = partial(_files_by_folder, store, files)
+    personal = store.personal.peering.folders if store.personal else None
     folders = await enter(
-        SharedFolders(home, identity, owner, mesh, clocks, inner_step=step)
+        SharedFolders(
+            home, identity, owner, mesh, clocks, inner_step=step, personal=personal
+        )
     )
     discovery = _discovery(store) if store.config.discovery else None
     at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))

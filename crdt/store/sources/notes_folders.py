@@ -55,6 +55,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Whether a note at its top lists what needs attention."""
     inner_mounts: tuple[str, ...] = ()
     """The subfolders at which disks were mounted. Without its disk, one is not read."""
+    was_paused: bool = False
+    """Of a restored folder: whether the person had paused it before the backup."""
 
 
 YOUNG: Final = -1

@@ -176,6 +176,7 @@ async def put_phone_space(call: Call) -> web.Response:
     access = call.service.access
     space = await call.service.spaces.get(call.path["space_id"])
     access.phones.allow(call.path["id"], space.id, is_allowed=True)
+    call.service.spaces.tell_change()
     await access.store()
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
@@ -189,6 +190,7 @@ async def delete_phone_space(call: Call) -> web.Response:
     """Refuse a phone a shared space from now on, and end its open requests."""
     access = call.service.access
     access.phones.allow(call.path["id"], call.path["space_id"], is_allowed=False)
+    call.service.spaces.tell_change()
     access.cut_off(call.path["id"], call.request.transport)
     await access.store()
     return web.Response(status=HTTPStatus.NO_CONTENT)

@@ -29,6 +29,7 @@ from daemon.formats.markdown.notes import (
     dialect_of,
     is_note,
 )
+from daemon.notes.folders.folder_checks import existing_files
 from daemon.notes.folders.note_paths import is_synced, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 
@@ -37,11 +38,7 @@ _COPIES: Final = "attachments"
 
 def files_to_share(folder: Path) -> dict[str, FileMark]:
     """Return the files that sharing a folder would sync, by relative path."""
-    if not folder.is_dir():
-        return {}
-    disk = disk_at(folder)
-    disk.ignore.read(as_shared=True)
-    return disk.scan(is_synced)
+    return existing_files(folder, is_shared=True)
 
 
 def marked_folders(vault: Path) -> list[Path]:

@@ -10,12 +10,12 @@ import msgspec
 
 from crdt.errors import DiskFullError, InvalidError
 from crdt.store.private_files import NO_ROOM
-from crdt.store.sources.notes_folders import NotesFolder
+from crdt.store.sources.notes_folders import FileMark, NotesFolder
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.formats.ignore_rules import IGNORE_FILE, add_patterns, read_rules
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp, marker_stamp
-from daemon.notes.folders.note_paths import is_kept_note, item_at
-from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.note_paths import is_kept_note, is_synced, item_at
+from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.other_spaces import (
     check_apart,
     check_nothing_personal,
@@ -83,6 +83,15 @@ def checked_folder(
     return FoundFolder(
         place.path, place.mount, frozenset(map(item_at, filter(is_kept_note, items)))
     )
+
+
+def existing_files(folder: Path, *, is_shared: bool) -> dict[str, FileMark]:
+    """Return the files that a new notes folder would sync, by relative path."""
+    if not os.path.isdir(folder):
+        return {}
+    disk = disk_at(folder)
+    disk.ignore.read(as_shared=is_shared)
+    return disk.scan(is_synced)
 
 
 def write_patterns(folder: FoundFolder, patterns: Sequence[str]) -> None:

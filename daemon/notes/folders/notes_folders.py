@@ -65,6 +65,9 @@ Answer = TypeVar("Answer")
 _MARK_BYTES: Final = 4
 _MAX_NAME: Final = 100
 _LOOK_SECONDS: Final = 0.01
+_ALREADY_SYNCED: Final = Message(
+    "notes_folder.already_synced", "This device already syncs that folder."
+)
 
 
 class _Used(msgspec.Struct, eq=False):
@@ -183,6 +186,7 @@ class NotesFolders(RunningPart):
         editor: EditorChoice = NO_EDITOR_FILES,
         has_status_note: bool = False,
         bases: "Sequence[BasedFile]" = (),
+        is_paused: bool = False,
     ) -> NotesFolderReport:
         """Start syncing the folder at the path `text`; `ignore` is added to its ignore
         file.
@@ -226,6 +230,7 @@ class NotesFolders(RunningPart):
             mark=self._clocks.randomness(_MARK_BYTES).hex(),
             mount=found.mount,
             has_new_thoughts=has_new_thoughts,
+            is_paused=is_paused,
             is_joining=True,
             syncs_settings=editor.settings,
             syncs_plugins=editor.plugins,
@@ -332,10 +337,7 @@ class NotesFolders(RunningPart):
 
     def _check_new(self, path: str) -> None:
         if path in self._used and not self._used[path].folder.is_restored:
-            message = Message(
-                "notes_folder.already_synced", "This device already syncs that folder."
-            )
-            raise ConflictError(message)
+            raise ConflictError(_ALREADY_SYNCED)
 
     async def remove(self, path: str) -> None:
         """Stop syncing a folder; its files stay. Raises `NotFoundError`."""
@@ -455,8 +457,27 @@ class NotesFolders(RunningPart):
                     del self._used[former]
                 self._begin(used)
 
+    async def resume_restored(self, path: str, to: str) -> None:
+        """Sync a restored folder at the path `to`, unless the person had paused it.
+
+        Raises a `RefusedError`.
+        """
+        folder = (await self._find(path)).folder
+        there = self._used.get(to) if to != path else None
+        if there is None:
+            moved, others = replace(folder, path=to), self.other_spaces()
+            await self._add_restored(moved, others, is_paused=folder.was_paused)
+        elif there.folder.source != folder.source:
+            raise ConflictError(_ALREADY_SYNCED)
+        if to != path and path in self._used:
+            await self.remove(path)
+
     async def _add_restored(
-        self, folder: NotesFolder, others: "Sequence[NotesFolders]"
+        self,
+        folder: NotesFolder,
+        others: "Sequence[NotesFolders]",
+        *,
+        is_paused: bool = False,
     ) -> NotesFolderReport:
         """Add a folder from a backup as new, since it may be an older copy on another
         machine.
@@ -477,6 +498,7 @@ class NotesFolders(RunningPart):
             others=others,
             editor=EditorChoice(folder.syncs_settings, folder.syncs_plugins),
             has_status_note=folder.has_status_note,
+            is_paused=is_paused,
         )
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:

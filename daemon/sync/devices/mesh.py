@@ -128,6 +128,7 @@ class Mesh(RunningPart):
             left_behind=start.left_behind,
             is_shared=start.is_shared,
             is_paused_with_all=start.is_paused_with_all,
+            is_paused_by_restore=start.is_paused_by_restore,
             awaits_member=start.awaits_member,
         )
         self._introductions = Introductions(
@@ -290,6 +291,7 @@ class Mesh(RunningPart):
             return
         store_pause = partial(write_pause, is_paused=is_paused, with_all=with_all)
         self.view.is_paused_with_all = is_paused and with_all
+        self.view.is_paused_by_restore = False
         self.view.is_paused = is_paused
         self._sessions.tell_condition()
         storing = self._deps.owner.run(lambda replica: replica.write_store(store_pause))

@@ -23,6 +23,7 @@ from crdt.store.settings import (
     KnownAddresses,
     LeftBehind,
     PeerNotes,
+    is_paused_by_restore,
     is_paused_with_all,
     read_addresses,
     read_left_behind,
@@ -57,6 +58,7 @@ class StartState(msgspec.Struct, frozen=True):
     is_shared: bool = False
     awaits_member: bool = False
     is_paused_with_all: bool = False
+    is_paused_by_restore: bool = False
 
     def records(self) -> dict[DeviceId, PeerRecord]:
         """Return each other device's record, as stored by earlier runs."""
@@ -90,6 +92,7 @@ def read_start_state(replica: Replica) -> StartState:
         notes=replica.read_store(read_peer_notes),
         is_shared=replica.is_shared,
         is_paused_with_all=replica.read_store(is_paused_with_all),
+        is_paused_by_restore=replica.read_store(is_paused_by_restore),
         awaits_member=replica.read_store(read_awaits_member),
     )
 
@@ -116,6 +119,7 @@ class SpaceView(msgspec.Struct, eq=False):
     """Whether relays and folders wait for the first sync with a member's device."""
     is_paused_with_all: bool = False
     """Whether a shared space was paused only as a part of the whole device."""
+    is_paused_by_restore: bool = False
     files: FileInventory | None = None
     """Set when the attachments of the space are opened."""
     _member_devices: MemberDevices | None = None

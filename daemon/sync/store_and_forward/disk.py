@@ -182,15 +182,31 @@ def checked_folder(path: Path, home: Path) -> SharedFolder:
         raise InvalidError(
             "path", Message("folder.not_found", "must be an existing folder")
         )
-    path, home = path.resolve(), home.resolve()
+    path = path.resolve()
+    _check_outside_home(path, home)
+    mount = mount_of(path)
+    return SharedFolder(str(path), None if mount is None else str(mount))
+
+
+def resolved_place(text: str, home: Path) -> str:
+    """Return the real path of a folder that need not exist, or raise `InvalidError`."""
+    if "\0" in text or not os.path.isabs(path := os.path.expanduser(text)):
+        detail = Message("folder.not_absolute", "must be an absolute path")
+        raise InvalidError("path", detail)
+    path = os.path.realpath(path)
+    _check_outside_home(Path(path), home)
+    return path
+
+
+def _check_outside_home(path: Path, home: Path) -> None:
+    """Raise `InvalidError` if a resolved path overlaps with the device's home."""
+    home = home.resolve()
     if path == home or home in path.parents or path in home.parents:
         detail = Message(
             "folder.overlaps_home",
             "must not be, contain or be in the folder with this device's data",
         )
         raise InvalidError("path", detail)
-    mount = mount_of(path)
-    return SharedFolder(str(path), None if mount is None else str(mount))
 
 
 def files_of(folder: SharedFolder, inner: str = "") -> FolderFiles:

@@ -86,6 +86,10 @@ class FolderReport(msgspec.Struct, frozen=True):
     fix: str | None
     is_paused: bool = False
     """Whether this device writes nothing there until the person adds it again."""
+    is_restored: bool = False
+    """Whether it is paused because it came from a backup."""
+    all_spaces: bool = False
+    """Whether the personal space uses it for all spaces."""
 
 
 class FolderProgress(msgspec.Struct, frozen=True):

@@ -1,6 +1,9 @@
 """The folders through which this device synchronises: a setting of this device alone.
 
-Rule: each folder has a task of its own, so one that hangs holds up no other.
+Rules of this file:
+
+1. Each folder has a task of its own, so one that hangs holds up no other.
+2. Only the personal space stores a folder for all spaces. The open ones inherit it.
 """
 
 import asyncio
@@ -14,7 +17,7 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.errors import ConflictError, NotFoundError
+from crdt.errors import ConflictError, NotFoundError, StoreError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder, read_folders, write_folders
@@ -105,8 +108,15 @@ class SharedFolders(RunningPart):
         clocks: Clocks,
         *,
         inner_step: Callable[[SealedFolder], FolderStep],
+        personal: "SharedFolders | None",
     ) -> None:
-        """`inner_step` creates the step to repeat in each attachment subfolder."""
+        """`inner_step` creates the step to repeat in each attachment subfolder.
+
+        A shared space gets the folders of the personal one as `personal`.
+        """
+        self._personal = personal
+        self.of_shared_spaces: Final[set[SharedFolders]] = set()
+        self._inheriting = asyncio.Lock()
         self._home = home
         self._identity = identity
         self._owner = owner
@@ -121,11 +131,39 @@ class SharedFolders(RunningPart):
         stored = await self._owner.run(lambda each: each.read_store(read_folders))
         for folder in stored:
             self._begin(folder)
+        if self._personal is not None:
+            self._personal.of_shared_spaces.add(self)
+            await self.inherit()
 
     async def _stop(self) -> None:
         """Stop syncing; half-written files are removed at the next start."""
-        for path in list(self._used):
-            await self._end(path)
+        if self._personal is not None:
+            self._personal.of_shared_spaces.discard(self)
+        async with self._inheriting:
+            for path in list(self._used):
+                await self._end(path)
+
+    def for_all_spaces(self) -> dict[str, SharedFolder]:
+        """Return the folders that carry all spaces and are not paused, by path."""
+        folders = (each.folder for each in self._used.values())
+        return {e.path: e for e in folders if e.all_spaces and e.access == "write"}
+
+    async def inherit(self) -> None:
+        """Use the personal space's folders for all spaces, which replace own ones."""
+        async with self._inheriting:
+            if self._personal is None or self not in self._personal.of_shared_spaces:
+                return
+            wanted, present = self._personal.for_all_spaces(), self.for_all_spaces()
+            for path in present.keys() - wanted.keys():
+                await self._end(path)
+                self._note_devices()
+            for path in sorted(wanted.keys() - present.keys()):
+                if was_own := path in self._used:
+                    await self._end(path)
+                self._begin(wanted[path])
+                if was_own:
+                    with suppress(StoreError):  # the next start replaces it again
+                        await self._store()
 
     def reports(self) -> list[FolderReport]:
         """Return the status of each transfer folder."""
@@ -175,8 +213,8 @@ class SharedFolders(RunningPart):
                 found.update(e for e, size in sizes.items() if all(parts(e, size)))
         return found
 
-    async def add(self, text: str) -> FolderReport:
-        """Start using a transfer folder, or resume a paused one.
+    async def add(self, text: str, *, all_spaces: bool = False) -> FolderReport:
+        """Start using a transfer folder, resume it, or extend it to `all_spaces`.
 
         Raises `InvalidError` or `ConflictError`.
         """
@@ -187,8 +225,10 @@ class SharedFolders(RunningPart):
 
         check_enrolled(self._owner.replica.roster)
         folder, is_writable = await FolderThread(self._clocks.awake_ms)(look)
-        paused = self._used.get(folder.path)
-        if paused is not None and paused.folder.access != "write":
+        former = self._used.get(folder.path)
+        if all_spaces or (former is not None and former.folder.all_spaces):
+            folder = msgspec.structs.replace(folder, all_spaces=True)
+        if former is not None and (all_spaces or former.folder.access != "write"):
             await self._end(folder.path)
         if folder.path in self._used:
             message = Message(
@@ -204,10 +244,23 @@ class SharedFolders(RunningPart):
             await self._store()
         except BaseException:
             await self._end(folder.path)
-            if paused is not None:
-                self._begin(paused.folder)
+            if former is not None:
+                self._begin(former.folder)
             raise
+        await self._pass_on()
+        for each in (self, *self.of_shared_spaces) if folder.all_spaces else (self,):
+            each.sync_now()  # the person waits, perhaps to unplug it
         return self._report(used)
+
+    async def resume(self, path: str, to: str | None) -> None:
+        """Resume a restored folder at the path `to`; None stops using it."""
+        if (old := self._used.get(path)) is None:
+            return
+        there, all_spaces = self._used.get(to or ""), old.folder.all_spaces
+        if to and (all_spaces or there is None or there.folder.access != "write"):
+            to = (await self.add(to, all_spaces=all_spaces)).path
+        if to != path:
+            await self.remove(path)
 
     async def remove(self, path: str) -> None:
         """Stop using a transfer folder; its files stay. Raises `NotFoundError`."""
@@ -220,12 +273,27 @@ class SharedFolders(RunningPart):
                 "This device does not use that folder: see 'fractality relay list'.",
             )
             raise NotFoundError(message)
+        if self._is_inherited(self._used[path]):
+            message = Message(
+                "shared_folder.of_all_spaces",
+                "That transfer folder carries all your spaces. You can stop using it"
+                " only in your personal space.",
+            )
+            raise ConflictError(message)
         await self._end(path)
+        await self._pass_on()
         await self._store()
         self._note_devices()
 
+    async def _pass_on(self) -> None:
+        for each in [*self.of_shared_spaces]:
+            await each.inherit()
+
+    def _is_inherited(self, used: _Used) -> bool:
+        return used.folder.all_spaces and self._personal is not None
+
     async def _store(self) -> None:
-        folders = [each.folder for each in self._used.values()]
+        folders = [e.folder for e in self._used.values() if not self._is_inherited(e)]
         await self._owner.run(
             lambda each: each.write_store(lambda store: write_folders(store, folders))
         )
@@ -331,4 +399,6 @@ class SharedFolders(RunningPart):
             cause=cause,
             fix=fix,
             is_paused=used.folder.access != "write",
+            is_restored=used.folder.access == "none",
+            all_spaces=used.folder.all_spaces,
         )
