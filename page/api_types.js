@@ -89,7 +89,7 @@ function contentType(content) {
  */
 function parameters(operation, place) {
   /** @type {Json[]} */
-  const chosen = operation.parameters.filter((/** @type {Json} */ each) => each.in === place);
+  const chosen = operation.parameters.filter((/** @type {Json} */ each) => each.in === place && each.name !== "space");
   const properties = Object.fromEntries(chosen.map(({ name, schema }) => [name, schema]));
   const required = chosen.filter((each) => each.required).map(({ name }) => name);
   return chosen.length === 0 ? "" : `${place}${required.length ? "" : "?"}: ${fields({ properties, required })}; `;
@@ -103,10 +103,13 @@ function parameters(operation, place) {
 function routeType(name, operation) {
   const content = operation.requestBody?.content;
   const body = content ? `body: ${contentType(content)}; ` : "";
+  // Only the personal space has circles.
+  const hasSpaces = operation["x-scope"] === "space" && !name.includes(" /v1/circles");
+  const space = hasSpaces ? "space: string | null; " : "space?: never; ";
   const answers = Object.entries(operation.responses).filter(([status]) => status !== "default");
   const answer = new Set(answers.map(([, each]) => contentType(each.content)));
   return `  ${JSON.stringify(name)}: {
-    given: { ${parameters(operation, "path")}${parameters(operation, "query")}${body}};
+    given: { ${space}${parameters(operation, "path")}${parameters(operation, "query")}${body}};
     answer: ${[...answer].join(" | ")};
   };`;
 }

@@ -1,14 +1,9 @@
 // The table of all screens. The name is the first part of the address behind `#/`.
 
 import type { ComponentType } from "preact";
-import { spaceId } from "./api/space.ts";
 import { Home } from "./home/home.tsx";
 import { BY_HASH } from "./shell/address.ts";
-
-/** What a screen gets: the further names in its address. */
-export interface ScreenProps {
-  names: readonly string[];
-}
+import type { ScreenProps } from "./shell/route.ts";
 
 export interface Screen {
   /** `over` places itself in the window; `whole` is a page that scrolls. */
@@ -39,11 +34,5 @@ export const SCREENS: Record<string, Screen> = {
 
 /** Returns the screen with a name, if there is one. An address can have any name. */
 export function screenOf(name: string): Screen | undefined {
-  if (spaceId !== null && (name === "circles" || name === "consensus" || name === "post")) {
-    return SCREENS["home"]; // a shared space has no circles
-  }
-  if (name === "space-settings") {
-    return SCREENS["settings"];
-  }
   return Object.hasOwn(SCREENS, name) ? SCREENS[name] : undefined;
 }

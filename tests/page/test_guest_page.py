@@ -30,23 +30,28 @@ FIRST_VOTE = {
 NO_STORAGE = """Object.defineProperty(window, "localStorage", {
     get() { throw new DOMException("denied", "SecurityError"); } })"""
 
+
 @pytest.fixture(scope="module")
 def town():
     with relay_and_founder() as found:
         yield found
+
 
 @pytest.fixture(scope="module")
 def square(town):
     """A round for the tests that do not count votes."""
     return opened_round(*town)
 
+
 def says(page, text):
     expect(page.get_by_role("main")).to_contain_text(text)
+
 
 def look(page, name):
     assert barriers(page) == []
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
     keep_picture(page, f"guest-{name}")
+
 
 @pytest.mark.parametrize(("locale", "scheme"), [("en-GB", "light"), ("de-DE", "dark")])
 def test_a_first_vote_needs_few_scripts(browser, square, locale, scheme):
@@ -63,6 +68,7 @@ def test_a_first_vote_needs_few_scripts(browser, square, locale, scheme):
     assert sum(each.stat().st_size for each in scripts) <= MOST_SCRIPT_BYTES
     tables = [name[:8] for name in names if name[2:3] == "-" and name.endswith(".js")]
     assert tables == [f"{locale[:2]}-guest"]
+
 
 def test_two_tabs_are_one_guest(browser, town):
     """Each sees the other's votes, and one withdraws them all."""
@@ -92,6 +98,7 @@ def test_two_tabs_are_one_guest(browser, town):
         says(other, "Your votes are withdrawn.")
         assert round_.stances() == []
 
+
 def test_votes_wait_while_the_relay_is_down(browser, town):
     """They are not called saved, outlast their tab, and arrive once."""
     relay, _ = town
@@ -112,6 +119,7 @@ def test_votes_wait_while_the_relay_is_down(browser, town):
         says(page, "2 votes saved.")
     assert round_.stances() == ["affirm", "dissent"]
 
+
 def test_a_lost_answer_is_asked_for_again(browser, town):
     """A wireless network's sign-in page in its place is no receipt."""
     round_ = opened_round(*town)
@@ -127,6 +135,7 @@ def test_a_lost_answer_is_asked_for_again(browser, town):
         page.unroute_all(behavior="wait")
         says(page, "1 vote saved.")
     assert round_.stances() == ["affirm"]
+
 
 def test_a_code_admits_one_browser(browser, town):
     """From the address, which then loses it, or typed in any way."""
@@ -157,6 +166,7 @@ def test_a_code_admits_one_browser(browser, town):
         says(page, "1 vote saved.")
     assert round_.stances() == ["affirm", "pass"]
 
+
 def test_a_vote_by_link_is_withdrawn_without_a_code(browser, town):
     """After the founder has changed to codes, only new votes wait for one."""
     round_ = opened_round(*town)
@@ -171,6 +181,7 @@ def test_a_vote_by_link_is_withdrawn_without_a_code(browser, town):
         page.get_by_role("button", name="Withdraw", exact=True).last.tap()
         expect(page.get_by_role("listitem")).to_have_count(1)
     assert round_.stances() == []
+
 
 def test_each_of_many_texts_comes_once(browser, town):
     """The relay lists 50 at first, and a guest who comes back has voted on those."""
@@ -189,6 +200,7 @@ def test_each_of_many_texts_comes_once(browser, town):
         says(page, "You have voted on every post.")
         says(page, "60 votes saved.")
     assert round_.stances() == ["affirm"] * 60
+
 
 def test_a_closed_round_refuses_a_vote(browser, town):
     """The page says so, and sends it if the round is opened again."""
@@ -209,6 +221,7 @@ def test_a_closed_round_refuses_a_vote(browser, town):
         tap(page, "Try again")
         says(page, "2 votes saved.")
 
+
 def test_a_vote_on_a_hidden_text_is_not_called_saved(browser, town):
     """The founder hid it while the guest read it."""
     round_ = opened_round(*town, texts=TEXTS[:2])
@@ -220,6 +233,7 @@ def test_a_vote_on_a_hidden_text_is_not_called_saved(browser, town):
         follow(page, "Your votes")
         says(page, "This post was removed, so the vote does not count.")
         expect(page.get_by_role("main")).not_to_contain_text("saved")
+
 
 def test_a_proposal_stays_text(browser, town):
     """It is counted and made one line; others get it once it is accepted."""
@@ -244,6 +258,7 @@ def test_a_proposal_stays_text(browser, town):
         page.goto(round_.at.url)
         expect(page.get_by_role("blockquote")).to_have_text(HOSTILE)
 
+
 def test_it_works_without_storage(browser, square):
     """And says what that means."""
     with as_guest(browser, square.at.url, NO_STORAGE) as page:
@@ -251,6 +266,7 @@ def test_it_works_without_storage(browser, square):
         tap(page, "I agree")
         says(page, "1 vote saved.")
         look(page, "no-storage")
+
 
 def test_what_is_not_there_is_said(browser, square):
     """An unknown link, and a report that is not public."""
@@ -261,6 +277,7 @@ def test_what_is_not_there_is_said(browser, square):
         says(page, "The report of this round is not public.")
         expect(page.get_by_role("link", name="Report")).to_have_count(0)
 
+
 def test_a_double_tap_is_one_vote(browser, square):
     """The second tap would fall on a text that nobody has read."""
     twice = "async it => { it.click(); await new Promise(setTimeout); it.click(); }"
@@ -268,6 +285,7 @@ def test_a_double_tap_is_one_vote(browser, square):
         page.get_by_role("button", name="I agree").evaluate(twice)
         says(page, "1 vote saved.")
         says(page, "2 left")
+
 
 def test_code_and_votes_are_sent_again_after_a_restore(browser, town):
     """The browser still has them."""
@@ -286,6 +304,7 @@ def test_code_and_votes_are_sent_again_after_a_restore(browser, town):
         assert round_.stances() == []
         page.goto(round_.at.url)
         wait_until(lambda: round_.stances() == ["affirm", "pass"])
+
 
 def test_a_guest_sees_their_group_and_saves_the_report_without_it(browser, town):
     """A saved report is handed to others."""

@@ -15,6 +15,7 @@ from tests.support.daemons.daemons import Api, node_path
 
 SOURCE = Path(__file__).parents[2] / "page" / "src"
 
+
 def test_each_module_has_one_dynamic_import() -> None:
     """Safari can end the second of two early. The build refuses top-level awaits."""
     imported = Counter(
@@ -26,6 +27,7 @@ def test_each_module_has_one_dynamic_import() -> None:
 
     assert SOURCE / "editor" / "editor.ts" in imported
     assert [path for path, count in imported.items() if count > 1] == []
+
 
 @pytest.mark.parametrize(
     ("part", "address", "key", "shown"),
@@ -67,6 +69,7 @@ def test_a_missing_part_offers_a_reload(
         expect(page.locator(shown).first).to_be_visible()
         expect(page.get_by_text("Reload", exact=True)).to_have_count(0)
 
+
 def hold_scripts(page):
     held = []
     page.route("**/files/*.js", lambda route: held.extend([route]))
@@ -94,6 +97,7 @@ def test_a_new_line_right_after_the_shortcut_keeps_nothing(
         field = page.get_by_role("textbox", name="Search notes")
         expect(field).to_have_value("Bank meeting\n")
 
+
 @pytest.mark.parametrize(
     ("word", "enter", "shown", "text"),
     [
@@ -115,6 +119,7 @@ def test_enter_right_after_the_shortcut_keeps_its_modifier(
         release(page, held)
 
         expect(page.locator(shown)).to_have_text(text)
+
 
 @pytest.mark.parametrize(
     ("shortcut", "field", "title", "enter"),
@@ -141,6 +146,7 @@ def test_letters_typed_while_a_note_is_created_begin_its_text(
         expect(page.locator(".sheet h1")).to_have_text(title)
         expect(page.get_by_role("textbox", name="Text")).to_have_text("Of larch.")
 
+
 def test_keys_typed_for_the_palette_do_not_edit_the_note(browser, api):
     """The palette needs no further script."""
     put_note(api, "pond", "Still water.")
@@ -155,6 +161,7 @@ def test_keys_typed_for_the_palette_do_not_edit_the_note(browser, api):
         expect(page).to_have_title("Trash · Fractality")
         wait_until_idle(page)
         assert body_of(api, "pond") == "Still water."
+
 
 def test_edits_for_the_palette_do_not_reach_the_note(browser, api):
     """Text without keys reaches the palette, and the selection comes back after it."""
@@ -177,6 +184,7 @@ def test_edits_for_the_palette_do_not_reach_the_note(browser, api):
         expect(page.locator(".cm-content")).to_be_focused()
         page.keyboard.type("Dry.")
         expect_body(api, "well", "Dry.")
+
 
 def test_a_note_that_is_found_late_does_not_close_the_search(browser, api):
     """The search opens between the daemon's answer and the next frame."""

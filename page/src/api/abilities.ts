@@ -1,15 +1,15 @@
 // What the web app can do where it runs. Shared screens ask this, and not whether it is a phone.
 
-import type { NodeDocument } from "./schema.ts";
+import type { NodeRef } from "./space.ts";
 
 /** Stores changes on this device. The daemon gets them as soon as it is reachable. */
 export interface Outbox {
   change(
-    node: Pick<NodeDocument, "key" | "label">,
+    node: NodeRef & { label: string },
     to: { read: string; text: string } | { label: string; name?: string },
   ): Promise<void>;
-  /** Whether the daemon lacks something that was written here; with a key, of this thought. */
-  isOnlyHere(key?: string): boolean;
+  /** Whether the daemon lacks something that was written here; with a node, of that one. */
+  isOnlyHere(node?: NodeRef): boolean;
   /** What to show while `isOnlyHere` holds. */
   onlyHereText: string;
 }

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { addressOf } from "./client.ts";
 
 test("names and questions are encoded, and what is not given is left out", () => {
-  assert.equal(addressOf("/v1/nodes/{key}/body", { key: "a/b ?" }), "/v1/nodes/a%2Fb%20%3F/body");
+  assert.equal(addressOf("/v1/nodes/{key}/body", { key: "a/b ?" }, {}, null), "/v1/nodes/a%2Fb%20%3F/body");
   assert.equal(
-    addressOf("/v1/search", {}, { q: "a&b", limit: 3, type: null, network: undefined }),
+    addressOf("/v1/search", {}, { q: "a&b", limit: 3, type: null, network: undefined }, null),
     "/v1/search?q=a%26b&limit=3",
   );
 });

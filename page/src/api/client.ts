@@ -9,22 +9,21 @@ import { busyUntil } from "./idle.ts";
 import { shownText, withShownTexts } from "./published_text.ts";
 import type { Routes } from "./schema.ts";
 import { forgetSession, session } from "./session.ts";
-import { spaceId } from "./space.ts";
+import type { SpaceId } from "./space.ts";
 
 export type Route = keyof Routes;
 export type Answer<R extends Route> = Routes[R]["answer"];
 
-/** What a route takes: the names in its path, its query and its body. */
+/** What a route takes: its space, the names in its path, its query and its body. */
 export type Given<R extends Route> = Routes[R]["given"] & Sending;
 
 interface Sending {
   headers?: Record<string, string>;
-  signal?: AbortSignal;
-  /** Another space than that of the tab; null for the personal one. */
-  space?: string | null;
+  signal?: AbortSignal | undefined;
 }
 
 interface AnyGiven extends Sending {
+  space?: SpaceId;
   path?: Record<string, string>;
   query?: Record<string, unknown>;
   body?: unknown;
@@ -79,7 +78,7 @@ export async function ask<R extends Route>(route: R, given: Given<R>): Promise<A
 
 /** Asks a route, and returns the response itself, for its headers or as a stream. */
 export async function send<R extends Route>(route: R, given: Given<R>): Promise<Response> {
-  const { path, query, body, headers, signal, space } = given as AnyGiven;
+  const { path = {}, query = {}, body, headers, signal, space = null } = given as AnyGiven;
   const [method = "GET", pattern = ""] = route.split(" ");
   const request: RequestInit = {
     method,
@@ -90,7 +89,7 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
   };
   const sent = (phone?.fetch ?? fetch)(addressOf(pattern, path, query, space), request);
   // The event stream and long polls wait for something to happen, so the app is idle meanwhile.
-  const isWaiting = route === "GET /v1/events" || (query !== undefined && "after" in query && "wait" in query);
+  const isWaiting = route === "GET /v1/events" || ("after" in query && "wait" in query);
   const response = await (isWaiting ? sent : busyUntil(sent)).catch(whenBroken(signal));
   // The daemon never sends these: a reverse proxy says that it is away.
   const isAway = !phone && (response.status === 502 || response.status === 504);
@@ -111,9 +110,9 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
 /** Returns the address of a route with its names, its query and its space, percent-encoded. */
 export function addressOf(
   pattern: string,
-  path: Record<string, string> = {},
-  query: Record<string, unknown> = {},
-  space: string | null = spaceId,
+  path: Record<string, string>,
+  query: Record<string, unknown>,
+  space: SpaceId,
 ): string {
   const filled = pattern.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? ""));
   const given = Object.entries({ ...query, space }).filter(([, value]) => value !== undefined && value !== null);

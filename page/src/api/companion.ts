@@ -11,11 +11,11 @@ export interface Companion {
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;
   /** Stands in place of the settings of devices. */
-  Settings: ComponentType<{ names: readonly string[] }>;
+  Settings: ComponentType<{ space: string | null; names: readonly string[] }>;
   /** Says whether there is a link, and asks about what other apps have shared. */
   Standing: ComponentType;
   /** Keeps a new thought with a photo. */
-  Photo: ComponentType<{ text: string; onKept: (key: string) => void }>;
+  Photo: ComponentType<{ space: string | null; text: string; onKept: (key: string) => void }>;
 }
 
 /** Null in the browser of a computer. */

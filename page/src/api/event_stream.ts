@@ -5,6 +5,8 @@ import { createParser, type EventSourceMessage } from "eventsource-parser";
 /** An event. `lost` says that some are missing, so everything must be asked anew. */
 export interface DaemonEvent {
   type: string;
+  /** Missing or null for the personal space. */
+  space?: string | null;
   /** The node, edge, device or consensus node; docs/reference/api.md lists all events. */
   key?: string;
   from?: string;

@@ -1,16 +1,15 @@
-// Tells the page what happens in the daemon.
+// Tells the page what happens in all spaces of the daemon.
 //
 // A browser opens at most six connections to one server, so only one tab reads the
-// stream; it tells the others. When it is closed, another tab goes on. Each space has its own
-// stream, so that of a shared space is read only by a tab that is visible.
+// stream; it tells the others. When it is closed, another tab goes on.
 
-import { Problem, noteAnswer, send } from "./client.ts";
+import { Problem, noteAnswer, send, ask } from "./client.ts";
 import { type DaemonEvent, eventsOf } from "./event_stream.ts";
 import { paced } from "./pace.ts";
 import { session } from "./session.ts";
-import { nameInSpace, spaceId, onSpaceChange } from "./space.ts";
+import type { SpaceId } from "./space.ts";
 
-const NAME = "fractality-events";
+const NAME = "fractality-all-events";
 const RETRY_MS = 2000;
 /** While the page opens, it asks for all that it shows. It does so again only after this time. */
 const OPENING_MS = 1500;
@@ -46,55 +45,40 @@ export function atEvents(listener: (event: DaemonEvent) => void): () => void {
 
 /** Begins to listen, in this tab or by way of another one. */
 export function followEvents(): void {
-  let channel: BroadcastChannel | undefined;
-  let reading = new AbortController();
-  const begin = () => {
-    reading.abort();
-    reading = new AbortController();
-    const { signal } = reading;
-    channel?.close();
-    channel = new BroadcastChannel(nameInSpace(NAME));
-    channel.onmessage = ({ data }: MessageEvent<DaemonEvent>) => deliver(data);
-    const tell = (event: DaemonEvent) => {
-      if (!signal.aborted) {
-        deliver(event);
-        channel?.postMessage(event);
-      }
-    };
-    if (spaceId === null || !document.hidden) {
-      void navigator.locks.request(channel.name, () => keepReading(tell, signal));
-    }
+  const channel = new BroadcastChannel(NAME);
+  channel.onmessage = ({ data }: MessageEvent<DaemonEvent>) => deliver(data);
+  const tell = (event: DaemonEvent) => {
+    deliver(event);
+    channel.postMessage(event);
   };
-  begin();
-  document.addEventListener("visibilitychange", () => spaceId !== null && begin());
-  onSpaceChange(() => {
-    isOpening = true;
-    begin();
-    listeners.forEach((listener) => listener({ type: "lost" })); // the sidebar had no events of this space
+  void navigator.locks.request(NAME, async () => {
+    for (;;) {
+      await (session.value && readStreams(tell).catch(() => undefined)); // `isReachable` tells of it
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
   });
 }
 
-async function keepReading(tell: (event: DaemonEvent) => void, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    await readStream(tell, signal).catch((error: unknown) => {
-      // Else `isReachable` tells of it.
-      if (spaceId !== null && error instanceof Problem && error.status !== 0) {
-        tell({ type: "lost" }); // the space was left, or is closed
-      }
-    });
-    await new Promise((resolve) => setTimeout(resolve, signal.aborted ? 0 : RETRY_MS));
-  }
-}
-
-async function readStream(tell: (event: DaemonEvent) => void, signal: AbortSignal): Promise<void> {
-  if (session.value === null) {
-    return;
-  }
-  const { body } = await send("GET /v1/events", { signal });
-  setTimeout(() => tell({ type: "lost" }), isOpening ? OPENING_MS : 0); // nobody heard what has happened until now
-  isOpening = false;
-  for await (const event of eventsOf(body as ReadableStream<Uint8Array>)) {
-    tell(event);
+async function readStreams(tell: (event: DaemonEvent) => void): Promise<void> {
+  const reading = new AbortController();
+  const read = async (space: SpaceId, query = {}) => {
+    const { body } = await send("GET /v1/events", { space, query, signal: reading.signal });
+    setTimeout(() => tell({ type: "lost" }), isOpening ? OPENING_MS : 0); // nobody heard what has happened until now
+    isOpening = false;
+    for await (const event of eventsOf(body as ReadableStream<Uint8Array>)) {
+      tell({ space, ...event });
+    }
+  };
+  try {
+    await read(null, { all_spaces: true });
+  } catch (error) {
+    // A phone may reach a daemon of 0.9, which has one stream for each space.
+    if (error instanceof Problem && [400, 422].includes(error.status)) {
+      const { items } = await ask("GET /v1/spaces", {}).catch(() => ({ items: [] }));
+      await Promise.race([read(null), ...items.flatMap(({ id, personal, closed }) => (personal || closed ? [] : read(id)))]);
+    }
+  } finally {
+    reading.abort();
   }
 }
 

@@ -37,10 +37,6 @@ export function busyUntil<T>(work: Promise<T>, signal?: AbortSignal): Promise<T>
   return work.finally(end);
 }
 
-export function hasPendingWork(): boolean {
-  return pending.size > 0;
-}
-
 /** Keeps the app busy until `condition` is false for the first time. It is checked after each frame. */
 export function busyWhile(condition: () => boolean): void {
   conditions.add(condition);

@@ -5,7 +5,6 @@
 
 import { signal } from "@preact/signals";
 import { loadMessages, problemText } from "../texts/messages.ts";
-import { pageOf, spaceId } from "./space.ts";
 
 const NAME = "fractality-session";
 const CODE = /^#open=([\w-]+)(\/[\w/]*)?$/; // the screen to show may follow
@@ -32,7 +31,7 @@ export async function openSession(): Promise<void> {
     await redeem(code);
   }
   if (code !== undefined) {
-    history.replaceState(null, "", pageOf(spaceId));
+    history.replaceState(null, "", location.pathname + location.search);
   }
   if (screen !== undefined) {
     location.replace(`#${screen}`);

@@ -5,7 +5,7 @@ import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, type Given, Problem, type Route, ask, isReachable } from "./client.ts";
 import type { DaemonEvent } from "./event_stream.ts";
 import { afterEvents } from "./events.ts";
-import { shownSpace } from "./space.ts";
+import { type NodeRef, type VaultNode, referenceTo, located, type SpaceId } from "./space.ts";
 
 export interface Live<T> {
   /** The newest answer, or null before the first one. */
@@ -20,7 +20,7 @@ export interface Live<T> {
 export const Resting = createContext(false);
 
 /**
- * Asks a route when a component appears, and again after each event that `concerns` it.
+ * Asks a route when a component appears, and again after each event of its space that `concerns` it.
  *
  * The last value stays while the daemon is asked again, so nothing flickers.
  */
@@ -29,8 +29,23 @@ export function useAnswer<R extends Route>(
   given: Given<R>,
   concerns?: (event: DaemonEvent) => boolean,
 ): Live<Answer<R>> {
-  const question = JSON.stringify([route, { space: shownSpace.value, ...given }]);
-  return useReading(question, (signal) => ask(route, { ...given, signal }), concerns);
+  const isConcerned = concerns && (given.space === undefined ? concerns : ofSpace(given.space, concerns));
+  return useReading(JSON.stringify([route, given]), (signal) => ask(route, { ...given, signal }), isConcerned);
+}
+
+/** Reads a node, and again after its changes and the events that `concerns` it. */
+export function useNode(of: NodeRef, concerns?: (event: DaemonEvent) => boolean): Live<VaultNode> {
+  const isConcerned = (event: DaemonEvent) => changesNodes(of.key)(event) || !!concerns?.(event);
+  return useReading(referenceTo(of), (signal) => readNode(of, signal), ofSpace(of.space, isConcerned));
+}
+
+export async function readNode(of: NodeRef, signal?: AbortSignal): Promise<VaultNode> {
+  return { ...(await ask("GET /v1/nodes/{key}", { ...located(of), signal })), space: of.space };
+}
+
+/** Limits a test of events to those of one space. */
+export function ofSpace(space: SpaceId, concerns: (event: DaemonEvent) => boolean): typeof concerns {
+  return (event) => (event.space ?? null) === space && concerns(event);
 }
 
 /** Does the same for what needs several requests; `question` is another text for another value. */

@@ -63,7 +63,7 @@ function Result({ of: key, node }: { of: string; node: FoundOnMap }) {
   const holders = node.holders ?? [];
   const keep = async () => {
     await ask("POST /v1/nodes/{key}/collective/keep", { path: { key }, body: node });
-    await tellUndoable(words.kept);
+    await tellUndoable(null, words.kept);
   };
   return (
     <li class="entry">

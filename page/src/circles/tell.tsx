@@ -12,7 +12,6 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { words } from "./map_texts.ts";
 import { moderation } from "./moderation_texts.ts";
 import { CircleQuestion } from "./question.tsx";
 
@@ -87,7 +86,7 @@ export function Readers({ circle }: { circle: CircleDocument }) {
     <>
       <p>{texts.tell.who(circle.counts.members - 1)}</p>
       {circle.reader && <p>{texts.circles.health.open(circle.reader.address)}</p>}
-      {circle.reader?.on_map && <p>{words.onMap}</p>}
+      {circle.reader?.on_map && <p>{texts.map.onMap}</p>}
       <p class="faint">{texts.tell.more(circle.alias)}</p>
       {circle.has_guests && <p>{moderation.hasGuests}</p>}
       <p class="faint">{texts.tell.forgotten}</p>

@@ -71,7 +71,7 @@ interface OfferProps {
 function Offer({ circle, told, onChange }: OfferProps) {
   const [chosen, setChosen] = useState<NodeDocument | null>(null);
   const [isPicking, setPicking] = useState(false);
-  const folders = useAnswer("GET /v1/tree/folders", {}).value?.items ?? [];
+  const folders = useAnswer("GET /v1/tree/folders", { space: null }).value?.items ?? [];
   const close = () => {
     setChosen(null);
     onChange();
@@ -93,6 +93,7 @@ function Offer({ circle, told, onChange }: OfferProps) {
       </p>
       <h2 class="kind">{texts.circles.tellMore}</h2>
       <Finder
+        space={null}
         name={texts.circles.findThought}
         canChoose={(node) => isNote(node) && !told.has(node.key)}
         onChoose={setChosen}
@@ -101,6 +102,7 @@ function Offer({ circle, told, onChange }: OfferProps) {
       {chosen && <Tell node={chosen} circle={circle} onClose={close} />}
       {isPicking && (
         <FolderPicker
+          spaces={[null]}
           title={words.whichFolder}
           canChoose={(folder) => folders.includes(folder)}
           onChoose={postFolder}

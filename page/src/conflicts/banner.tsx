@@ -2,9 +2,10 @@
 
 import { ask } from "../api/client.ts";
 import type { ConflictAuthor, ConflictDocument } from "../api/schema.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn, goInstead } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
 import { clock, dayName, texts } from "../texts/texts.ts";
@@ -15,10 +16,10 @@ const SIDES = ["first", "second"] as const;
 const CHOICES = [...SIDES, "both"] as const;
 type Choice = (typeof CHOICES)[number];
 
-export function ConflictBanner({ of }: { of: string }) {
+export function ConflictBanner({ of: { space, key: of } }: { of: NodeRef }) {
   const { value, refresh } = useAnswer(
     "GET /v1/conflicts",
-    { query: { key: of, limit: 1000 } },
+    { space, query: { key: of, limit: 1000 } },
     ({ type, key }) =>
       type.startsWith("node.") && (key === of || Boolean(key?.includes(" (other version "))),
   );
@@ -30,22 +31,23 @@ export function ConflictBanner({ of }: { of: string }) {
   const show = (settled: readonly ConflictDocument[], keep: Choice) => {
     const original = settled.find((each) => each.kind === "copy" && each.key === of)?.original;
     if (original && keep !== "both") {
-      location.replace(addressTo("thought", original)); // the copy is in the trash now
+      goInstead(space, "thought", original); // the copy is in the trash now
     }
     refresh();
   };
   const settle = async (keep: Choice) => {
-    await ask("POST /v1/nodes/{key}/conflicts/{id}", { path: { key, id }, body: { keep } });
+    await ask("POST /v1/nodes/{key}/conflicts/{id}", { space, path: { key, id }, body: { keep } });
     show([conflict], keep);
   };
   const settleAll = async (keep: Choice) => {
     const { items } = await ask("POST /v1/nodes/{key}/conflicts", {
+      space,
       path: { key: of },
       body: { keep },
     });
     show(items, keep);
     if (items.length > 0) {
-      await tellUndoable(words.all.settled(items.length));
+      await tellUndoable(space, words.all.settled(items.length));
     }
   };
   return (
@@ -58,17 +60,17 @@ export function ConflictBanner({ of }: { of: string }) {
         <div class="conflict-side" key={side}>
           <figure>
             <Author author={conflict[`${side}_author`]} />
-            <Side conflict={conflict} side={side} />
+            <Side space={space} conflict={conflict} side={side} />
           </figure>
-          {canEdit.value && <Button onClick={() => settle(side)}>{words[kind][side]}</Button>}
+          {canEdit(space) && <Button onClick={() => settle(side)}>{words[kind][side]}</Button>}
         </div>
       ))}
-      {canEdit.value && hasBoth(conflict) && (
+      {canEdit(space) && hasBoth(conflict) && (
         <div class="conflict-side">
           <Button onClick={() => settle("both")}>{words.both}</Button>
         </div>
       )}
-      {canEdit.value && value.items.length > 1 && (
+      {canEdit(space) && value.items.length > 1 && (
         <div class="conflict-side conflict-all">
           {CHOICES.map((keep) => (
             <Button key={keep} onClick={() => settleAll(keep)}>
@@ -100,7 +102,8 @@ function hasBoth({ text, first, second }: ConflictDocument): boolean {
   return text === null || (text !== first && text !== second);
 }
 
-function Side({ conflict, side }: { conflict: ConflictDocument; side: "first" | "second" }) {
+function Side(props: { space: SpaceId; conflict: ConflictDocument; side: "first" | "second" }) {
+  const { space, conflict, side } = props;
   const text = conflict[side];
   const node = side === "first" ? conflict.original : conflict.key;
   if (text?.trim()) {
@@ -113,7 +116,7 @@ function Side({ conflict, side }: { conflict: ConflictDocument; side: "first" | 
   return (
     <blockquote>
       {text === null && node !== null ? (
-        <a href={addressTo("thought", node)}>{node}</a>
+        <a href={addressIn(space, "thought", node)}>{node}</a>
       ) : (
         <em>{words.nothing}</em>
       )}

@@ -1,16 +1,26 @@
 // Names the notes that have conflicts.
 
-import { useAnswer } from "../api/use_answer.ts";
-import { addressTo } from "../shell/route.ts";
+import { ask } from "../api/client.ts";
+import { referenceTo } from "../api/space.ts";
+import { SharedSign } from "../shell/pieces.tsx";
+import { addressIn } from "../shell/route.ts";
+import { inVault, useVault } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 
 const SHOWN = 5;
 
 export function ConflictsCard() {
-  const { value } = useAnswer("GET /v1/conflicts", { query: { limit: 20 } }, ({ type }) =>
-    type.startsWith("node."),
-  );
-  const notes = [...new Map(value?.items.map(({ key, label, path }) => [key, path ?? label]))];
+  const read = (signal: AbortSignal) =>
+    inVault(async (space) => {
+      const { items, next } = await ask("GET /v1/conflicts", {
+        space,
+        query: { limit: 20 },
+        signal,
+      });
+      return items.map((each) => ({ ...each, space, next }));
+    });
+  const { value } = useVault("conflicts", read, ({ type }) => type.startsWith("node."));
+  const notes = [...new Map(value?.map((each) => [referenceTo(each), each]))];
   if (notes.length === 0) {
     return null;
   }
@@ -18,12 +28,15 @@ export function ConflictsCard() {
     <section class="card conflicts-card" aria-label={texts.conflicts.name}>
       <p>{texts.conflicts.what}</p>
       <ul>
-        {notes.slice(0, SHOWN).map(([key, name]) => (
-          <li key={key}>
-            <a href={addressTo("thought", key)}>{name || key}</a>
+        {notes.slice(0, SHOWN).map(([reference, { space, key, path, label }]) => (
+          <li key={reference}>
+            <a href={addressIn(space, "thought", key)}>{(path ?? label) || key}</a>
+            <SharedSign node={{ space }} />
           </li>
         ))}
-        {(notes.length > SHOWN || value?.next) && <li>{texts.conflicts.more}</li>}
+        {(notes.length > SHOWN || value?.some(({ next }) => next)) && (
+          <li>{texts.conflicts.more}</li>
+        )}
       </ul>
     </section>
   );

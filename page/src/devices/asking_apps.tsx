@@ -6,6 +6,10 @@ import { onDemand } from "../shell/on_demand.tsx";
 const Banner = onDemand(async () => (await import("./token_requests.tsx")).TokenRequestBanner);
 
 export function AskingApps() {
-  const { value, refresh } = useAnswer("GET /v1/token-requests", {}, changesTokenRequests);
+  const { value, refresh } = useAnswer(
+    "GET /v1/token-requests",
+    { space: null },
+    changesTokenRequests,
+  );
   return value?.items.length ? <Banner requests={value.items} refresh={refresh} /> : null;
 }

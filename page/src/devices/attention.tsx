@@ -1,22 +1,14 @@
-// The daemon's list of what needs attention, over all spaces.
+// The daemon's list of what needs attention, over all spaces: each a sentence and a button.
 
 import { useId } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import type { AttentionDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
-import type { Section } from "../settings/sections.ts";
-import { settingsAddress } from "../shell/route.ts";
+import { ResumeAll } from "../notes/paused.tsx";
 import { stopsSync } from "../shell/sync_status.ts";
 import { words } from "../spaces/texts.ts";
 import { sentencesOf } from "../texts/messages.ts";
+import { texts } from "../texts/texts.ts";
 import { Remedies } from "./remedies.tsx";
-
-const SECTIONS: Partial<Record<AttentionDocument["kind"], Section>> = {
-  notes_folder: "folders",
-  backup: "backup",
-  recovery_phrase: "backup",
-  relay: "advanced",
-  shared_folder: "advanced",
-};
 
 export function Attention({ entries }: { entries: readonly AttentionDocument[] }) {
   const id = useId();
@@ -28,32 +20,35 @@ export function Attention({ entries }: { entries: readonly AttentionDocument[] }
       <h2 id={id} class="kind">
         {words.attention.title}
       </h2>
-      {entries.map((entry) => (
-        <Line key={`${entry.space} ${entry.subject} ${entry.cause}`} entry={entry} />
-      ))}
+      {entries.some((each) => each.after_restore) && (
+        <div>
+          <span class="device-behind">{words.attention.levels.question}</span>
+          <div>
+            {texts.paused.all} {abilities.canAdminister && <ResumeAll />}
+          </div>
+        </div>
+      )}
+      {entries
+        .filter((each) => !each.after_restore)
+        .map((entry) => (
+          <Line key={`${entry.space} ${entry.subject} ${entry.cause}`} entry={entry} />
+        ))}
     </section>
   );
 }
 
 function Line({ entry }: { entry: AttentionDocument }) {
-  const { space, space_name: name, level, kind, subject } = entry;
-  const section = kind === "space" && space ? "sharing" : (SECTIONS[kind] ?? "devices");
+  const { space_name: name, level, subject } = entry;
   const title = [name, subject].filter(Boolean).join(" · ");
   return (
-    <p>
+    <div>
       <span class={stopsSync(entry) ? "device-behind" : "soft"}>
         {words.attention.levels[level]}
       </span>
-      <span>
+      <div>
         {title && <strong dir="auto">{title}: </strong>}
-        {sentencesOf(entry, "cause", "fix")}{" "}
-        {!(space === spaceId && section === "devices") && (
-          <a href={settingsAddress(section === "sharing" ? null : space, section)}>
-            {words.attention.open}
-          </a>
-        )}{" "}
-        <Remedies entry={entry} />
-      </span>
-    </p>
+        {sentencesOf(entry, "cause")} {abilities.canAdminister && <Remedies entry={entry} />}
+      </div>
+    </div>
   );
 }

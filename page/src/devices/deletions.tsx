@@ -2,23 +2,24 @@
 
 import { ask } from "../api/client.ts";
 import type { HeldDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { tell } from "../shell/notice.tsx";
-import { Button } from "../shell/pieces.tsx";
+import { Button, SharedSign } from "../shell/pieces.tsx";
 import { figure, texts } from "../texts/texts.ts";
 
-export function Deletions({ held, onAnswer }: { held: readonly HeldDocument[]; onAnswer: () => void }) {
+export function Deletions({ held, onAnswer }: { held: readonly (HeldDocument & { space: SpaceId })[]; onAnswer: () => void }) {
   const { deletion } = texts.devices;
   return (
     <>
-      {held.map(({ device, name, nodes, all_nodes: all }) => {
+      {held.map(({ space, device, name, nodes, all_nodes: all }) => {
         const answer = async (keep: boolean) => {
-          await ask("POST /v1/deletions/{id}", { path: { id: device }, body: { keep } });
+          await ask("POST /v1/deletions/{id}", { space, path: { id: device }, body: { keep } });
           tell(keep ? deletion.kept : deletion.accepted);
           onAnswer();
         };
         return (
           <section key={device} class="deletion" role="alert">
-            <h2>{deletion.title(name, figure(nodes), figure(all))}</h2>
+            <h2>{deletion.title(name, figure(nodes), figure(all))}<SharedSign node={{ space }} /></h2>
             <p class="soft">{deletion.safe}</p>
             <p class="device-ways">
               <Button kind="main" onClick={() => answer(true)}>

@@ -3,10 +3,12 @@
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { DeviceDocument, MissingNodes } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { Dialog, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { isAdmin } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { NameForm } from "./name_form.tsx";
@@ -15,15 +17,16 @@ import { isNew, standingOf, wayOf } from "./standing.ts";
 const FEW = 3; // thoughts that are named on the card itself
 
 interface DeviceCardProps {
+  space: SpaceId;
   device: DeviceDocument;
   onChange: () => void;
 }
 
 type Asked = "rename" | "remove" | null;
 
-export function DeviceCard({ device, onChange }: DeviceCardProps) {
+export function DeviceCard({ space, device, onChange }: DeviceCardProps) {
   const [asked, setAsked] = useState<Asked>(null);
-  const missing = useMissing(device);
+  const missing = useMissing(space, device);
   const path = { id: device.id };
   const { only_there: onlyThere } = device.attachments;
   const lost = onlyThere > 0 ? [texts.devices.files.onlyThere(device.name, onlyThere)] : [];
@@ -33,17 +36,17 @@ export function DeviceCard({ device, onChange }: DeviceCardProps) {
       <div class="device-words">
         <h2 dir="auto">{device.name}</h2>
         {device.is_this ? <p>{texts.devices.holdsThis}</p> : <OtherStanding device={device} />}
-        {missing && <Missing device={device} missing={missing} />}
+        {missing && <Missing space={space} device={device} missing={missing} />}
         <p class="device-ways">
           {!device.is_this && (device.cause !== null || !device.safe) && (
-            <Button onClick={() => tryNow(device)}>{texts.devices.tryNow}</Button>
+            <Button onClick={() => tryNow(space, device)}>{texts.devices.tryNow}</Button>
           )}
-          {(device.is_this || isAdmin.value) && (
+          {(device.is_this || isAdmin(space)) && (
             <Button kind="text" onClick={() => setAsked("rename")}>
               {texts.common.rename}
             </Button>
           )}
-          {!device.is_this && isAdmin.value && (
+          {!device.is_this && isAdmin(space) && (
             <Button kind="text" onClick={() => setAsked("remove")}>
               {texts.devices.remove}
             </Button>
@@ -55,7 +58,7 @@ export function DeviceCard({ device, onChange }: DeviceCardProps) {
           name={device.name}
           onClose={close}
           onName={async (name) => {
-            await ask("PATCH /v1/devices/{id}", { path, body: { name } });
+            await ask("PATCH /v1/devices/{id}", { space, path, body: { name } });
             onChange();
           }}
         />
@@ -63,12 +66,12 @@ export function DeviceCard({ device, onChange }: DeviceCardProps) {
       {asked === "remove" && (
         <Question
           title={texts.devices.removeTitle(device.name)}
-          means={[...lost, ...texts.devices.removeMeans]}
+          means={[...lost, ...(space === null ? texts.devices.removeMeans : [texts.devices.removeFrom(spaceName(space))])]}
           action={texts.devices.remove}
           onClose={close}
           onYes={async () => {
-            await ask("DELETE /v1/devices/{id}", { path });
-            tell(texts.devices.removed(device.name));
+            await ask("DELETE /v1/devices/{id}", { space, path });
+            void (space ?? tell(texts.devices.removed(device.name)));
             onChange();
           }}
         />
@@ -91,12 +94,12 @@ export function OtherStanding({ device }: { device: DeviceDocument }) {
   );
 }
 
-function Missing({ device, missing: { items, complete } }: { device: DeviceDocument; missing: MissingNodes }) {
+function Missing({ space, device, missing: { items, complete } }: { space: SpaceId; device: DeviceDocument; missing: MissingNodes }) {
   const [isOpen, setOpen] = useState(false);
   const more = items.length - FEW;
   return (
     <>
-      <Thoughts items={items.slice(0, FEW)} />
+      <Thoughts space={space} items={items.slice(0, FEW)} />
       {more > 0 && (
         <Button kind="text" onClick={() => setOpen(true)}>
           {complete ? texts.devices.andMore(more) : texts.devices.andOthers}
@@ -105,7 +108,7 @@ function Missing({ device, missing: { items, complete } }: { device: DeviceDocum
       {isOpen && (
         <Dialog title={texts.devices.missing(device.name)} onClose={() => setOpen(false)}>
           <p class="soft">{texts.devices.missingMore}</p>
-          <Thoughts items={items} />
+          <Thoughts space={space} items={items} />
           {!complete && <p class="faint">{texts.devices.andOthers}</p>}
         </Dialog>
       )}
@@ -113,12 +116,12 @@ function Missing({ device, missing: { items, complete } }: { device: DeviceDocum
   );
 }
 
-function Thoughts({ items }: Pick<MissingNodes, "items">) {
+function Thoughts({ space, items }: Pick<MissingNodes, "items"> & { space: SpaceId }) {
   return (
     <ul class="device-missing">
       {items.map((node) => (
         <li key={node.key}>
-          <ThoughtLine node={{ ...node, energy: { atp: node.atp } }} />
+          <ThoughtLine space={space} node={{ ...node, energy: { atp: node.atp } }} />
         </li>
       ))}
     </ul>
@@ -126,14 +129,14 @@ function Thoughts({ items }: Pick<MissingNodes, "items">) {
 }
 
 /** Returns which thoughts a device lacks; null while it lacks none, or still all of them. */
-function useMissing(device: DeviceDocument): MissingNodes | null {
+function useMissing(space: SpaceId, device: DeviceDocument): MissingNodes | null {
   const [missing, setMissing] = useState<MissingNodes | null>(null);
   const { id, pending_out: count } = device;
   const isBehind = !device.is_this && count > 0 && !isNew(device);
   useEffect(() => {
     const aborting = new AbortController();
     if (isBehind) {
-      ask("GET /v1/devices/{id}/missing", { path: { id }, signal: aborting.signal }).then(
+      ask("GET /v1/devices/{id}/missing", { space, path: { id }, signal: aborting.signal }).then(
         setMissing,
         () => undefined, // the number of changes is there without the names
       );
@@ -145,10 +148,10 @@ function useMissing(device: DeviceDocument): MissingNodes | null {
   return isBehind ? missing : null;
 }
 
-async function tryNow({ id, name }: DeviceDocument): Promise<void> {
-  const { paused, devices } = await ask("POST /v1/sync", { body: {} });
+async function tryNow(space: SpaceId, { id, name }: DeviceDocument): Promise<void> {
+  const { paused, devices } = await ask("POST /v1/sync", { space, body: {} });
   if (paused) {
-    const resume = () => ask("POST /v1/sync", { body: { paused: false, all_spaces: true } });
+    const resume = () => ask("POST /v1/sync", { space, body: { paused: false, all_spaces: true } });
     tell(texts.devices.paused, { name: texts.devices.resume, run: resume });
     return;
   }

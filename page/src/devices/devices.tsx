@@ -1,11 +1,14 @@
 // The person's devices: what each holds, how another one joins, and who else may look.
 
-import { spaceId } from "../api/space.ts";
+import { ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { FolderOffers } from "../notes/offers.tsx";
-import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { changesSafety, stopsSync, useAttention } from "../shell/sync_status.ts";
+import type { ScreenProps } from "../shell/route.ts";
+import { changesSafety, stopsSync, useAttention, useSyncStatus } from "../shell/sync_status.ts";
+import { spaceName } from "../spaces/texts.ts";
+import { useVault, inVault } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { Attention } from "./attention.tsx";
 import { Browsers } from "./browsers.tsx";
@@ -14,21 +17,21 @@ import { DeviceCard } from "./device_card.tsx";
 import { Invitation } from "./invitation.tsx";
 import { isRelay, newsOf } from "./standing.ts";
 
-const adding = () => spaceId === null ? "pair" : "space invite …";
-const commands = () => `fractality status\nfractality why\nfractality ${adding()}\nfractality revoke …`;
+const commands = (space: SpaceId) => `fractality status\nfractality why\nfractality ${space === null ? "pair" : "space invite …"}\nfractality revoke …`;
 
-export function Devices(_: ScreenProps) {
-  const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesSafety);
-  const status = useAnswer("GET /v1/status", {}, changesSafety);
-  const deletions = useAnswer("GET /v1/deletions", {}, changesSafety);
-  const attention = useAttention(2000);
+export function Devices({ space }: ScreenProps) {
+  const { value, problem, refresh } = useAnswer("GET /v1/devices", { space }, changesSafety);
+  const status = useSyncStatus(space);
+  const readHeld = async (space: SpaceId) => (await ask("GET /v1/deletions", { space })).items.map((each) => ({ ...each, space }));
+  const deletions = useVault("deletions", () => inVault(readHeld, space), changesSafety);
+  const attention = useAttention(2000)?.filter((each) => (space ?? each.space) === each.space);
   if (value === null || status.value === null) {
     return <ErrorLine problem={problem ?? status.problem} onRetry={refresh} />;
   }
   const members = value.items.filter((each) => each.is_this || !each.is_removed);
   const devices = members.filter((each) => !isRelay(each));
-  const news = newsOf(members, texts);
-  const held = deletions.value?.items ?? [];
+  const news = newsOf(members, texts, status.value.unsynced_spaces.map(spaceName));
+  const held = deletions.value ?? [];
   const isEmpty = members.length === 1 && status.value.spaces[0]?.nodes === 0;
   const isRemoved = members.some((each) => each.is_this && each.is_removed);
   const { main, more } = attention?.some(stopsSync) && !isRemoved ? { main: `${texts.shell.attention}.`, more: members.length > 1 ? news.more : null } : news;
@@ -42,12 +45,12 @@ export function Devices(_: ScreenProps) {
       <Headline as="h2" {...(more === null || held.length > 0 ? {} : { more })}>{main}</Headline>
       <Deletions held={held} onAnswer={refreshAll} />
       {attention && <Attention entries={attention} />}
-      <FolderOffers canDecline />
+      <FolderOffers spaces={[space]} canDecline />
       <ul class="devices-all">
         {devices.map((each) => (
-          <DeviceCard key={each.id} device={each} onChange={refreshAll} />
+          <DeviceCard space={space} key={each.id} device={each} onChange={refreshAll} />
         ))}
-        {spaceId === null && (
+        {space === null && (
           <Invitation
             joining={isEmpty || isRemoved || value.items.length > 1 ? status.value.device.name : null}
             isAgain={isRemoved || !isEmpty}
@@ -55,8 +58,8 @@ export function Devices(_: ScreenProps) {
           />
         )}
       </ul>
-      <Browsers />
-      <FromScript>{commands()}</FromScript>
+      {space === null && <Browsers />}
+      <FromScript space={space}>{commands(space)}</FromScript>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { ask, isReachable } from "../api/client.ts";
 import type { Opened, PairingStanding } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
@@ -26,7 +27,7 @@ interface InvitationProps {
 
 export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
   const [isJoining, setJoining] = useState(false);
-  const standing = useStanding(opened.value);
+  const standing = useStanding(opened.value, null);
   useEffect(() => {
     if (standing?.state === "joined") {
       tell(texts.devices.add.joined(standing.device?.name ?? texts.devices.add.title));
@@ -72,7 +73,7 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
   const minutes = useMinutesUntil(invitation.expires_at);
   const { add } = texts.devices;
   const close = async () => {
-    await ask("DELETE /v1/pairing", {});
+    await ask("DELETE /v1/pairing", { space: null });
     opened.value = null;
   };
   return (
@@ -105,7 +106,7 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
 }
 
 /** Returns what happens with an invitation, as soon as it happens. */
-export function useStanding(invitation: Opened | null, space: string | null = null): PairingStanding | null {
+export function useStanding(invitation: Opened | null, space: SpaceId): PairingStanding | null {
   const [standing, setStanding] = useState<PairingStanding | null>(null);
   const canReach = isReachable.value;
   useEffect(() => {

@@ -46,7 +46,7 @@ export function JoinForm({ name: before, isAgain, onJoined, onClose }: JoinFormP
 /** Whether the daemon has begun to serve the new device. */
 async function isServing(device: string): Promise<boolean> {
   try {
-    return (await ask("GET /v1/status", {})).device.id === device;
+    return (await ask("GET /v1/status", { space: null })).device.id === device;
   } catch (error) {
     if (error instanceof Problem && (error.status === 0 || error.status === 503)) {
       return false;

@@ -2,8 +2,12 @@
 
 import type { ComponentChildren } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
+import { addressTo, settingsOf } from "../shell/route.ts";
+import { vaultSpaces } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 
 interface PartProps {
   title: string;
@@ -71,5 +75,14 @@ export function AddField({ name, like, action, onAdd, isKept }: AddFieldProps) {
         {action}
       </button>
     </form>
+  );
+}
+
+/** Names the shared spaces that a setting leaves out; by default all. Each leads to its own setting. */
+export function LeftOut({ says, section, spaces = vaultSpaces.value }: { says: string; section: string; spaces?: readonly SpaceId[] }) {
+  return !spaces.some(Boolean) ? null : (
+    <p class="soft left-out">
+      {says} {spaces.filter(Boolean).map((each) => <a key={each} href={addressTo(...settingsOf(each, section))} dir="auto">{spaceName(each)}</a>)}
+    </p>
   );
 }

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { shownText } from "../api/published_text.ts";
 import type { ProgramDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { FolderPicker } from "../tree/folder_picker.tsx";
@@ -33,11 +34,12 @@ export function AccessSummary({ of }: { of: Access }) {
 }
 
 interface FolderScopeProps {
+  space: SpaceId;
   folders: readonly string[];
   onChange: (folders: readonly string[]) => void;
 }
 
-export function FolderScope({ folders, onChange }: FolderScopeProps) {
+export function FolderScope({ space, folders, onChange }: FolderScopeProps) {
   const [isChoosing, setChoosing] = useState(false);
   const add = (folder: string | null) => {
     onChange(folder === null ? folders : [...folders, folder]);
@@ -61,6 +63,7 @@ export function FolderScope({ folders, onChange }: FolderScopeProps) {
       <Button onClick={() => setChoosing(true)}>{words.addFolder}</Button>
       {isChoosing && (
         <FolderPicker
+          spaces={[space]}
           title={words.chooseFolder}
           canChoose={(folder) => !folders.includes(folder)}
           onChoose={add}

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ProgramToken } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { copy } from "../shell/copying.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
@@ -12,7 +13,7 @@ import { FolderScope } from "./program_access.tsx";
 
 const words = texts.access;
 
-export function ProgramForm({ onMade, onClose }: { onMade: (made: ProgramToken) => void; onClose: () => void }) {
+export function ProgramForm({ space, onMade, onClose }: { space: SpaceId; onMade: (made: ProgramToken) => void; onClose: () => void }) {
   const [name, setName] = useState("");
   const [write, setWrite] = useState(false);
   const [replace, setReplace] = useState(false);
@@ -24,7 +25,7 @@ export function ProgramForm({ onMade, onClose }: { onMade: (made: ProgramToken) 
   const give = async () => {
     const rights = { write, replace: write && replace, matches };
     const scope = { folders: [...folders], types: namesIn(types), networks: namesIn(networks) };
-    onMade(await ask("POST /v1/programs", { body: { name: name.trim(), ...rights, ...scope } }));
+    onMade(await ask("POST /v1/programs", { space, body: { name: name.trim(), ...rights, ...scope } }));
   };
   return (
     <Form
@@ -38,7 +39,7 @@ export function ProgramForm({ onMade, onClose }: { onMade: (made: ProgramToken) 
       <Right name={programs.canWrite} isGiven={write} onChange={setWrite} />
       {write && <Right name={words.canReplace} isGiven={replace} onChange={setReplace} />}
       <Right name={words.seesMatches} isGiven={matches} onChange={setMatches} />
-      <FolderScope folders={folders} onChange={setFolders} />
+      <FolderScope space={space} folders={folders} onChange={setFolders} />
       <Field name={programs.types} hint={programs.listLike} value={types} onText={setTypes} />
       <Field name={programs.networks} hint={programs.listLike} value={networks} onText={setNetworks} />
     </Form>

@@ -3,12 +3,13 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ProgramDocument, ProgramToken } from "../api/schema.ts";
-import { changesTokenRequests, useAnswer } from "../api/use_answer.ts";
+import type { SpaceId } from "../api/space.ts";
+import { changesTokenRequests, useAnswer, useReading } from "../api/use_answer.ts";
 import { Dialog, Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { Entry, Part } from "./parts.tsx";
+import { Entry, Part, LeftOut } from "./parts.tsx";
 import { AccessSummary } from "./program_access.tsx";
 import { ProgramForm, Token } from "./program_form.tsx";
 import { TokenRequestList } from "./token_requests.tsx";
@@ -17,13 +18,14 @@ const words = texts.access;
 
 type Open = { kind: "form" } | { kind: "token"; made: ProgramToken } | { kind: "uses" | "end"; of: ProgramDocument };
 
-export function Programs() {
-  const { value, refresh } = useAnswer("GET /v1/programs", {}, changesTokenRequests);
+export function Programs({ space }: { space: SpaceId }) {
+  const { value, refresh } = useReading("programs", (signal) => ask("GET /v1/programs", { space, signal }), changesTokenRequests);
   const [open, setOpen] = useState<Open | null>(null);
   const { programs } = texts.devices;
   const close = () => setOpen(null);
   return (
     <Part title={programs.title} about={programs.about}>
+      {space === null && <LeftOut says={texts.settings.ownPrograms} section="advanced" />}
       <TokenRequestList />
       <ul>
         {value?.items.map((program) => (
@@ -46,6 +48,7 @@ export function Programs() {
       <Button onClick={() => setOpen({ kind: "form" })}>{programs.give}</Button>
       {open?.kind === "form" && (
         <ProgramForm
+          space={space}
           onClose={() => setOpen((now) => (now?.kind === "form" ? null : now))}
           onMade={(made) => {
             setOpen({ kind: "token", made });
@@ -54,7 +57,7 @@ export function Programs() {
         />
       )}
       {open?.kind === "token" && <Token made={open.made} onClose={close} />}
-      {open?.kind === "uses" && <Uses program={open.of} onClose={close} />}
+      {open?.kind === "uses" && <Uses space={space} program={open.of} onClose={close} />}
       {open?.kind === "end" && (
         <Question
           title={programs.endTitle(open.of.name)}
@@ -62,7 +65,7 @@ export function Programs() {
           action={programs.end}
           onClose={close}
           onYes={async () => {
-            await ask("DELETE /v1/programs/{id}", { path: { id: open.of.id } });
+            await ask("DELETE /v1/programs/{id}", { space, path: { id: open.of.id } });
             refresh();
           }}
         />
@@ -71,8 +74,8 @@ export function Programs() {
   );
 }
 
-function Uses({ program: { id, name }, onClose }: { program: ProgramDocument; onClose: () => void }) {
-  const { value } = useAnswer("GET /v1/programs/{id}/uses", { path: { id } });
+function Uses({ space, program: { id, name }, onClose }: { space: SpaceId; program: ProgramDocument; onClose: () => void }) {
+  const { value } = useAnswer("GET /v1/programs/{id}/uses", { space, path: { id } });
   const { programs } = texts.devices;
   return (
     <Dialog title={programs.usesTitle(name)} onClose={onClose}>
@@ -84,7 +87,7 @@ function Uses({ program: { id, name }, onClose }: { program: ProgramDocument; on
             {refused && <span class="device-behind">{programs.refused}</span>}
             <p>
               {keys.map((key) => (
-                <a key={key} href={addressTo("thought", key)} dir="auto">
+                <a key={key} href={addressIn(space, "thought", key)} dir="auto">
                   {key}
                 </a>
               ))}

@@ -1,18 +1,22 @@
-// Buttons for the entries of the attention list whose fix has no other place in the app.
+// The buttons of the entries in the attention list.
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { AttentionDocument, FollowContent } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { askForPhrase } from "../first_run/phrase_request.ts";
 import { Form, Question } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { go, settingsOf, type VaultPlace } from "../shell/route.ts";
 import { Crossing } from "../spaces/share.tsx";
+import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 
 const words = texts.remedies;
 type Remedy = keyof typeof words;
 
+const TROUBLESHOOTING = "/manual/guide/troubleshooting.html";
 const BY_CODE: Partial<Record<string, readonly Remedy[]>> = {
   "attention.embeds.fix": ["share"],
   "attention.expelled.fix": ["readmit"],
@@ -31,21 +35,21 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
   const id = String(named ?? space);
   const close = () => setAsked(null);
   const follow = (body: FollowContent) =>
-    ask("POST /v1/spaces/{id}/follow", { path: { id }, body, space: null });
+    ask("POST /v1/spaces/{id}/follow", { path: { id }, body });
   const requests = {
     readmit: () => follow({}),
     discard: () => follow({ force: true }),
-    unshare: () => ask("POST /v1/spaces/unshare", { body: { path }, space: null }),
+    unshare: () => ask("POST /v1/spaces/unshare", { body: { path } }),
     syncIgnored: () =>
       ask("POST /v1/notes-folders/resume", { body: { path, sync_ignored: true }, space }),
   };
-  if (fix?.code === "sync.paused_here.fix") {
-    const resume = () => ask("POST /v1/sync", { body: { paused: false }, space });
-    return <Button onClick={resume}>{texts.devices.resume}</Button>;
+  const remedies = BY_CODE[(fix ?? cause)?.code ?? ""];
+  if (remedies === undefined) {
+    return <NextStep entry={entry} />;
   }
   return (
     <>
-      {BY_CODE[(fix ?? cause)?.code ?? ""]?.map((each) => (
+      {remedies.map((each) => (
         <Button key={each} onClick={() => setAsked(each)}>
           {words[each].action}
         </Button>
@@ -63,6 +67,63 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
       )}
     </>
   );
+}
+
+/** Does the next step, or leads to it. The daemon's advice comes first, if it is more than a command. */
+function NextStep({ entry }: { entry: AttentionDocument }) {
+  const [isAdvising, setAdvising] = useState(false);
+  const [name, run] = stepOf(entry);
+  const advice = sentencesOf(entry, "fix");
+  return (
+    <>
+      <Button onClick={advice ? () => setAdvising(true) : run}>
+        {advice ? texts.spaces.attention.advice : name}
+      </Button>
+      {isAdvising && (
+        <Question
+          title={texts.spaces.attention.advice}
+          means={[sentencesOf(entry, "cause"), advice]}
+          action={name}
+          onYes={async () => run()}
+          onClose={() => setAdvising(false)}
+        />
+      )}
+    </>
+  );
+}
+
+type Step = [name: string, run: () => unknown];
+
+function stepOf({ kind, space, messages }: AttentionDocument): Step {
+  const open = (...to: VaultPlace): Step => [texts.spaces.attention.open, () => go(...to)];
+  const section = (name: string) => open(...settingsOf(space, name));
+  const help: Step = [texts.sidebar.help, () => window.open(TROUBLESHOOTING, "_blank", "noopener")];
+  const byCode: Partial<Record<string, Step>> = {
+    "sync.paused_here.fix": [
+      texts.devices.resume,
+      () => ask("POST /v1/sync", { space, body: { paused: false } }),
+    ],
+    "attention.closed.fix": help,
+    "attention.conflict_not_shared.fix": open("trash"),
+    "attention.unmatched.fix": section("devices"),
+  };
+  const byKind: Record<typeof kind, Step> = {
+    backup: section("backup"),
+    circle: open("circles"),
+    conflict: open("home"),
+    deletion: section("devices"),
+    device: [texts.devices.tryNow, () => ask("POST /v1/sync", { space, body: {} })],
+    erasure: open("home"),
+    notes_folder: section("folders"),
+    program: section("advanced"),
+    recovery_phrase: [texts.settings.showPhrase, askForPhrase],
+    relay: section("advanced"),
+    revocation: section("devices"),
+    shared_folder: section("advanced"),
+    space: space === null ? help : open("settings", "sharing"),
+    upgrade: help,
+  };
+  return byCode[messages?.fix?.code ?? ""] ?? byKind[kind];
 }
 
 interface RecoverProps {
@@ -96,11 +157,10 @@ function Recover({ onSend, onClose }: RecoverProps) {
 function ShareAgain({ path, to, onClose }: { path: string; to: string; onClose: () => void }) {
   const plan = useAnswer("POST /v1/spaces/share", {
     body: { path, to, dry_run: true },
-    space: null,
   });
   const [withEmbedded, setWithEmbedded] = useState(false);
   const share = () =>
-    ask("POST /v1/spaces/share", { body: { path, to, with_embedded: withEmbedded }, space: null });
+    ask("POST /v1/spaces/share", { body: { path, to, with_embedded: withEmbedded } });
   const { action, means } = words.share;
   return (
     <Form

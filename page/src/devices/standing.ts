@@ -17,8 +17,8 @@ export interface Standing {
   isTrouble: boolean;
 }
 
-/** Returns the status of all devices and relays as a headline. */
-export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: Texts): News {
+/** Returns the status of all devices and relays as a headline. `unsynced` names the shared spaces that are behind. */
+export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: Texts, unsynced: readonly string[] = []): News {
   const here = devices.find((each) => each.is_this);
   const others = devices.filter((each) => !each.is_this && !each.is_removed);
   if (here?.is_removed) {
@@ -34,6 +34,9 @@ export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: T
   const behind = others.filter((each) => !each.safe);
   // Devices sign what they hold. A relay only says it.
   const count = others.filter((each) => each.safe && !isRelay(each)).length + 1;
+  if (unsynced.length > 0 && behind.length < others.length) {
+    return { main: count === 1 ? texts.privateAtRelay : texts.privateOn(count), more: texts.notSynced(unsynced.join(", ")) };
+  }
   const alone = behind.every(isNew) ? texts.onlyHere : texts.newestOnlyHere;
   const unsafe = behind.length < others.length ? texts.hereAndRelay : alone;
   const main = count === 1 ? unsafe : texts.safeOn(count);

@@ -6,11 +6,13 @@ import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { TokenRequestDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { changesTokenRequests, useAnswer } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { space } from "../spaces/current.ts";
+import { SpaceChoice } from "../spaces/choice.tsx";
+import { hasShared } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Entry } from "./parts.tsx";
 import { AccessSummary, FolderScope } from "./program_access.tsx";
@@ -52,7 +54,11 @@ export function TokenRequestBanner({ requests, refresh }: RequestsProps) {
 }
 
 export function TokenRequestList() {
-  const { value, refresh } = useAnswer("GET /v1/token-requests", {}, changesTokenRequests);
+  const { value, refresh } = useAnswer(
+    "GET /v1/token-requests",
+    { space: null },
+    changesTokenRequests,
+  );
   const requests = value?.items ?? [];
   const [review, dialog] = useReview({ requests, refresh });
   return (
@@ -94,14 +100,15 @@ function useReview({ requests, refresh }: RequestsProps) {
 
 function Review({ request, onClose }: { request: TokenRequestDocument; onClose: () => void }) {
   const [folders, setFolders] = useState<readonly string[]>(request.folders);
+  const [space, setSpace] = useState<SpaceId>(null);
   const path = { code: request.code };
   const decline = async () => {
-    await ask("DELETE /v1/token-requests/{code}", { path });
+    await ask("DELETE /v1/token-requests/{code}", { space: null, path });
     onClose();
   };
   const allow = async () => {
     const body = { folders: [...folders] };
-    const { name } = await ask("POST /v1/token-requests/{code}/approve", { path, body });
+    const { name } = await ask("POST /v1/token-requests/{code}/approve", { space, path, body });
     onClose();
     tell(words.allowed(name));
   };
@@ -115,10 +122,12 @@ function Review({ request, onClose }: { request: TokenRequestDocument; onClose: 
         <dd>
           <code>{request.code}</code>
         </dd>
-        {space.value && !space.value.personal && (
+        {hasShared.value && (
           <>
             <dt>{words.space}</dt>
-            <dd dir="auto">{space.value.name}</dd>
+            <dd>
+              <SpaceChoice chosen={space} onChoose={setSpace} />
+            </dd>
           </>
         )}
         <dt>{words.access}</dt>
@@ -126,7 +135,7 @@ function Review({ request, onClose }: { request: TokenRequestDocument; onClose: 
           <AccessSummary of={{ ...request, folders: [...folders] }} />
         </dd>
       </dl>
-      <FolderScope folders={folders} onChange={setFolders} />
+      <FolderScope space={space} folders={folders} onChange={setFolders} />
       <p class="soft">{words.compare}</p>
       <div class="dialog-ways">
         <Button onClick={decline}>{words.decline}</Button>

@@ -9,10 +9,10 @@ import { type Command, EditorView, drawSelection, dropCursor, placeholder, toolt
 import { yCollab, ySyncAnnotation } from "y-codemirror.next";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import { type VaultNode, referenceTo } from "../api/space.ts";
 import { type Pane, type Visit, activePane, paneOf } from "../shell/panes.ts";
 import { hasKeys } from "../shell/written_ahead.ts";
-import { canEdit, space } from "../spaces/current.ts";
+import { canEdit, spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
 import type { FileOfNode } from "../thought/file.ts";
@@ -62,7 +62,7 @@ export interface OpenEditor {
   /** Tells of the headings, until `signal` ends. */
   followOutline(listener: (entries: OutlineEntry[]) => void, signal: AbortSignal): void;
   /** Makes the browser print this text in place of the page, until `signal` ends. */
-  printer(node: () => NodeDocument, signal: AbortSignal): Printer;
+  printer(node: () => VaultNode, signal: AbortSignal): Printer;
 }
 
 const TOUCH_COMMANDS = {
@@ -91,9 +91,9 @@ function rootOf(host: HTMLElement): ShadowRoot {
 }
 
 /** Shows a PDF or a canvas in `host`, until `signal` ends. */
-export async function openViewer(host: HTMLElement, node: NodeDocument, file: FileOfNode, at: string, signal: AbortSignal): Promise<void> {
+export async function openViewer(host: HTMLElement, node: VaultNode, file: FileOfNode, at: string, signal: AbortSignal): Promise<void> {
   const root = rootOf(host);
-  const viewer = await viewerOf(file, at, { node, within: [node.key], look: preview(), root, signal });
+  const viewer = await viewerOf(file, at, { node, within: [referenceTo(node)], look: preview(), root, signal });
   if (!signal.aborted) {
     root.replaceChildren(viewer);
   }
@@ -101,15 +101,15 @@ export async function openViewer(host: HTMLElement, node: NodeDocument, file: Fi
 
 /** Shows a text in `host` as soon as it is complete, until it is left; throws a `Problem`. */
 export async function openEditor(host: HTMLElement, opening: Opening): Promise<OpenEditor | null> {
-  const { signal } = opening;
+  const { space, signal } = opening;
   const [live, devices] = abilities.outbox
     ? [await openKeptText(opening, abilities.outbox), null]
-    : await Promise.all([openText(opening), ask("GET /v1/devices", { signal })]);
+    : await Promise.all([openText(opening), ask("GET /v1/devices", { space, signal })]);
   if (live === null || signal.aborted) {
     return null;
   }
-  live.awareness.setLocalStateField("user", { name: space.value?.me ?? devices?.items.find((device) => device.is_this)?.name ?? "" });
-  return editorOf(host, live, opening, borrowHistory(opening.key, Text.of(live.text.toString().split("\n")), signal));
+  live.awareness.setLocalStateField("user", { name: spaceWith(space)?.me ?? devices?.items.find((device) => device.is_this)?.name ?? "" });
+  return editorOf(host, live, opening, borrowHistory(opening, Text.of(live.text.toString().split("\n")), signal));
 }
 
 /** Shows a text that is there already. Without a history, undo ends with the editor. */
@@ -138,25 +138,25 @@ export function editorOf(host: HTMLElement, live: LiveText, opening: Omit<Openin
   };
 }
 
-function stateOf({ text, awareness }: LiveText, { key, title, isDendron, isReadOnly }: Omit<Opening, "onEnd">, history?: UndoHistory): EditorState {
+function stateOf({ text, awareness }: LiveText, { space, key, title, isDendron, isReadOnly }: Omit<Opening, "onEnd">, history?: UndoHistory): EditorState {
   return EditorState.create({
     doc: text.toString(),
     extensions: [
-      note.of({ key, title, within: [], isDendron }),
+      note.of({ space, key, title, within: [], isDendron }),
       preview(),
       keys,
       followers,
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
-      canEdit.value && !isReadOnly ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
+      canEdit(space) && !isReadOnly ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
       lineEnds,
       wholeCharacters,
       middleClick,
       undoing(history ?? new UndoHistory(Text.of(text.toString().split("\n"))), history !== undefined),
       yCollab(text, null, { undoManager: false }),
-      cursors(text, awareness, space.value?.me ?? null),
-      completions(key, isDendron),
+      cursors(text, awareness, spaceWith(space)?.me ?? null),
+      completions({ space, key }, isDendron),
       tooltips({ tooltipSpace: spaceOf }),
     ],
   });

@@ -16,8 +16,8 @@ import { replaceText } from "./replace_text.ts";
 const FROM_DAEMON = "daemon";
 
 /** Opens a text as the phone or its daemon has it; throws a `Problem`. */
-export async function openKeptText({ key, title, signal }: Opening, outbox: Outbox): Promise<LiveText> {
-  const fetchText = () => ask("GET /v1/nodes/{key}/body", { path: { key }, signal });
+export async function openKeptText({ space, key, title, signal }: Opening, outbox: Outbox): Promise<LiveText> {
+  const fetchText = () => ask("GET /v1/nodes/{key}/body", { space, path: { key }, signal });
   /** What the outbox builds on: the last text that came, or that was put into it. */
   let read = await fetchText();
   let edits = 0;
@@ -29,9 +29,9 @@ export async function openKeptText({ key, title, signal }: Opening, outbox: Outb
 
   const store = async () => {
     for (let now = text.toString(); now !== read; now = text.toString()) {
-      await outbox.change({ key, label: title() }, { read, text: now });
+      await outbox.change({ space, key, label: title() }, { read, text: now });
       read = now;
-      countEdit(key);
+      countEdit({ space, key });
     }
     release(text);
   };

@@ -6,7 +6,7 @@ import type { Awareness } from "y-protocols/awareness";
 import { WebsocketProvider, messageSync } from "y-websocket";
 import { Doc, type Text } from "yjs";
 import { Problem, ask } from "../api/client.ts";
-import { spaceId } from "../api/space.ts";
+import { type NodeRef, located } from "../api/space.ts";
 import { proxyFault } from "../shell/notice.tsx";
 import { keep, keepRefused, release } from "../shell/saving.tsx";
 import { countEdit } from "../thought/pulses.ts";
@@ -28,8 +28,7 @@ export interface LiveText {
 }
 
 /** What belongs to a text as long as it is open. */
-export interface Opening {
-  key: string;
+export interface Opening extends NodeRef {
   /** Returns the title that the thought has now. */
   title: () => string;
   isDendron: boolean;
@@ -45,7 +44,7 @@ export async function openText(opening: Opening): Promise<LiveText | null> {
   const { key, signal } = opening;
   const address = `${location.origin.replace(/^http/, "ws")}/v1/bodies`;
   const provider = new WebsocketProvider(address, encodeURIComponent(key), new Doc(), {
-    params: await ticketFor(key, signal),
+    params: await ticketFor(opening, signal),
     disableBc: true, // other tabs get the edits from the daemon, so that what they see is durable
   });
   const end = keepUntilStored(provider, opening);
@@ -55,7 +54,7 @@ export async function openText(opening: Opening): Promise<LiveText | null> {
     if (event?.code === TOO_LARGE) {
       queueMicrotask(() => end(ENDS.refused)); // it would be sent again and again
     } else if (provider.shouldConnect) {
-      void prepareReturn(provider, key, end).then(noteFailure);
+      void prepareReturn(provider, opening, end).then(noteFailure);
     }
   });
   return new Promise((resolve) => {
@@ -64,10 +63,10 @@ export async function openText(opening: Opening): Promise<LiveText | null> {
   });
 }
 
-async function ticketFor(key: string, signal?: AbortSignal): Promise<Record<string, string>> {
+async function ticketFor({ space, key }: NodeRef, signal?: AbortSignal): Promise<Record<string, string>> {
   const body = { path: `/v1/bodies/${encodeURIComponent(key)}` };
-  const { ticket } = await ask("POST /v1/tickets", signal ? { body, signal } : { body });
-  return spaceId === null ? { ticket } : { ticket, space: spaceId };
+  const { ticket } = await ask("POST /v1/tickets", { space, body, signal });
+  return space === null ? { ticket } : { ticket, space };
 }
 
 /** Says so if WebSockets keep failing while other requests work. Returns what to call after a failure. */
@@ -91,10 +90,10 @@ function watchUpgrades(provider: WebsocketProvider): (doesHttpWork: boolean) => 
 }
 
 /** Gets a new ticket, because a daemon that was started anew does not know the old one. Returns whether it has one. */
-async function prepareReturn(provider: WebsocketProvider, key: string, end: (code: number) => void): Promise<boolean> {
+async function prepareReturn(provider: WebsocketProvider, of: NodeRef, end: (code: number) => void): Promise<boolean> {
   try {
-    provider.params = await ticketFor(key);
-    await ask("GET /v1/nodes/{key}", { path: { key } }); // a WebSocket does not tell why it is refused
+    provider.params = await ticketFor(of);
+    await ask("GET /v1/nodes/{key}", located(of)); // a WebSocket does not tell why it is refused
     return true;
   } catch (error) {
     if (!(error instanceof Problem)) {
@@ -112,7 +111,7 @@ async function prepareReturn(provider: WebsocketProvider, key: string, end: (cod
  *
  * Returns what to call if the daemon takes no more.
  */
-function keepUntilStored(provider: WebsocketProvider, { key, title, signal, onEnd }: Opening): (code: number) => void {
+function keepUntilStored(provider: WebsocketProvider, { space, key, title, signal, onEnd }: Opening): (code: number) => void {
   const receipt = new Receipt(provider.doc);
   const describe = () => ({ title: title(), text: receipt.passages().join("\n\n") });
   let isOver = false;
@@ -131,7 +130,7 @@ function keepUntilStored(provider: WebsocketProvider, { key, title, signal, onEn
   provider.doc.on("update", (update: Uint8Array, origin: unknown) => {
     if (origin !== provider && !isOver) {
       receipt.expect(update);
-      countEdit(key);
+      countEdit({ space, key });
       settle();
     }
   });

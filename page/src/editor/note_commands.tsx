@@ -19,9 +19,9 @@ export function editingCommands({
   node,
   show,
 }: Pick<NoteMenuContext, "node" | "show">): MenuEntry[] {
-  const editor = editorFor(node.key);
+  const editor = editorFor(node);
   const isDisabled = editor === undefined;
-  const mayEdit = canEdit.value;
+  const mayEdit = canEdit(node.space);
   return [
     mayEdit && {
       name: words.insertTemplate,
@@ -30,7 +30,7 @@ export function editingCommands({
     },
     mayEdit && { name: words.insertTable, isDisabled, run: () => editor?.insertTable() },
     mayEdit && { name: texts.editor.addProperty, run: () => askForProperty(node.key) },
-    mayEdit && { name: texts.files.add, run: () => chooseFiles(node.key) },
+    mayEdit && { name: texts.files.add, run: () => chooseFiles(node) },
     { name: words.foldAll, isDisabled, run: () => editor?.foldAll() },
     { name: words.unfoldAll, isDisabled, run: () => editor?.unfoldAll() },
   ];

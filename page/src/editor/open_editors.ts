@@ -1,10 +1,11 @@
 // The editors that are open, for the menu of a note. This loads nothing of CodeMirror.
 
 import { signal } from "@preact/signals";
+import { isSameNode, type NodeRef } from "../api/space.ts";
 import { activePane, paneOf } from "../shell/panes.ts";
 
 export interface EditorCommands {
-  key: string;
+  note: NodeRef;
   element: HTMLElement;
   foldAll(): void;
   unfoldAll(): void;
@@ -16,7 +17,7 @@ export interface EditorCommands {
 export const openEditors = signal<readonly EditorCommands[]>([]);
 
 /** Returns the editor of a note; of two, that in the active pane. */
-export function editorFor(key: string): EditorCommands | undefined {
-  const all = openEditors.value.filter((each) => each.key === key);
+export function editorFor(note: NodeRef): EditorCommands | undefined {
+  const all = openEditors.value.filter((each) => isSameNode(note, each.note));
   return all.find(({ element }) => paneOf(element) === activePane.peek()) ?? all[0];
 }

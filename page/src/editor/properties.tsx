@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import { Holders } from "../circles/holders.tsx";
 import { FoldButton } from "../shell/fold.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
@@ -34,7 +34,7 @@ function useIsAsked(key: string): boolean {
   return useContext(InPane) === activePane.value && asked.value === key;
 }
 
-export function Properties({ node }: { node: NodeDocument }) {
+export function Properties({ node }: { node: VaultNode }) {
   const count = propertiesOf(node).length;
   const isAsked = useIsAsked(node.key);
   const isShown = useRef(false); // it stays after the last one is removed, and so does the focus
@@ -52,7 +52,7 @@ export function Properties({ node }: { node: NodeDocument }) {
   );
 }
 
-function PropertyList({ node }: { node: NodeDocument }) {
+function PropertyList({ node }: { node: VaultNode }) {
   const { key, label, metadata } = node;
   const [isAdding, setAdding] = useState(false);
   const adding = useRef<HTMLDivElement>(null);
@@ -66,11 +66,11 @@ function PropertyList({ node }: { node: NodeDocument }) {
   const [holders, counted] = [keptHolders(node), votesCounted(node)];
   const shown = propertiesOf(node).filter(([name]) => holders === null || name !== "holders");
   const change: Change = (name, value) =>
-    save({ title: label, text: `${name}: ${writtenOf(value)}` }, () => changeProperty(key, name, value));
+    save({ title: label, text: `${name}: ${writtenOf(value)}` }, () => changeProperty(node, name, value));
   const remove = async (name: string) => {
-    await changeProperty(key, name, null);
+    await changeProperty(node, name, null);
     adding.current?.querySelector("button")?.focus();
-    await tellUndoable(words.removed(name));
+    await tellUndoable(node.space, words.removed(name));
   };
   const end = () => {
     setAdding(false);
@@ -91,15 +91,15 @@ function PropertyList({ node }: { node: NodeDocument }) {
         <div class="property" key={name}>
           <div class="property-pair">
             <span dir="auto">{name}</span>
-            <Value of={key} name={name} value={value} onChange={(now) => change(name, now)} />
+            <Value of={node} name={name} value={value} onChange={(now) => change(name, now)} />
           </div>
-          <button type="button" hidden={!canEdit.value} aria-label={words.remove(name)} onClick={() => attempt(() => remove(name))}>
+          <button type="button" hidden={!canEdit(node.space)} aria-label={words.remove(name)} onClick={() => attempt(() => remove(name))}>
             ×
           </button>
         </div>
       ))}
       {holders && <Holders holders={holders} />}
-      <div ref={adding} class="property-adding" hidden={!canEdit.value}>
+      <div ref={adding} class="property-adding" hidden={!canEdit(node.space)}>
         {isAdding ? <NewProperty onAdd={add} onCancel={end} /> : <Button kind="text" onClick={() => setAdding(true)}>{words.addProperty}</Button>}
       </div>
     </div>

@@ -1,6 +1,7 @@
 // The field for each kind of property.
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { NodeRef } from "../api/space.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
 import { tell } from "../shell/notice.tsx";
@@ -17,8 +18,7 @@ const Link = onDemand<PropertyLinkProps>(
 );
 
 interface ValueProps {
-  /** The key of the note. */
-  of: string;
+  of: NodeRef;
   name: string;
   value: unknown;
   onChange: (value: unknown) => Promise<void>;
@@ -35,7 +35,7 @@ export function Value(props: ValueProps) {
         <input
           type="checkbox"
           aria-label={name}
-          disabled={!canEdit.value}
+          disabled={!canEdit(of.space)}
           checked={value === true}
           onChange={({ currentTarget }) => onChange(currentTarget.checked)}
         />
@@ -44,13 +44,13 @@ export function Value(props: ValueProps) {
       return <List {...props} />;
     case "number":
     case "date":
-      return <Field key={kind} type={kind} name={name} stored={stored} onWrite={write} />;
+      return <Field key={kind} of={of} type={kind} name={name} stored={stored} onWrite={write} />;
     case "time": {
       const { local, zone } = partsOfTime(stored);
       const onWrite = (written: string) => onChange(written && timeLike(stored, written));
       return (
         <div class="property-time">
-          <Field type="datetime-local" name={name} stored={local} onWrite={onWrite} />
+          <Field of={of} type="datetime-local" name={name} stored={local} onWrite={onWrite} />
           {zone}
         </div>
       );
@@ -63,6 +63,7 @@ export function Value(props: ValueProps) {
 }
 
 interface FieldProps {
+  of: NodeRef;
   name: string;
   stored: string;
   onWrite: (written: string) => unknown;
@@ -73,7 +74,7 @@ interface FieldProps {
 }
 
 /** Saves on Enter and when it is left. What arrives from elsewhere never replaces what is typed. */
-function Field({ name, stored, onWrite, type, onEnd }: FieldProps) {
+function Field({ of, name, stored, onWrite, type, onEnd }: FieldProps) {
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const before = useRef(""); // what the field held before somebody wrote in it
   const isTyped = useRef(false);
@@ -113,7 +114,13 @@ function Field({ name, stored, onWrite, type, onEnd }: FieldProps) {
     finish();
     onEnd?.(false);
   };
-  const common = { ref: field, "aria-label": name, readOnly: !canEdit.value, onKeyDown, onBlur };
+  const common = {
+    ref: field,
+    "aria-label": name,
+    readOnly: !canEdit(of.space),
+    onKeyDown,
+    onBlur,
+  };
   if (type === undefined) {
     return (
       <textarea
@@ -144,8 +151,7 @@ function Field({ name, stored, onWrite, type, onEnd }: FieldProps) {
   );
 }
 
-interface WordsProps extends Pick<FieldProps, "name" | "stored" | "onWrite"> {
-  of: string;
+interface WordsProps extends Pick<FieldProps, "name" | "stored" | "onWrite" | "of"> {
   /** The name of the property, if the text may have links. */
   linked: string | null;
 }
@@ -168,7 +174,7 @@ function Words({ of, linked, ...field }: WordsProps) {
     setOpen(false);
   };
   if (isOpen || !hasLinks) {
-    return <Field {...field} onEnd={isOpen ? onEnd : undefined} />;
+    return <Field of={of} {...field} onEnd={isOpen ? onEnd : undefined} />;
   }
   return (
     <div class="property-links" dir="auto">
@@ -179,7 +185,7 @@ function Words({ of, linked, ...field }: WordsProps) {
         ref={button}
         type="button"
         class="property-edit"
-        hidden={!canEdit.value}
+        hidden={!canEdit(of.space)}
         aria-label={words.editProperty(field.name)}
         onClick={() => setOpen(true)}
       >
@@ -240,7 +246,7 @@ function List({ of, name, value, onChange }: ValueProps) {
           />
           <button
             type="button"
-            hidden={!canEdit.value}
+            hidden={!canEdit(of.space)}
             aria-label={words.removeItem(writtenOf(item), name)}
             onClick={({ detail }) => {
               void change(at, 1, "");
@@ -255,7 +261,7 @@ function List({ of, name, value, onChange }: ValueProps) {
       ))}
       <input
         ref={adding}
-        hidden={!canEdit.value}
+        hidden={!canEdit(of.space)}
         dir="auto"
         autocomplete="off"
         aria-label={name}

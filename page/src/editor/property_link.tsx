@@ -1,8 +1,10 @@
 // A link in the value of a property.
 
-import { useAnswer } from "../api/use_answer.ts";
+import type { NodeRef } from "../api/space.ts";
+import { useReading } from "../api/use_answer.ts";
 import { attempt } from "../shell/notice.tsx";
 import { paneOf, wantsBeside } from "../shell/panes.ts";
+import { meantBy } from "../thought/linking.ts";
 import type { Target } from "./preview/addresses.ts";
 import { followLink } from "./preview/following.ts";
 import { addressOfLink, tagOf } from "./preview/link_addresses.ts";
@@ -10,8 +12,7 @@ import { partsOf } from "./preview/targets.ts";
 
 export interface PropertyLinkProps {
   link: Target;
-  /** The key of the note. */
-  from: string;
+  from: NodeRef;
   words: string;
 }
 
@@ -31,10 +32,7 @@ export function PropertyLink(props: PropertyLinkProps) {
 
 function NoteLink({ link, from, words }: PropertyLinkProps) {
   const [name] = partsOf(link.target);
-  const { value } = useAnswer("GET /v1/nodes/{key}/meant", {
-    path: { key: from },
-    query: { name },
-  });
+  const { value } = useReading(name, async () => ({ meant: await meantBy(name, from) }));
   const onClick = (event: MouseEvent) => {
     if (wantsBeside(event) || !(event.ctrlKey || event.metaKey || event.shiftKey)) {
       const pane = wantsBeside(event) ? "second" : paneOf(event.currentTarget as Element);
@@ -46,8 +44,8 @@ function NoteLink({ link, from, words }: PropertyLinkProps) {
   };
   return (
     <a
-      class={value && !value.key && !value.elsewhere ? "is-missing" : undefined}
-      href={addressOfLink(link, from, value?.elsewhere ? null : value?.key)}
+      class={value?.meant === null ? "is-missing" : undefined}
+      href={addressOfLink(link, from, value?.meant)}
       onClick={onClick}
     >
       {words}

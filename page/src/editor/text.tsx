@@ -4,10 +4,10 @@ import { useContext, useEffect, useLayoutEffect, useRef, useState } from "preact
 import { Problem } from "../api/client.ts";
 import { atEvents } from "../api/events.ts";
 import { busyUntil } from "../api/idle.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import { type VaultNode, type NodeRef, located, isSameNode } from "../api/space.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
 import { PartNotLoaded } from "../shell/loading.ts";
-import { InPane, visits } from "../shell/panes.ts";
+import { InPane, visits, shows } from "../shell/panes.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { fileNameOf, readable } from "../shell/reading.ts";
 import { isWritingAhead, takeWrittenAhead, takesTyping } from "../shell/written_ahead.ts";
@@ -27,7 +27,7 @@ const loadingEditor = loadEditor();
 loadingEditor.catch(() => undefined);
 
 interface TextProps {
-  node: NodeDocument;
+  node: VaultNode;
   /** Gets the editor when it is there, and null when it has gone. */
   onEditor?: (editor: OpenEditor | null) => void;
 }
@@ -48,8 +48,8 @@ export function Text({ node, onEditor }: TextProps) {
   const pane = useContext(InPane);
   const visit = visits[pane].value;
   useLayoutEffect(() => {
-    const [, key, at = ""] = visit?.place ?? [];
-    if (editor === null || visit === null || key !== node.key) {
+    const [, , at = ""] = visit?.place ?? [];
+    if (editor === null || visit === null || !shows(visit, node)) {
       return undefined;
     }
     if (!editor.returnTo(visit) && at !== "" && !(viewed && at.startsWith("#"))) {
@@ -57,7 +57,7 @@ export function Text({ node, onEditor }: TextProps) {
     }
     if (takesTyping(visit) && isWritingAhead()) {
       const letters = at === "!" ? takeWrittenAhead() : takeWrittenAhead().trimStart(); // a second Enter was for the search
-      if (at !== "!" && (node.type === "file" || !canEdit.value)) {
+      if (at !== "!" && (node.type === "file" || !canEdit(node.space))) {
         host.current?.closest(".sheet")?.querySelector("h1")?.focus({ preventScroll: true });
       } else {
         editor.takeFocus();
@@ -72,16 +72,16 @@ export function Text({ node, onEditor }: TextProps) {
       {viewed && <Viewer node={node} file={viewed} />}
       <div class="thought-text" dir="auto">
         <div ref={host} hidden={editor === null || (fileOf(node) !== null && !node.body)} />
-        {editor === null && isLate && <Waiting of={node.key} />}
+        {editor === null && isLate && <Waiting of={node} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
-      {editor && host.current && canEdit.value && !fileOf(node) && <TouchBar editor={editor} host={host.current} />}
+      {editor && host.current && canEdit(node.space) && !fileOf(node) && <TouchBar editor={editor} host={host.current} />}
     </>
   );
 }
 
 /** A PDF or a canvas on its own page. */
-function Viewer({ node, file }: { node: NodeDocument; file: FileOfNode }) {
+function Viewer({ node, file }: { node: VaultNode; file: FileOfNode }) {
   const host = useRef<HTMLDivElement>(null);
   const [, , at = ""] = visits[useContext(InPane)].value?.place ?? [];
   useEffect(() => {
@@ -96,16 +96,16 @@ function Viewer({ node, file }: { node: NodeDocument; file: FileOfNode }) {
 }
 
 /** The editor is there at once, as a rule. Only if not, the text is shown as it was written. */
-function Waiting({ of: key }: { of: string }) {
-  return <div>{readable(useAnswer("GET /v1/nodes/{key}/body", { path: { key } }).value ?? "")}</div>;
+function Waiting({ of }: { of: NodeRef }) {
+  return <div>{readable(useAnswer("GET /v1/nodes/{key}/body", located(of)).value ?? "")}</div>;
 }
 
 /** Opens the text of a node for writing, and again if the daemon holds another one than the editor. */
-function useEditor(host: { current: HTMLDivElement | null }, { key, label, type, metadata }: NodeDocument) {
+function useEditor(host: { current: HTMLDivElement | null }, { space, key, label, type, metadata }: VaultNode) {
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   const [count, setCount] = useState(0);
-  const isReadOnly = fileOf({ type, metadata }) !== null; // a text would reach no file
+  const isReadOnly = fileOf({ space, type, metadata }) !== null; // a text would reach no file
   const title = useRef(label);
   title.current = label;
   const retry = () => setCount((before) => before + 1);
@@ -116,7 +116,7 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, type,
     const open = async () => {
       const { openEditor, ENDS } = await loadingEditor;
       const onEnd = (code: number) => (code === ENDS.deleted ? setProblem(new Problem(texts.thought.gone, 404)) : retry());
-      const opening = { key, title: () => title.current, isDendron: isDendron({ metadata }), isReadOnly, signal, onEnd };
+      const opening = { space, key, title: () => title.current, isDendron: isDendron({ metadata }), isReadOnly, signal, onEnd };
       setEditor(await openEditor(host.current as HTMLDivElement, opening));
     };
     setProblem(null);
@@ -132,9 +132,9 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, type,
       leaving.abort();
       setEditor(null);
     };
-  }, [key, count, canEdit.value]);
+  }, [key, count, canEdit(space)]);
   // The editor holds what was deleted from the text, to undo that.
-  useEffect(() => atEvents((event) => event.key === key && event.type.endsWith(".erased") && retry()), [key]);
+  useEffect(() => atEvents((event) => isSameNode({ space, key }, event) && event.type.endsWith(".erased") && retry()), [key]);
   useSecondTry(problem, retry);
   return { editor: problem === null ? editor : null, problem, retry };
 }

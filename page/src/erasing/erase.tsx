@@ -2,10 +2,12 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { erases, useAnswer, useReading } from "../api/use_answer.ts";
 import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { spaceName } from "../spaces/texts.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { type Erasing, erasing } from "./erasing.ts";
@@ -21,17 +23,17 @@ export function Erase() {
     return null;
   }
   return erased ? (
-    <Remains erased={erased} />
+    <Remains space={erasing.value.space} erased={erased} />
   ) : (
     <Confirm wanted={erasing.value} onErased={setErased} />
   );
 }
 
 function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Erased) => void }) {
-  const { what, keys, afterwards } = wanted;
+  const { space, what, keys, afterwards } = wanted;
   const body = { keys, versions: what === "versions", trash: what === "trash" };
   const dryRun = (signal: AbortSignal) =>
-    ask("POST /v1/erasures", { body: { ...body, dry_run: true }, signal });
+    ask("POST /v1/erasures", { space, body: { ...body, dry_run: true }, signal });
   const { value, problem, refresh } = useReading(
     JSON.stringify(body),
     dryRun,
@@ -40,12 +42,13 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
   const { offer, withdraw } = useWithdrawal(value?.posts ?? [], what !== "versions");
   const erase = async () => {
     await withdraw();
-    onErased(await ask("POST /v1/erasures", { body }));
+    onErased(await ask("POST /v1/erasures", { space, body }));
     afterwards?.();
   };
   return (
     <Dialog title={words.titles[what]} onClose={close}>
       <ErrorLine problem={problem} onRetry={refresh} />
+      {space && <p class="shared-sign">{spaceName(space)}</p>}
       {value?.count === 0 && <p class="soft">{words.nothing}</p>}
       {value !== null && value.count > 0 && (
         <>
@@ -77,10 +80,10 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
 }
 
 /** Relays and folders leave the list while it is shown. */
-function Remains({ erased }: { erased: Erased }) {
+function Remains({ space, erased }: { space: SpaceId; erased: Erased }) {
   const now = useAnswer(
     "GET /v1/erasures",
-    {},
+    { space },
     (event) => erases(event) || event.type.startsWith("sync."),
   );
   const { remains, is_scrubbed: isScrubbed } = now.value ?? erased;

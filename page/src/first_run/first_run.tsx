@@ -38,11 +38,11 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
   const [problem, setProblem] = useState<Problem | null>(null);
   const start = (...first: Place) => {
     setProblem(null);
-    goInstead(...first);
+    goInstead(null, ...first);
     ask("POST /v1/setup/start", { body: wishes }).catch((refusal: Problem) => {
       setProblem(refusal);
       if (refusal.code !== "setup.in_progress") {
-        goInstead("home");
+        goInstead(null, "home");
       }
     });
   };

@@ -16,7 +16,7 @@ const { settings } = texts;
 const putOff = () => phraseRequest.value?.close(false);
 
 export function PhraseDialog() {
-  const { value: shown, problem } = useAnswer("POST /v1/recovery-phrase/show", { space: null });
+  const { value: shown, problem } = useAnswer("POST /v1/recovery-phrase/show", {});
   const [isWritten, setWritten] = useState(false);
   if (shown && isWritten) {
     return <Answers asked={shown.asked} onBack={() => setWritten(false)} />;
@@ -51,7 +51,7 @@ export function PhraseDialog() {
 function Answers({ asked, onBack }: { asked: readonly number[]; onBack: () => void }) {
   const [answers, setAnswers] = useState(asked.map(() => ""));
   const [isBusy, confirm] = useAttempt(async () => {
-    await ask("POST /v1/recovery-phrase/confirm", { body: { answers }, space: null });
+    await ask("POST /v1/recovery-phrase/confirm", { body: { answers } });
     phraseRequest.value?.close(true);
     tell(settings.phraseConfirmed);
   });

@@ -1,15 +1,13 @@
 // What is shown while no note is open: the recent ones, or how to get some.
 
 import { abilities } from "../api/abilities.ts";
-import { spaceId } from "../api/space.ts";
+import { referenceTo } from "../api/space.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { dialog } from "../shell/beside.ts";
 import { Button, ErrorLine, Headline, SharedSign, ThoughtLine } from "../shell/pieces.tsx";
 import { folderNameOf } from "../shell/reading.ts";
-import { addressTo, goToAddress, settingsAddress } from "../shell/route.ts";
+import { addressIn, go, type ScreenProps, settingsOf } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
-import { canCreate } from "../spaces/new_notes.ts";
-import { referenceTo } from "../spaces/references.ts";
 import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askForNote } from "../tree/arranging.ts";
@@ -20,33 +18,30 @@ const SHOWN = 12;
 const RECENT = { order: "updated", written: true, subtopics: false, limit: SHOWN + 1 } as const;
 const words = texts.home;
 
-export function Home() {
+/** Without a space, it lists all of them. */
+export function Home({ space }: ScreenProps) {
   const { value, problem, refresh } = useVault(
     "recent",
-    (signal) => readVaultNodes(RECENT, signal),
+    (signal) => readVaultNodes(RECENT, signal, space),
     changesNodes(),
   );
   const isEmpty = value?.length === 0;
-  // In a shared space, the folder chooser would cover the warning about its members.
-  const asksAtOnce = spaceId === null ? ["open"] : [];
   return (
     <div class="home-screen">
       <Headline>{isEmpty ? words.empty : words.recent}</Headline>
-      <RecentTabs current="latest" />
+      <RecentTabs space={space} current="latest" />
       <p class="home-actions">
-        {canCreate.value && (
-          <Button kind="main" onClick={askForNote}>
+        {canEdit(space) && (
+          <Button kind="main" onClick={() => askForNote(space)}>
             {texts.sidebar.newNote}
           </Button>
         )}
-        {isEmpty && canEdit.value && abilities.canAdminister && (
+        {isEmpty && canEdit(space) && abilities.canAdminister && (
           <>
-            <Button onClick={() => goToAddress(settingsAddress(spaceId, "folders", ...asksAtOnce))}>
+            <Button onClick={() => go(...settingsOf(space, "folders", "open"))}>
               {words.openFolder}
             </Button>
-            <Button onClick={() => goToAddress(settingsAddress(spaceId, "import"))}>
-              {words.import}
-            </Button>
+            <Button onClick={() => go(...settingsOf(space, "import"))}>{words.import}</Button>
           </>
         )}
         <Button
@@ -57,12 +52,12 @@ export function Home() {
           {words.commands}
         </Button>
       </p>
-      {(value || problem) && <Cards />}
+      {(value || problem) && <Cards space={space} />}
       <ErrorLine problem={problem} onRetry={refresh} />
       <ul class="home-recent" aria-label={words.recent}>
         {value?.slice(0, SHOWN).map((node) => (
           <li key={referenceTo(node)}>
-            <ThoughtLine node={node}>
+            <ThoughtLine space={node.space} node={node}>
               <small>
                 {[folderNameOf(node), ago(node.updated_at)].filter(Boolean).join(" · ")}
                 <SharedSign node={node} />
@@ -72,7 +67,7 @@ export function Home() {
         ))}
       </ul>
       {value && value.length > SHOWN && (
-        <a class="soft" href={addressTo("alive", "time")}>
+        <a class="soft" href={addressIn(space, "alive", "time")}>
           {texts.sidebar.allNotes}
         </a>
       )}

@@ -1,16 +1,33 @@
 // The tabs of the recent notes. Each is a screen, so that the start loads only the first.
 
+import type { SpaceId } from "../api/space.ts";
 import { Parts } from "../shell/parts.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn, goIn, place } from "../shell/route.ts";
+import { SpaceChoice } from "../spaces/choice.tsx";
 import { texts } from "../texts/texts.ts";
 
-export function RecentTabs({ current }: { current: "latest" | "time" | "now" | "timeline" }) {
+export function RecentTabs({
+  space,
+  current,
+}: {
+  space: SpaceId;
+  current: "latest" | "time" | "now" | "timeline";
+}) {
   const { time, now } = texts.alive.kinds;
   const parts = [
-    { title: texts.home.latest, href: addressTo("home"), isOpen: current === "latest" },
-    { title: time.name, href: addressTo("alive", "time"), isOpen: current === "time" },
-    { title: now.name, href: addressTo("alive", "now"), isOpen: current === "now" },
-    { title: texts.time.name, href: addressTo("time"), isOpen: current === "timeline" },
+    { title: texts.home.latest, href: addressIn(space, "home"), isOpen: current === "latest" },
+    { title: time.name, href: addressIn(space, "alive", "time"), isOpen: current === "time" },
+    { title: now.name, href: addressIn(space, "alive", "now"), isOpen: current === "now" },
+    { title: texts.time.name, href: addressIn(space, "time"), isOpen: current === "timeline" },
   ];
-  return <Parts name={texts.alive.lists} parts={parts} />;
+  return (
+    <div class="home-tabs">
+      <Parts name={texts.alive.lists} parts={parts} />
+      <SpaceChoice
+        chosen={space}
+        offersAll={current !== "timeline"}
+        onChoose={(chosen) => goIn(chosen, ...place.value)}
+      />
+    </div>
+  );
 }

@@ -1,9 +1,12 @@
 // The filter and the switches of the graph.
 
 import { ask, Problem } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { changesNodes, useLast, useReading } from "../api/use_answer.ts";
 import { type Remarked, SearchRemark } from "../say/search_remark.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { goIn } from "../shell/route.ts";
+import { SpaceChoice } from "../spaces/choice.tsx";
 import { texts } from "../texts/texts.ts";
 import { hidesLinks, showsAttachments } from "./options.ts";
 
@@ -23,45 +26,53 @@ interface Filtered {
   problem: Problem | null;
 }
 
-export function useMatches(typed: string): Filtered {
+export function useMatches(space: SpaceId, typed: string): Filtered {
   const [q, withFiles] = [typed.trim(), showsAttachments.value];
   const { value, problem } = useReading(
     `${withFiles} ${q}`,
-    async (signal) => ({ matches: q === "" ? null : await find(q, withFiles, signal) }),
+    async (signal) => ({ matches: q === "" ? null : await find(space, q, withFiles, signal) }),
     changesNodes(),
   );
   return { matches: useLast(value)?.matches ?? null, problem };
 }
 
-async function find(q: string, withFiles: boolean, signal: AbortSignal): Promise<Matches> {
+async function find(
+  space: SpaceId,
+  q: string,
+  withFiles: boolean,
+  signal: AbortSignal,
+): Promise<Matches> {
   await new Promise((resolve) => setTimeout(resolve, TYPING_MS));
   const query = { q, mode: "text", all_words: true, limit: MOST_MATCHES } as const;
   const found = await ask("GET /v1/search", {
+    space,
     query: { ...query, syntax: "operators" },
     signal,
   }).catch((error: unknown) => {
     if (error instanceof Problem && [400, 422].includes(error.status)) {
-      return ask("GET /v1/search", { query, signal }); // an operator that is half typed
+      return ask("GET /v1/search", { space, query, signal }); // an operator that is half typed
     }
     throw error;
   });
   const keys = found.items.map(({ node }) => node.key);
-  const { items } = await ask("POST /v1/nodes/read", { body: { keys }, signal });
+  const { items } = await ask("POST /v1/nodes/read", { space, body: { keys }, signal });
   const shown = items.filter(({ type }) => withFiles || type !== "file");
   return { ...found, numbers: shown.map(({ number }) => number), hasMore: Boolean(found.next) };
 }
 
 interface ControlsProps extends Filtered {
+  space: SpaceId;
   typed: string;
   onInput: (typed: string) => void;
 }
 
-export function Controls({ typed, onInput, matches, problem }: ControlsProps) {
+export function Controls({ space, typed, onInput, matches, problem }: ControlsProps) {
   const toggle = (option: typeof hidesLinks) => () => {
     option.value = !option.value;
   };
   return (
     <div class="land-controls">
+      <SpaceChoice chosen={space} onChoose={(chosen) => goIn(chosen, "graph")} />
       <input
         type="search"
         dir="auto"

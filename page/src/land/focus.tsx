@@ -2,6 +2,7 @@
 
 import { ask } from "../api/client.ts";
 import type { ShownNode } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { showsAttachments } from "./options.ts";
 import type { Point, View } from "./view.ts";
 import { onScreen } from "./view.ts";
@@ -15,11 +16,11 @@ export interface Focused {
 }
 
 /** Asks where a thought and its most alive neighbours stand; null if it has no place. */
-export async function focusOn(key: string, signal: AbortSignal): Promise<Focused | null> {
+export async function focusOn(space: SpaceId, key: string, signal: AbortSignal): Promise<Focused | null> {
   const query = { order: "energy", limit: MOST_LINKS } as const;
-  const around = await ask("GET /v1/nodes/{key}/neighbours", { path: { key }, query, signal });
+  const around = await ask("GET /v1/nodes/{key}/neighbours", { space, path: { key }, query, signal });
   const keys = [key, ...around.items.map((each) => each.node.key)];
-  const { items } = await ask("POST /v1/nodes/read", { body: { keys }, signal });
+  const { items } = await ask("POST /v1/nodes/read", { space, body: { keys }, signal });
   const [node, ...linked] = items;
   return node?.key === key && node.place !== null ? { node, linked } : null;
 }

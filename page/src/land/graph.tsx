@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import type { LandNames } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { texts } from "../texts/texts.ts";
 import { Strip } from "../time/strip.tsx";
@@ -9,12 +10,12 @@ import { Controls, useMatches } from "./controls.tsx";
 import { PLACES } from "./following.ts";
 import { Land } from "./land.tsx";
 
-export function Graph() {
+export function Graph({ space }: { space: SpaceId }) {
   const [typed, setTyped] = useState("");
-  const filtered = useMatches(typed);
+  const filtered = useMatches(space, typed);
   const names = useAnswer(
     "GET /v1/land/names",
-    {},
+    { space },
     ({ type }) => PLACES.test(type) || type.startsWith("node."),
   ).value;
   return (
@@ -31,10 +32,14 @@ export function Graph() {
             <p class="soft">{names && aboutLayout(names)}</p>
           )}
         </div>
-        <Controls typed={typed} onInput={setTyped} {...filtered} />
-        <Strip />
+        <Controls space={space} typed={typed} onInput={setTyped} {...filtered} />
+        <Strip space={space} />
       </div>
-      <Land regions={names?.items ?? []} matches={filtered.matches?.numbers ?? null} />
+      <Land
+        space={space}
+        regions={names?.items ?? []}
+        matches={filtered.matches?.numbers ?? null}
+      />
     </>
   );
 }

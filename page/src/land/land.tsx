@@ -3,10 +3,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ShownNode } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { changesEdges, useReading } from "../api/use_answer.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo, go, place } from "../shell/route.ts";
+import { place, goIn, addressIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { Echoes } from "./echoes.tsx";
 import { Focus, type Focused, focusOn } from "./focus.tsx";
@@ -20,21 +21,22 @@ import { useShownNodes } from "./shown_nodes.ts";
 import { type Box, type Point, onScreen } from "./view.ts";
 
 interface LandProps {
+  space: SpaceId;
   regions: readonly Region[];
   /** The numbers of the thoughts that a filter leaves; null without one. */
   matches: readonly number[] | null;
 }
 
-export function Land({ regions, matches }: LandProps) {
+export function Land({ space, regions, matches }: LandProps) {
   const element = useRef<HTMLDivElement>(null);
   const moving = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const [scene, setScene] = useState<Scene | null>(null);
   const [picture, setPicture] = useState<Picture | null>(null);
   const brightest = picture?.lights.slice(-3 * MOST_NAMES) ?? [];
-  const nodes = useShownNodes(brightest.map(({ number }) => number));
+  const nodes = useShownNodes(space, brightest.map(({ number }) => number));
   const options = { hasAttachments: showsAttachments.value, hasLinks: !hidesLinks.value, matches };
-  const focused = useFocus(picture && scene);
+  const focused = useFocus(space, picture && scene);
 
   useLayoutEffect(() => void scene?.show(options), [scene, JSON.stringify(options)]);
   useLayoutEffect(() => {
@@ -45,10 +47,10 @@ export function Land({ regions, matches }: LandProps) {
     const made = new Scene(outer, inner, surface, frameOf, setPicture);
     setScene(made);
     const stops = [
-      followThoughts(made),
-      followMoment(made),
+      followThoughts(space, made),
+      followMoment(space, made),
       followLooks(outer, made),
-      followGestures(outer, made, (at) => void attempt(() => openAt(made, at))),
+      followGestures(outer, made, (at) => void attempt(() => openAt(space, made, at))),
     ];
     return () => {
       stops.forEach((stop) => stop());
@@ -62,9 +64,9 @@ export function Land({ regions, matches }: LandProps) {
         <canvas ref={canvas} aria-hidden="true" />
         {picture && <Echoes picture={picture} nodes={nodes} />}
         {picture && focused && <Focus focused={focused} view={picture.view} />}
-        {picture && marked.value && <Mark picture={picture} />}
+        {picture && space === null && marked.value && <Mark picture={picture} />}
         {picture && element.current && (
-          <Names picture={picture} nodes={nodes} regions={matches ? [] : regions} frame={frameOf(element.current)} />
+          <Names space={space} picture={picture} nodes={nodes} regions={matches ? [] : regions} frame={frameOf(element.current)} />
         )}
       </div>
       {picture?.isEmpty && <p class="land-empty">{texts.home.empty}</p>}
@@ -78,22 +80,23 @@ export function Land({ regions, matches }: LandProps) {
 }
 
 /** Opens the thought at a place of the screen. */
-async function openAt(scene: Scene, at: Point): Promise<void> {
+async function openAt(space: SpaceId, scene: Scene, at: Point): Promise<void> {
   const number = await scene.find(at);
-  const [node] = number === null ? [] : (await ask("POST /v1/nodes/read", { body: { numbers: [number] } })).items;
+  const [node] = number === null ? [] : (await ask("POST /v1/nodes/read", { space, body: { numbers: [number] } })).items;
   if (node !== undefined) {
-    go("thought", node.key);
+    goIn(space, "thought", node.key);
   }
 }
 
 interface NamesProps {
+  space: SpaceId;
   picture: Picture;
   nodes: ReadonlyMap<number, ShownNode>;
   regions: readonly Region[];
   frame: Box;
 }
 
-function Names({ picture, nodes, regions, frame }: NamesProps) {
+function Names({ space, picture, nodes, regions, frame }: NamesProps) {
   return (
     <>
       {namesOn(picture, nodes, regions, frame, widthOf).map(({ x, y, name }) => {
@@ -107,7 +110,7 @@ function Names({ picture, nodes, regions, frame }: NamesProps) {
             key={name.of}
             class="land-name"
             style={where}
-            href={addressTo("thought", name.of)}
+            href={addressIn(space, "thought", name.of)}
             title={name.whole === name.text ? undefined : name.whole}
             dir="auto"
           >
@@ -130,13 +133,13 @@ function Mark({ picture }: { picture: Picture }) {
 }
 
 /** Returns the thought that the address names, and flies to it. */
-function useFocus(scene: Scene | null): Focused | null {
+function useFocus(space: SpaceId, scene: Scene | null): Focused | null {
   const [screen, key] = place.value;
   const wasOnLand = useRef(false);
   const open = screen === "graph" ? key : undefined;
   const { value: focused } = useReading(
     open ?? "",
-    async (signal) => (open === undefined ? null : focusOn(open, signal)),
+    async (signal) => (open === undefined ? null : focusOn(space, open, signal)),
     open === undefined ? undefined : changesEdges(open),
   );
   const found = focused?.node;

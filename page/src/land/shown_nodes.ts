@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ShownNode } from "../api/schema.ts";
 import { afterEvents } from "../api/events.ts";
+import type { SpaceId } from "../api/space.ts";
 
 type Nodes = ReadonlyMap<number, ShownNode>;
 
@@ -13,7 +14,7 @@ type Nodes = ReadonlyMap<number, ShownNode>;
  * Those that were asked for before stay, so that names are there at once when somebody comes
  * back. After a change all are asked for again, and those that nobody sees are forgotten.
  */
-export function useShownNodes(numbers: readonly number[]): Nodes {
+export function useShownNodes(space: SpaceId, numbers: readonly number[]): Nodes {
   const [nodes, setNodes] = useState<Nodes>(new Map());
   const [edition, setEdition] = useState(0);
   const read = useRef(edition);
@@ -23,7 +24,7 @@ export function useShownNodes(numbers: readonly number[]): Nodes {
     if (wanted.length === 0) {
       return;
     }
-    ask("POST /v1/nodes/read", { body: { numbers: [...wanted] } }).then(
+    ask("POST /v1/nodes/read", { space, body: { numbers: [...wanted] } }).then(
       ({ items }) => {
         read.current = edition;
         const found = items.map((node) => [node.number, node] as const);

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask, isReachable } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode, NodeRef } from "../api/space.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -16,24 +16,24 @@ import { linkTexts } from "./texts.ts";
 
 const MOST_LETTERS = 255; // of a name in a phone's outbox
 
-type Named = Pick<NodeDocument, "key" | "label" | "type" | "source">;
+type Named = Pick<VaultNode, "space" | "key" | "label" | "type" | "source">;
 
 /** Returns a function that renames a thought, and the question that it may ask. */
 export function useRenaming(): [rename: (node: Named, label: string) => Promise<void>, question: VNode | null] {
   const [asked, setAsked] = useState<{ node: Named; label: string; count: number } | null>(null);
   const rename = async (node: Named, label: string) => {
-    const { key, type, source } = node;
+    const { space, key, type, source } = node;
     const hasFile = source && (type === "file" || fileNameOf(node) !== undefined);
     if (abilities.outbox && !isReachable.value) {
       return abilities.outbox.change(node, hasFile ? { label, name: [...label].slice(0, MOST_LETTERS).join("") } : { label });
     }
     if (hasFile) {
-      return renameFile({ key, path: `${source.name}/${source.item}` }, label);
+      return renameFile({ space, key, path: `${source.name}/${source.item}` }, label);
     }
     const body = { label, dry_run: true };
-    const planned = await ask("POST /v1/nodes/{key}/relabel", { path: { key: node.key }, body });
+    const planned = await ask("POST /v1/nodes/{key}/relabel", { space, path: { key: node.key }, body });
     if (planned.texts === 0) {
-      await relabel(node.key, label, true);
+      await relabel(node, label, true);
     } else {
       setAsked({ node, label, count: planned.texts });
     }
@@ -43,7 +43,7 @@ export function useRenaming(): [rename: (node: Named, label: string) => Promise<
   }
   const answer = (links: boolean) => {
     setAsked(null);
-    return attempt(() => relabel(asked.node.key, asked.label, links));
+    return attempt(() => relabel(asked.node, asked.label, links));
   };
   const question = (
     <Dialog title={linkTexts.changeLinks} onClose={() => answer(false)}>
@@ -61,7 +61,7 @@ export function useRenaming(): [rename: (node: Named, label: string) => Promise<
   return [rename, question];
 }
 
-async function relabel(key: string, label: string, links: boolean): Promise<void> {
-  const done = await ask("POST /v1/nodes/{key}/relabel", { path: { key }, body: { label, links } });
-  await tellUndoable(done.texts === 0 ? texts.thought.renamed : linkTexts.renamed(done.texts));
+async function relabel({ space, key }: NodeRef, label: string, links: boolean): Promise<void> {
+  const done = await ask("POST /v1/nodes/{key}/relabel", { space, path: { key }, body: { label, links } });
+  await tellUndoable(space, done.texts === 0 ? texts.thought.renamed : linkTexts.renamed(done.texts));
 }

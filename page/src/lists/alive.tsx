@@ -3,19 +3,19 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import { type VaultNode, referenceTo } from "../api/space.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import { RecentTabs } from "../home/tabs.tsx";
-import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { folderNameOf } from "../shell/reading.ts";
-import { Checkbox } from "../spaces/choice.tsx";
-import { canEdit, spaceWith, hasShared } from "../spaces/current.ts";
-import { referenceTo } from "../spaces/references.ts";
+import { goIn, type ScreenProps } from "../shell/route.ts";
+import { Checkbox, SpaceChoice } from "../spaces/choice.tsx";
+import { canEdit, spaceWith, hasShared, vaultSpaces } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 import { Choice, type Filter } from "./choice.tsx";
-import { type Day, byDay } from "./days.ts";
+import { byDay } from "./days.ts";
 import { Marked } from "./marked.tsx";
 import { changedMarks } from "./marks.ts";
 import { networkOf } from "./network.ts";
@@ -34,16 +34,17 @@ const SCRIPTS: Record<Kind, string> = {
   trash: "fractality list --trash\nfractality restore-node KEY\nfractality erase --trash",
 };
 
-export function Alive({ names: [name] }: ScreenProps) {
+export function Alive({ space, names: [name] }: ScreenProps) {
   const kind = KINDS.find((each) => each === name) ?? "now";
   const [chosen, setChosen] = useState<{ kind: Kind; filter: Filter }>({ kind, filter: {} });
   const filter = chosen.kind === kind ? chosen.filter : {};
   const [showsMoved, setShowsMoved] = useState(false);
-  const pages = usePages(queryOf(kind, filter), showsMoved);
+  const pages = usePages(space, queryOf(kind, filter), showsMoved);
   const isFiltered = Object.keys(filter).length > 0;
   const all = useRef(pages.nodes); // what there is to choose from
   all.current = isFiltered ? all.current : pages.nodes;
   const { trash } = texts.alive.kinds;
+  const emptied = vaultSpaces.value.filter((each) => abilities.canAdminister && canEdit(each) && all.current?.some((node) => node.space === each));
   const isEmpty = pages.nodes?.length === 0 && !isFiltered && !showsMoved;
   return (
     <div class="home-screen">
@@ -52,20 +53,25 @@ export function Alive({ names: [name] }: ScreenProps) {
       ) : (
         <Headline>{isEmpty ? texts.home.empty : texts.home.recent}</Headline>
       )}
-      {kind !== "trash" && <RecentTabs current={kind} />}
+      {kind !== "trash" && <RecentTabs space={space} current={kind} />}
       {kind === "now" && <p class="soft screen-about">{texts.thought.whatIsEnergy}</p>}
       {kind !== "now" && all.current && (
-        <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
+        <Choice space={space} nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
       )}
-      {kind === "trash" && abilities.canAdminister && canEdit.value && !isEmpty && (
-        <p>
-          <Button onClick={() => (erasing.value = { what: "trash", keys: [] })}>{erasingWords.buttons.trash}</Button>
+      {kind === "trash" && (
+        <p class="home-actions">
+          <SpaceChoice chosen={space} offersAll onChoose={(next) => goIn(next, "trash")} />
+          {emptied.map((each) => (
+            <Button key={each} onClick={() => (erasing.value = { space: each, what: "trash", keys: [] })}>
+              {erasingWords.buttons.trash} {hasShared.value && `(${spaceName(each)})`}
+            </Button>
+          ))}
         </p>
       )}
-      {kind === "trash" && spaceId === null && hasShared.value && <Checkbox name={texts.trash.showMoved} isOn={showsMoved} onChange={setShowsMoved} />}
+      {kind === "trash" && space === null && hasShared.value && <Checkbox name={texts.trash.showMoved} isOn={showsMoved} onChange={setShowsMoved} />}
       <ErrorLine problem={pages.problem} />
       {isEmpty || <Thoughts key={kind} kind={kind} pages={pages} />}
-      <FromScript>{SCRIPTS[kind]}</FromScript>
+      <FromScript space={space}>{SCRIPTS[kind]}</FromScript>
     </div>
   );
 }
@@ -86,13 +92,14 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
   if (nodes === null) {
     return null;
   }
-  const own = nodes.filter(({ space }) => space === spaceId);
-  const mark = (key: string, isRange: boolean) => {
-    setMarked(changedMarks(marked, own.map((node) => node.key), key, isRange ? last.current : null));
-    last.current = key;
+  // One request and one undo concern one space, so a mark in another begins anew.
+  const mark = (node: VaultNode, isRange: boolean) => {
+    const own = nodes.filter(({ space }) => space === node.space).map(referenceTo);
+    setMarked(changedMarks(new Set(own.filter((each) => marked.has(each))), own, referenceTo(node), isRange ? last.current : null));
+    last.current = referenceTo(node);
   };
-  const chosen = own.filter(({ key }) => marked.has(key));
-  const days: Day[] = kind === "time" ? byDay(nodes, ({ updated_at }) => updated_at) : [{ time: "", nodes: [...nodes] }];
+  const chosen = nodes.filter((node) => marked.has(referenceTo(node)));
+  const days = kind === "time" ? byDay(nodes, ({ updated_at }) => updated_at) : [{ time: "", nodes: [...nodes] }];
   const unmark = () => {
     const next = rowAfterMarks(list.current);
     setMarked(new Set());
@@ -122,15 +129,15 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
                 screen={kind === "trash" ? "trash" : "thought"}
                 note={noteOf(kind, node)}
                 isMarked={marked.has(referenceTo(node))}
-                onMark={(isRange) => mark(node.key, isRange)}
+                onMark={(isRange) => mark(node, isRange)}
               />
             ))}
           </ul>
         </section>
       ))}
       <End onSeen={more} count={nodes.length} />
-      {chosen.length > 0 && (
-        <Marked nodes={chosen} isTrash={kind === "trash"} onDone={unmark} />
+      {chosen[0] && (
+        <Marked space={chosen[0].space} nodes={chosen} isTrash={kind === "trash"} onDone={unmark} />
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 // Limits a list to a network or to a type of thoughts, once it has several.
 
 import type { NodeDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { texts } from "../texts/texts.ts";
 import { nameOfNetwork } from "./network.ts";
@@ -12,15 +13,16 @@ export interface Filter {
 }
 
 interface ChoiceProps {
+  space: SpaceId;
   /** The thoughts of the list without a filter, as far as they were read. */
   nodes: readonly NodeDocument[];
   filter: Filter;
   onChoose: (filter: Filter) => void;
 }
 
-export function Choice({ nodes, filter, onChoose }: ChoiceProps) {
-  const allNetworks = useAnswer("GET /v1/networks", {}).value?.items.map(({ name }) => name) ?? [];
-  const allTypes = useAnswer("GET /v1/land/names", {}).value?.types ?? [];
+export function Choice({ space, nodes, filter, onChoose }: ChoiceProps) {
+  const allNetworks = useAnswer("GET /v1/networks", { space }).value?.items.map(({ name }) => name) ?? [];
+  const allTypes = useAnswer("GET /v1/land/names", { space }).value?.types ?? [];
   const isWhole = nodes.length < FIRST;
   const networks = isWhole ? [...new Set(nodes.map((node) => node.network))].sort() : allNetworks;
   const minor = allTypes.filter((type) => type === "file");

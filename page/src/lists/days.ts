@@ -1,15 +1,15 @@
 // Puts the thoughts of one day together.
 
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 
 export interface Day {
   /** A time on this day. */
   time: string;
-  nodes: NodeDocument[];
+  nodes: VaultNode[];
 }
 
 /** Returns the days of a list that is sorted by a time; days are those of this browser. */
-export function byDay(nodes: readonly NodeDocument[], timeOf: (node: NodeDocument) => string): Day[] {
+export function byDay(nodes: readonly VaultNode[], timeOf: (node: VaultNode) => string): Day[] {
   const days: Day[] = [];
   for (const node of nodes) {
     const [time, last] = [timeOf(node), days.at(-1)];

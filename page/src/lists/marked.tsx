@@ -3,7 +3,7 @@
 import { useId, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import type { SpaceId, VaultNode } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
@@ -20,7 +20,8 @@ import { nameOfNetwork, networkCalled } from "./network.ts";
 import { type Command, carryOut, moving, tagCalled, tagging } from "./steps.ts";
 
 interface MarkedProps {
-  nodes: readonly NodeDocument[];
+  space: SpaceId;
+  nodes: readonly VaultNode[];
   isTrash: boolean;
   /** Takes all marks off. */
   onDone: () => void;
@@ -31,17 +32,17 @@ const MOST_OFFERED = 100; // tags that begin as somebody writes
 type Question = "tag" | "move" | "merge";
 
 /** A bar at the lower edge, as long as something is marked. */
-export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
+export function Marked({ space, nodes, isTrash, onDone }: MarkedProps) {
   const [question, setQuestion] = useState<Question | null>(null);
   const keys = nodes.map(({ key }) => key);
   const { several } = texts;
   const carry = async (commands: readonly Command[] | Promise<readonly Command[]>, done: string) => {
-    await carryOut(await commands, done);
+    await carryOut(space, await commands, done);
     setQuestion(null);
     onDone();
   };
   const each = (op: string, done: string) => () => carry(keys.map((key) => ({ op, key })), done);
-  const asked = { keys, nodes, carry, onClose: () => setQuestion(null) };
+  const asked = { space, keys, nodes, carry, onClose: () => setQuestion(null) };
   return (
     <div class="alive-marked" role="toolbar" aria-label={several.marked(keys.length)}>
       <span role="status">{several.marked(keys.length)}</span>
@@ -55,11 +56,11 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
           <Button onClick={() => setQuestion("move")}>{several.move}</Button>
           <Button onClick={() => askToMove(nodes, onDone)}>{arrange.move}</Button>
           {keys.length > 1 && <Button onClick={() => setQuestion("merge")}>{several.merge}</Button>}
-          <Button onClick={() => confirmIfPosted(keys, each("delete_map", several.deleted(keys.length)))}>{several.delete}</Button>
+          <Button onClick={() => confirmIfPosted(space, keys, each("delete_map", several.deleted(keys.length)))}>{several.delete}</Button>
         </>
       )}
       {isTrash && abilities.canAdminister && (
-        <Button onClick={() => (erasing.value = { what: "thoughts", keys, afterwards: onDone })}>{erasingWords.buttons.thoughts}</Button>
+        <Button onClick={() => (erasing.value = { space, what: "thoughts", keys, afterwards: onDone })}>{erasingWords.buttons.thoughts}</Button>
       )}
       <Button onClick={onDone}>{several.unmark}</Button>
       {question === "tag" && <Tag {...asked} />}
@@ -70,17 +71,18 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
 }
 
 interface AskedProps {
+  space: SpaceId;
   keys: readonly string[];
-  nodes: readonly NodeDocument[];
+  nodes: readonly VaultNode[];
   carry: (commands: readonly Command[] | Promise<readonly Command[]>, done: string) => Promise<void>;
   onClose: () => void;
 }
 
-function Tag({ keys, carry, onClose }: AskedProps) {
+function Tag({ space, keys, carry, onClose }: AskedProps) {
   const [text, setText] = useState("");
   const tags = useFinding(tagCalled(text), async (name, signal) => {
     const query = { prefix: `tag:${name}`, limit: MOST_OFFERED };
-    return (await ask("GET /v1/nodes", { query, signal })).items;
+    return (await ask("GET /v1/nodes", { space, query, signal })).items;
   });
   const commands = tagging(keys, text);
   return (
@@ -97,17 +99,18 @@ function Tag({ keys, carry, onClose }: AskedProps) {
   );
 }
 
-function Move({ keys, carry, onClose }: AskedProps) {
-  const networks = useAnswer("GET /v1/networks", {}).value?.items ?? [];
+function Move({ space, keys, carry, onClose }: AskedProps) {
+  const networks = useAnswer("GET /v1/networks", { space }).value?.items ?? [];
   const [text, setText] = useState("");
   const network = networkCalled(text);
   const done = texts.several.moved(keys.length);
   return (
     <Dialog title={texts.several.moveTitle(keys.length)} onClose={onClose}>
       <Finder
+        space={space}
         name={texts.several.below}
         canChoose={({ key }) => !keys.includes(key)}
-        onChoose={({ key }) => carry(moving(keys, key), done)}
+        onChoose={({ key }) => carry(moving(space, keys, key), done)}
       />
       <Field
         name={texts.several.into}

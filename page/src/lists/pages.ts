@@ -3,9 +3,8 @@
 import { useState } from "preact/hooks";
 import { type Given, type Problem, ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId, VaultNode } from "../api/space.ts";
 import { changesNodes } from "../api/use_answer.ts";
-import { type VaultNode } from "../spaces/references.ts";
 import { inVault, merged, useVault } from "../spaces/whole_vault.ts";
 
 /** So many thoughts are read at first. If there are fewer, these are all. */
@@ -25,7 +24,7 @@ export interface Pages {
 }
 
 /** Shows the beginning of a list, and keeps it up to date. A trash lists either deleted notes or the copies that sharing left. */
-export function usePages(query: Query, showsMoved = false): Pages {
+export function usePages(only: SpaceId, query: Query, showsMoved = false): Pages {
   const question = JSON.stringify([query, showsMoved]);
   const [wanted, setWanted] = useState({ question, count: FIRST });
   const count = wanted.question === question ? wanted.count : FIRST;
@@ -33,7 +32,7 @@ export function usePages(query: Query, showsMoved = false): Pages {
     question,
     async (signal) => {
       const read = (space: string | null) => readNodes({ query, signal, space }, count, showsMoved);
-      return query.trash ? read(spaceId) : merged(await inVault(read), query.order).slice(0, count);
+      return merged(await inVault(read, only), query.order).slice(0, count);
     },
     changesNodes(),
   );

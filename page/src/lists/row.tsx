@@ -1,10 +1,10 @@
 // A thought in a list in which several can be marked.
 
 import { useMemo, useRef } from "preact/hooks";
+import type { VaultNode } from "../api/space.ts";
 import { ThoughtLine, SharedSign } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { canEdit } from "../spaces/current.ts";
-import { type VaultNode, isElsewhere, referenceTo } from "../spaces/references.ts";
 import { texts } from "../texts/texts.ts";
 
 interface RowProps {
@@ -21,7 +21,7 @@ interface RowProps {
 export function Row({ node, note, screen, isMarked, onMark }: RowProps) {
   const newest = useRef(onMark);
   newest.current = onMark;
-  const mayMark = canEdit.value && !isElsewhere(referenceTo(node));
+  const mayMark = canEdit(node.space);
   // A list can have thousands of rows. Only those that change are made anew.
   return useMemo(
     () => (
@@ -33,7 +33,7 @@ export function Row({ node, note, screen, isMarked, onMark }: RowProps) {
           checked={isMarked}
           onClick={({ shiftKey }) => newest.current(shiftKey)}
         />
-        <ThoughtLine node={node} screen={screen}>{(note || node.space) && <small>{note}<SharedSign node={node} /></small>}</ThoughtLine>
+        <ThoughtLine space={node.space} node={node} screen={screen}>{(note || node.space) && <small>{note}<SharedSign node={node} /></small>}</ThoughtLine>
       </li>
     ),
     [node, note, isMarked, mayMark],

@@ -1,6 +1,7 @@
 // Changes several thoughts at once. One undo takes all of it back.
 
 import { Problem, ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
@@ -15,21 +16,21 @@ const MOST = 1000;
 const AT_ONCE = 50; // a browser refuses requests if thousands of them wait
 
 /** Carries out commands, and returns a line for each that was refused, and a last one. */
-export async function sendBatch(commands: readonly Command[]): Promise<string> {
+export async function sendBatch(space: SpaceId, commands: readonly Command[]): Promise<string> {
   const lines = commands.map((command) => `${JSON.stringify(command)}\n`);
   const body = new Blob(lines, { type: "application/x-ndjson" });
-  return (await ask("POST /v1/batch", { body })).text();
+  return (await ask("POST /v1/batch", { space, body })).text();
 }
 
 /** Carries out commands, then says what was done, with a button that undoes exactly this. */
-export async function carryOut(commands: readonly Command[], done: string): Promise<void> {
-  const answer = await sendBatch(commands);
+export async function carryOut(space: SpaceId, commands: readonly Command[], done: string): Promise<void> {
+  const answer = await sendBatch(space, commands);
   await loadMessages();
   const refusal = refusalIn(answer);
   if (refusal !== null && refusal.applied === 0) {
     throw new Problem(refusal.detail, 409);
   }
-  await tellUndoable(refusal === null ? done : texts.several.onlyPart(refusal.detail));
+  await tellUndoable(space, refusal === null ? done : texts.several.onlyPart(refusal.detail));
 }
 
 /** Returns why the first command was refused that was, and how many were applied; or null. */
@@ -66,14 +67,14 @@ export function tagging(keys: readonly string[], text: string): Command[] | null
 }
 
 /** Returns the commands that put thoughts below another one and take them from where they were. */
-export async function moving(keys: readonly string[], parent: string): Promise<Command[]> {
-  const above = await allAbove(parent);
+export async function moving(space: SpaceId, keys: readonly string[], parent: string): Promise<Command[]> {
+  const above = await allAbove(space, parent);
   if (keys.some((key) => above.has(key))) {
     throw new Problem(texts.several.isBelow, 409);
   }
   const links = [];
   for (let at = 0; at < keys.length; at += AT_ONCE) {
-    links.push(...(await Promise.all(keys.slice(at, at + AT_ONCE).map(linksFromParents))));
+    links.push(...(await Promise.all(keys.slice(at, at + AT_ONCE).map((key) => linksFromParents(space, key)))));
   }
   return [
     ...keys.map((to) => ({ op: "put_edge", from: parent, to, type: BELOW })),
@@ -82,15 +83,15 @@ export async function moving(keys: readonly string[], parent: string): Promise<C
 }
 
 /** Returns a thought and all that it is below. */
-async function allAbove(key: string): Promise<Set<string>> {
+async function allAbove(space: SpaceId, key: string): Promise<Set<string>> {
   const found = new Set([key]);
   for (const each of found) {
-    const links = await linksFromParents(each);
+    const links = await linksFromParents(space, each);
     links.forEach(({ from }) => found.add(from)); // a set goes on with what is added to it
   }
   return found;
 }
 
-async function linksFromParents(to: string) {
-  return (await ask("GET /v1/edges", { query: { to, type: BELOW, limit: MOST } })).items;
+async function linksFromParents(space: SpaceId, to: string) {
+  return (await ask("GET /v1/edges", { space, query: { to, type: BELOW, limit: MOST } })).items;
 }

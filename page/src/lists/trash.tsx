@@ -2,16 +2,14 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import type { TrashedDocument } from "../api/schema.ts";
-import { pageOf } from "../api/space.ts";
+import type { NodeRef, VaultNode } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
-import type { ScreenProps } from "../screens.ts";
 import { loadPart } from "../shell/loading.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { addressTo, go } from "../shell/route.ts";
+import { addressIn, addressTo, go, goIn, type ScreenProps } from "../shell/route.ts";
 import { canEdit, spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Alive } from "./alive.tsx";
@@ -19,19 +17,27 @@ import { carryOut } from "./steps.ts";
 
 const words = texts.trash;
 
-export function Trash({ names: [key] }: ScreenProps) {
-  return key === undefined ? <Alive names={["trash"]} /> : <Trashed key={key} of={key} />;
+export function Trash({ space, names: [key] }: ScreenProps) {
+  return key === undefined ? (
+    <Alive space={space} names={["trash"]} />
+  ) : (
+    <Trashed key={key} of={{ space, key }} />
+  );
 }
 
-function Trashed({ of: key }: { of: string }) {
-  const { value, problem } = useAnswer("GET /v1/trash/{key}", { path: { key } }, changesNodes(key));
+function Trashed({ of: { space, key } }: { of: NodeRef }) {
+  const { value, problem } = useAnswer(
+    "GET /v1/trash/{key}",
+    { space, path: { key } },
+    changesNodes(key),
+  );
   const movedTo = value?.node.moved_to && spaceWith(value.node.moved_to);
   const restore = async () => {
-    await carryOut([{ op: "restore_node", key }], texts.several.restored(1));
-    go("thought", key);
+    await carryOut(space, [{ op: "restore_node", key }], texts.several.restored(1));
+    goIn(space, "thought", key);
   };
   const erase = () => {
-    erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("trash") };
+    erasing.value = { space, what: "thoughts", keys: [key], afterwards: () => go("trash") };
   };
   return (
     <div class="home-screen">
@@ -46,12 +52,13 @@ function Trashed({ of: key }: { of: string }) {
           <div class="card">
             {movedTo ? (
               <p>
-                {words.wasMoved(movedTo.name)} <a href={pageOf(movedTo.id)}>{words.openSpace}</a>
+                {words.wasMoved(movedTo.name)}{" "}
+                <a href={addressIn(movedTo.id, "home")}>{words.openSpace}</a>
               </p>
             ) : (
               <p>{words.isDeleted}</p>
             )}
-            {canEdit.value && (
+            {canEdit(space) && (
               <div class="notes-ways">
                 <Button {...(!movedTo && { kind: "main" })} onClick={restore}>
                   {texts.several.restore}
@@ -62,14 +69,14 @@ function Trashed({ of: key }: { of: string }) {
               </div>
             )}
           </div>
-          <Preview {...value} />
+          <Preview node={{ ...value.node, space }} body={value.body} />
         </>
       )}
     </div>
   );
 }
 
-function Preview({ node, body }: TrashedDocument) {
+function Preview({ node, body }: { node: VaultNode; body: string }) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const leaving = new AbortController();

@@ -1,7 +1,7 @@
 // Shows a deleted note as it is printed. What it embeds is only named.
 
 import { Text } from "@codemirror/state";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import { adopt } from "../editor/look.ts";
 import { parser } from "../editor/markdown_language.ts";
 import { articleOf } from "../editor/rendering/article.ts";
@@ -10,14 +10,14 @@ import { sheet } from "../editor/rendering/printing.ts";
 
 export async function showNote(
   host: HTMLElement,
-  node: NodeDocument,
+  node: VaultNode,
   text: string,
   signal: AbortSignal,
 ): Promise<void> {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   const embeds = new Embeds(signal);
   try {
-    await embeds.load(node.key, parser.parse(text), Text.of(text.split("\n")), 0);
+    await embeds.load(node, parser.parse(text), Text.of(text.split("\n")), 0);
   } catch (error) {
     if (!signal.aborted) {
       throw error;

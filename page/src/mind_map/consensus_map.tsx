@@ -6,8 +6,7 @@ import { useReading } from "../api/use_answer.ts";
 import { changesTopics } from "../circles/topics/changes.ts";
 import { SaveAsNote } from "../circles/topics/saving.tsx";
 import { words as topicWords } from "../circles/topics/texts.ts";
-import type { ScreenProps } from "../screens.ts";
-import { addressTo, go } from "../shell/route.ts";
+import { addressTo, go, type ScreenProps } from "../shell/route.ts";
 import { ConsensusPanel } from "./consensus_panel.tsx";
 import { consensusKey, consensusTree, type VotedPosts } from "./consensus_tree.ts";
 import { Legend } from "./legend.tsx";
@@ -33,7 +32,7 @@ export function ConsensusMap({ names: [id] }: ScreenProps) {
 }
 
 function Shown({ id, map, tree }: { id: string; map: CircleMapDocument; tree: Tree }) {
-  const view = useView(`consensus ${id}`, tree, (tree) => foldsWithin(tree, MOST_ROWS));
+  const view = useView(null, `consensus ${id}`, tree, (tree) => foldsWithin(tree, MOST_ROWS));
   const { key } = view.selected;
   const topic = consensusKey([key, ...ancestorsOf(tree, key)]);
   const read = {

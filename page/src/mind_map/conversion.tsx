@@ -1,6 +1,7 @@
 // Says what a note cannot hold of a map of nodes, and then converts that.
 
 import { ask } from "../api/client.ts";
+import type { NodeRef } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Form } from "../shell/dialogs.tsx";
 import { ErrorLine } from "../shell/pieces.tsx";
@@ -11,17 +12,17 @@ const words = mapWords.convert;
 const ROUTE = "POST /v1/mind-maps/{key}/convert";
 
 interface ConversionProps {
-  of: string;
+  of: NodeRef;
   /** Gets the key of the note, and after an undo that of the map. */
   onDone: (key: string) => void;
   onClose: () => void;
 }
 
-export function Conversion({ of: key, onDone, onClose }: ConversionProps) {
-  const { value, problem } = useAnswer(ROUTE, { path: { key }, body: { dry_run: true } });
+export function Conversion({ of: { space, key }, onDone, onClose }: ConversionProps) {
+  const { value, problem } = useAnswer(ROUTE, { space, path: { key }, body: { dry_run: true } });
   const convert = async () => {
-    onDone((await ask(ROUTE, { path: { key }, body: {} })).key);
-    await tellUndoable(words.done, () => onDone(key));
+    onDone((await ask(ROUTE, { space, path: { key }, body: {} })).key);
+    await tellUndoable(space, words.done, () => onDone(key));
   };
   const remarks = value && [
     words.topics(value.topics),

@@ -116,7 +116,7 @@ export function useClipboard(editing: Editing, view: View): void {
   latest.current = view;
   useLayoutEffect(() => {
     const onEvent = (event: ClipboardEvent) => {
-      if (!hasTreeFocus() || (!canEdit.value && event.type !== "copy")) {
+      if (!hasTreeFocus() || (!canEdit(view.space) && event.type !== "copy")) {
         return;
       }
       event.preventDefault();

@@ -2,6 +2,7 @@
 
 import type { ReadonlySignal } from "@preact/signals";
 import type { Problem } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import type { Edit, Position } from "./edits.ts";
 import type { Tree } from "./tree.ts";
 
@@ -16,6 +17,7 @@ export interface Named {
 }
 
 export interface EditableMap {
+  readonly space: SpaceId;
   /** Null until it is loaded. It has each change at once. */
   readonly tree: ReadonlySignal<Tree | null>;
   readonly problem: ReadonlySignal<Problem | null>;

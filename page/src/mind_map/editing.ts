@@ -72,7 +72,7 @@ export class Editing {
   }
 
   #change(edits: readonly Edit[], typed = ""): Change | null {
-    countEdit(this.#stored.root);
+    countEdit({ space: this.map.space, key: this.#stored.root });
     return this.map.change(edits, typed);
   }
 

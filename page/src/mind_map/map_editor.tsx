@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import { ConflictBanner } from "../conflicts/banner.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder } from "../shell/finder.tsx";
@@ -26,13 +26,13 @@ import { focusTree, Viewer } from "./viewer.tsx";
 
 /** What the screen gives to a map of either kind. */
 export interface MapProps {
-  node: NodeDocument;
+  node: VaultNode;
   /** Shows the other kind, for a note that has a text and children. */
   otherKind: Action | false;
 }
 
 interface MapEditorProps extends Pick<TreeProps, "found" | "others"> {
-  node: NodeDocument;
+  node: VaultNode;
   editing: Editing;
   view: View;
   /** The editor of a topic's text. Without it, each topic is a node. */
@@ -48,17 +48,17 @@ interface MapEditorProps extends Pick<TreeProps, "found" | "others"> {
 
 export function MapEditor(props: MapEditorProps) {
   const { node, editing, view, textOf } = props;
-  const { tree, selected } = view;
-  const mayEdit = canEdit.value;
+  const { space, tree, selected } = view;
+  const mayEdit = canEdit(space);
   const [isFinding, setFinding] = useState(false);
   const [draft, isLinking] = [editing.draft.value, editing.linkStart.value !== null];
   editing.view = view;
   useClipboard(editing, view);
-  useCountedReading(node.key);
+  useCountedReading(node);
   const attach = (note: Named) => editing.attach(note, selected.key);
   const isResting = draft === null && mayEdit;
   const suggestions = useSuggestions(
-    tree,
+    view,
     isResting ? selected.key : null,
     Boolean(textOf),
     attach,
@@ -83,13 +83,13 @@ export function MapEditor(props: MapEditorProps) {
       bar={
         <>
           {props.bar}
-          <ViewSwitch of={node.key} isMap />
+          <ViewSwitch of={node} isMap />
         </>
       }
       banner={
         <>
           {props.findBar}
-          <ConflictBanner of={node.key} />
+          <ConflictBanner of={node} />
         </>
       }
       opensWhole
@@ -102,7 +102,7 @@ export function MapEditor(props: MapEditorProps) {
         ...(mayEdit ? [edit.undo, edit.redo] : []),
         "separator",
         ...moveCommands(node),
-        mayEdit && { name: words.deleteMap, run: () => deleteNote(node.key) },
+        mayEdit && { name: words.deleteMap, run: () => deleteNote(node) },
       ]}
       keyActions={suggestions}
       buttons={linking || (mayEdit ? [edit.child, edit.sibling, text, edit.undo] : [text])}
@@ -136,6 +136,7 @@ export function MapEditor(props: MapEditorProps) {
       {isFinding && (
         <Dialog title={words.attachTo(topicName(selected))} onClose={() => setFinding(false)}>
           <Finder
+            space={space}
             name={words.findNote}
             canChoose={({ key }) => !tree.topics.has(key)}
             onChoose={(found) => {

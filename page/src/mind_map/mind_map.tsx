@@ -4,10 +4,10 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask, Problem } from "../api/client.ts";
 import type { MindMapDocument } from "../api/schema.ts";
-import { changesNodes, useAnswer, useReading } from "../api/use_answer.ts";
-import type { ScreenProps } from "../screens.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
+import { useNode, useReading } from "../api/use_answer.ts";
 import { loadPart } from "../shell/loading.ts";
-import { goInstead } from "../shell/route.ts";
+import { goInstead, type ScreenProps } from "../shell/route.ts";
 import { NodeMap } from "./node_map.tsx";
 import { rememberView } from "./remembered_views.ts";
 import { words } from "./texts.ts";
@@ -15,32 +15,28 @@ import { NotLoaded, useFonts } from "./viewer.tsx";
 
 type Kind = "note" | "nodes";
 
-export function MindMap({ names: [key = ""] }: ScreenProps) {
+export function MindMap({ space, names: [key = ""] }: ScreenProps) {
   const [opening, setOpening] = useState<{ count: number; key?: string; kind?: Kind | undefined }>({
     count: 0,
   });
   const reopen = (to: string, kind?: Kind) => {
-    goInstead("mind-map", to);
+    goInstead(space, "mind-map", to);
     setOpening(({ count }) => ({ count: count + 1, key: to, kind }));
   };
-  useLayoutEffect(() => rememberView(key, { isMap: true }), [key]);
+  useLayoutEffect(() => rememberView({ space, key }, { isMap: true }), [key]);
   const kind = opening.key === key ? opening.kind : undefined;
-  return <Opened key={`${opening.count} ${key}`} of={key} kind={kind} reopen={reopen} />;
+  return <Opened key={`${opening.count} ${key}`} of={{ space, key }} kind={kind} reopen={reopen} />;
 }
 
 interface OpenedProps {
-  of: string;
+  of: NodeRef;
   kind: Kind | undefined;
   reopen: (key: string, kind?: Kind) => void;
 }
 
-function Opened({ of: key, kind, reopen }: OpenedProps) {
-  const { value: node, problem } = useAnswer(
-    "GET /v1/nodes/{key}",
-    { path: { key } },
-    changesNodes(key),
-  );
-  const loading = useReading(key, (signal) => load(key, kind, signal));
+function Opened({ of: { space, key }, kind, reopen }: OpenedProps) {
+  const { value: node, problem } = useNode({ space, key });
+  const loading = useReading(key, (signal) => load(space, key, kind, signal));
   const hasFonts = useFonts();
   if (node === null || loading.value === null || !hasFonts || problem?.status === 404) {
     return <NotLoaded problem={problem ?? loading.problem} />;
@@ -56,13 +52,15 @@ function Opened({ of: key, kind, reopen }: OpenedProps) {
   );
 }
 
-async function load(key: string, kind: Kind | undefined, signal: AbortSignal) {
-  const nodes = await ask("GET /v1/mind-maps/{key}", { path: { key }, signal }).catch((error) => {
-    if (abilities.outbox && error instanceof Problem) {
-      return null; // a phone has texts that its daemon cannot give now
-    }
-    throw error;
-  });
+async function load(space: SpaceId, key: string, kind: Kind | undefined, signal: AbortSignal) {
+  const nodes = await ask("GET /v1/mind-maps/{key}", { space, path: { key }, signal }).catch(
+    (error) => {
+      if (abilities.outbox && error instanceof Problem) {
+        return null; // a phone has texts that its daemon cannot give now
+      }
+      throw error;
+    },
+  );
   const isNote = nodes === null || (kind ?? kindOf(nodes)) === "note";
   return {
     nodes,

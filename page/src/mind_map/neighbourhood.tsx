@@ -3,11 +3,12 @@
 import { useRef } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useLast, useReading } from "../api/use_answer.ts";
 import { showsAttachments } from "../land/options.ts";
-import type { ScreenProps } from "../screens.ts";
 import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
+import type { ScreenProps } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { type Around, neighbourhoodOf } from "./neighbours.ts";
 import { words } from "./texts.ts";
@@ -24,13 +25,14 @@ const MOST_FOLLOWED = 100;
 const hasTwoSteps = remembered("two-steps");
 
 interface Loaded {
+  space: SpaceId;
   tree: Tree;
   steps: number;
   /** How many neighbours were not followed. */
   skipped: number;
 }
 
-export function Neighbourhood({ names: [key = ""] }: ScreenProps) {
+export function Neighbourhood({ space, names: [key = ""] }: ScreenProps) {
   const steps = hasTwoSteps.value ? 2 : 1;
   const withFiles = showsAttachments.value;
   const shown = useRef<Tree | undefined>(undefined);
@@ -39,7 +41,7 @@ export function Neighbourhood({ names: [key = ""] }: ScreenProps) {
     [key, from, to].some((each) => shown.current?.topics.has(each ?? ""));
   const { value, problem } = useReading(
     `${steps} ${withFiles} ${key}`,
-    (signal) => load(key, steps, withFiles, signal),
+    (signal) => load(space, key, steps, withFiles, signal),
     concerns,
   );
   const loaded = useLast(value);
@@ -52,8 +54,8 @@ export function Neighbourhood({ names: [key = ""] }: ScreenProps) {
   );
 }
 
-function Shown({ tree, steps, skipped }: Loaded) {
-  const view = useView(`neighbourhood ${steps} ${tree.root}`, tree, () => new Set());
+function Shown({ space, tree, steps, skipped }: Loaded) {
+  const view = useView(space, `neighbourhood ${steps} ${tree.root}`, tree, () => new Set());
   const node = nodeActions(view);
   const isRoot = view.selected.key === tree.root;
   const open = { ...node.note, keys: ["Enter"] };
@@ -92,6 +94,7 @@ function Shown({ tree, steps, skipped }: Loaded) {
 }
 
 async function load(
+  space: SpaceId,
   key: string,
   steps: number,
   withFiles: boolean,
@@ -99,12 +102,17 @@ async function load(
 ): Promise<Loaded> {
   const around = async (key: string, limit: number): Promise<Around> => {
     const query = { order: "energy", edges: true, limit } as const;
-    const { items } = await ask("GET /v1/nodes/{key}/neighbours", { path: { key }, query, signal });
+    const { items } = await ask("GET /v1/nodes/{key}/neighbours", {
+      space,
+      path: { key },
+      query,
+      signal,
+    });
     const neighbours = items.filter(({ node }) => withFiles || node.type !== "file");
     return { key, neighbours, isCut: items.length === limit };
   };
   const [middle, first] = await Promise.all([
-    ask("GET /v1/nodes/{key}", { path: { key }, signal }),
+    ask("GET /v1/nodes/{key}", { space, path: { key }, signal }),
     around(key, MOST.first),
   ]);
   // A tag, or an icon, leads to everything.
@@ -113,5 +121,5 @@ async function load(
   const followed = next.slice(0, MOST_FOLLOWED);
   const further = await Promise.all(followed.map(({ node }) => around(node.key, MOST.second)));
   const skipped = next.length - followed.length;
-  return { tree: neighbourhoodOf(middle, first, further), steps, skipped };
+  return { space, tree: neighbourhoodOf(middle, first, further), steps, skipped };
 }

@@ -1,6 +1,6 @@
 // Makes keys for topics, and begins a mind map.
 
-import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
+import { goIn } from "../shell/route.ts";
 import { createNote } from "../tree/arranging.ts";
 import { words } from "./texts.ts";
 
@@ -13,6 +13,6 @@ export function newKey(): string {
 
 /** Its central topic is selected, so typing names it. */
 export async function newMap(): Promise<void> {
-  const { key } = await createNote({ text: words.central });
-  await openNew(spaceOfNew.value, key, "mind-map");
+  const { key } = await createNote(null, { text: words.central });
+  goIn(null, "mind-map", key);
 }

@@ -4,9 +4,10 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { send } from "../api/client.ts";
 import type { MindMapDocument } from "../api/schema.ts";
+import { located } from "../api/space.ts";
 import { download } from "../shell/download.ts";
 import { nameOf } from "../shell/reading.ts";
-import { addressTo } from "../shell/route.ts";
+import { addressIn } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { Conversion } from "./conversion.tsx";
 import { Editing } from "./editing.ts";
@@ -29,11 +30,11 @@ interface NodeMapProps extends MapProps {
 }
 
 export function NodeMap({ node, otherKind, first, onConverted }: NodeMapProps) {
-  const map = useMemo(() => new StoredMap(node.key, first), []);
+  const map = useMemo(() => new StoredMap(node.space, node.key, first), []);
   const editing = useMemo(() => new Editing(map), []);
   useLayoutEffect(() => editing.follow(), []);
   const tree = editing.tree.value as Tree;
-  const view = useRememberedView(tree);
+  const view = useRememberedView(node.space, tree);
   const [isConverting, setConverting] = useState(false);
   const { parent, is_truncated } = map.document.value;
   const ofNode = nodeActions(view);
@@ -41,7 +42,7 @@ export function NodeMap({ node, otherKind, first, onConverted }: NodeMapProps) {
     name: words.exportAs(name),
     run: async () => {
       await map.stored();
-      const given = { path: { key: tree.root }, query: { format } };
+      const given = { ...located(node), query: { format } };
       const response = await send("GET /v1/mind-maps/{key}/export", given);
       download(await response.blob(), fileName(tree, extension));
     },
@@ -57,20 +58,20 @@ export function NodeMap({ node, otherKind, first, onConverted }: NodeMapProps) {
       view={view}
       bar={
         parent && (
-          <a href={addressTo("mind-map", parent.key)} dir="auto">
+          <a href={addressIn(node.space, "mind-map", parent.key)} dir="auto">
             {words.partOf(nameOf(parent))}
           </a>
         )
       }
       actions={view.selected.key === tree.root ? [] : [ofNode.note, ofNode.map]}
       mapActions={[
-        ...(abilities.canAdminister ? [...exports, canEdit.value && convert] : []),
+        ...(abilities.canAdminister ? [...exports, canEdit(node.space) && convert] : []),
         otherKind,
       ]}
     >
       {is_truncated && <p class="mind-map-remark">{words.truncated(tree.topics.size)}</p>}
       {isConverting && (
-        <Conversion of={node.key} onDone={onConverted} onClose={() => setConverting(false)} />
+        <Conversion of={node} onDone={onConverted} onClose={() => setConverting(false)} />
       )}
     </MapEditor>
   );

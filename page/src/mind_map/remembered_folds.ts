@@ -1,23 +1,24 @@
 // Keeps the folds and the selection of a map. The topics of a note have no lasting keys.
 
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
 import { rememberedView, rememberView } from "./remembered_views.ts";
 import { branchOf, initialFolds, type Tree } from "./tree.ts";
 import { stateOf, useView, type View } from "./view.ts";
 
-export function useRememberedView(tree: Tree): View {
+export function useRememberedView(space: SpaceId, tree: Tree): View {
   const id = `mind-map ${tree.root}`;
   useMemo(() => {
-    const { folded, selected } = rememberedView(tree.root);
+    const { folded, selected } = rememberedView({ space, key: tree.root });
     const keys = new Map([...fingerprints(tree)].map(([key, print]) => [print, key]));
-    const state = stateOf(id, () => new Set());
+    const state = stateOf(space, id, () => new Set());
     state.folded.value = folded
       ? new Set(folded.flatMap((each) => keys.get(each) ?? []))
       : initialFolds(tree);
     state.selected.value = (state.viewport && keys.get(selected ?? -1)) ?? null;
     state.alsoSelected.value = new Set();
   }, [id]);
-  const view = useView(id, tree);
+  const view = useView(space, id, tree);
   const latest = useRef(view);
   latest.current = view;
   useLayoutEffect(() => {
@@ -25,7 +26,7 @@ export function useRememberedView(tree: Tree): View {
       const { tree, state, selected } = latest.current;
       const prints = fingerprints(tree);
       const folded = [...state.folded.peek()].flatMap((key) => prints.get(key) ?? []);
-      rememberView(tree.root, { folded, selected: prints.get(selected.key) ?? 0 });
+      rememberView({ space, key: tree.root }, { folded, selected: prints.get(selected.key) ?? 0 });
     };
     document.addEventListener("visibilitychange", save); // also before a reload
     return () => {

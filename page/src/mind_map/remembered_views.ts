@@ -2,7 +2,7 @@
 //
 // A browser's storage is not encrypted, so it gets only hashes.
 
-import { nameInSpace } from "../api/space.ts";
+import { type NodeRef, nameInSpace } from "../api/space.ts";
 import { hashOf } from "../shell/address.ts";
 
 interface RememberedView {
@@ -12,14 +12,14 @@ interface RememberedView {
   selected?: number;
 }
 
-export function rememberedView(key: string): RememberedView {
-  return JSON.parse(localStorage.getItem(nameOf(key)) ?? "{}");
+export function rememberedView(note: NodeRef): RememberedView {
+  return JSON.parse(localStorage.getItem(nameOf(note)) ?? "{}");
 }
 
-export function rememberView(key: string, view: RememberedView): void {
-  localStorage.setItem(nameOf(key), JSON.stringify({ ...rememberedView(key), ...view }));
+export function rememberView(note: NodeRef, view: RememberedView): void {
+  localStorage.setItem(nameOf(note), JSON.stringify({ ...rememberedView(note), ...view }));
 }
 
-function nameOf(key: string): string {
-  return nameInSpace(`fractality-view-${hashOf(key)}`);
+function nameOf(note: NodeRef): string {
+  return nameInSpace(`fractality-view-${hashOf(note.key)}`, note.space);
 }

@@ -5,6 +5,7 @@ import { type Answer, ask, Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import { atEvents } from "../api/events.ts";
 import { paced } from "../api/pace.ts";
+import { located, type SpaceId } from "../api/space.ts";
 import { brightness } from "../shell/ember.tsx";
 import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
@@ -41,6 +42,7 @@ export class StoredMap implements EditableMap {
   #undoing: Promise<unknown> = Promise.resolve();
 
   constructor(
+    readonly space: SpaceId,
     readonly key: string,
     first: MapDocument,
   ) {
@@ -73,7 +75,7 @@ export class StoredMap implements EditableMap {
     const { signal } = this.#loading;
     const included = new Set(this.#pending.peek().filter(({ isStored }) => isStored));
     try {
-      const document = await ask("GET /v1/mind-maps/{key}", { path: { key: this.key }, signal });
+      const document = await ask("GET /v1/mind-maps/{key}", { ...located(this), signal });
       batch(() => {
         this.document.value = document;
         this.problem.value = null;
@@ -125,14 +127,18 @@ export class StoredMap implements EditableMap {
     const [first] = edits;
     if (first?.op === "rename" && this.tree.peek()?.topics.get(first.key)?.isNote) {
       // Its file, and the links to it, follow.
-      const given = { path: { key: first.key }, body: { label: first.label, links: true } };
+      const given = {
+        space: this.space,
+        path: { key: first.key },
+        body: { label: first.label, links: true },
+      };
       return async () => {
         await ask("POST /v1/nodes/{key}/relabel", given);
-        return (await ask("GET /v1/undo", {})).step;
+        return (await ask("GET /v1/undo", { space: this.space })).step;
       };
     }
     const given = {
-      path: { key: this.key },
+      ...located(this),
       body: { edits: edits.map(withoutShownLabel) },
       headers: { "Idempotency-Key": crypto.randomUUID() },
     };
@@ -152,7 +158,8 @@ export class StoredMap implements EditableMap {
     const reverting = Promise.all([change.step, this.#undoing]).then(async ([step]) =>
       step === null
         ? null
-        : ((await ask("POST /v1/undo", { body: { step, selective: true } })).redo ?? null),
+        : ((await ask("POST /v1/undo", { space: this.space, body: { step, selective: true } }))
+            .redo ?? null),
     );
     const opposite = { ...change, step: reverting.catch(() => null) };
     this.#undoing = opposite.step;
@@ -177,7 +184,7 @@ export class StoredMap implements EditableMap {
   }
 
   textOf(key: string): Promise<string> {
-    return ask("GET /v1/nodes/{key}/body", { path: { key } });
+    return ask("GET /v1/nodes/{key}/body", { space: this.space, path: { key } });
   }
 }
 

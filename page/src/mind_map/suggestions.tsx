@@ -3,6 +3,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import type { NodeRef } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -10,7 +11,7 @@ import { nameOf } from "../shell/reading.ts";
 import { type Action, shownKeys } from "./actions.ts";
 import { topicName } from "./names.ts";
 import { words } from "./texts.ts";
-import type { Tree } from "./tree.ts";
+import type { View } from "./view.ts";
 import { focusTree } from "./viewer.tsx";
 
 const MOST_SHOWN = 3;
@@ -40,7 +41,7 @@ export function useSettled(value: string | null): string | null {
 
 /** `key` is null while nothing should be offered. Without a model, nothing is. */
 export function useSuggestions(
-  tree: Tree,
+  { space, tree }: View,
   key: string | null,
   isOfNote: boolean,
   attach: (node: NodeDocument) => unknown,
@@ -50,7 +51,7 @@ export function useSuggestions(
   const [owner, label] = isOfNote ? [tree.root, topic && topicName(topic)] : [topic?.key];
   const { value } = useReading(
     `${settled} ${label}`,
-    async (signal) => (topic && owner ? unlinkedNotes(owner, label, signal) : []),
+    async (signal) => (topic && owner ? unlinkedNotes({ space, key: owner }, label, signal) : []),
     (event) => event.type === "embedding.progress" || (event.from ?? event.key) === owner,
   );
   const free = (value ?? []).filter((node) => !tree.topics.has(node.key));
@@ -64,7 +65,7 @@ export function useSuggestions(
 
 /** A topic of a note is no node, so notes are compared with its `label`. */
 async function unlinkedNotes(
-  key: string,
+  { space, key }: NodeRef,
   label: string | undefined,
   signal: AbortSignal,
 ): Promise<NodeDocument[]> {
@@ -73,11 +74,12 @@ async function unlinkedNotes(
   const [close, around] = await Promise.all([
     label
       ? ask("GET /v1/search", {
+          space,
           query: { ...query, limit: MOST_SOUGHT, q: label, mode: "vector" },
           signal,
         })
-      : ask("GET /v1/nodes/{key}/resonant", { path, query, signal }),
-    ask("GET /v1/nodes/{key}/neighbours", { path, query: { limit: MOST_LINKED }, signal }),
+      : ask("GET /v1/nodes/{key}/resonant", { space, path, query, signal }),
+    ask("GET /v1/nodes/{key}/neighbours", { space, path, query: { limit: MOST_LINKED }, signal }),
   ]);
   const linked = new Set(around.items.map(({ node }) => node.key));
   const nodes = close.items.map(({ node }) => node);

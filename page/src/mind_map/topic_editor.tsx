@@ -1,13 +1,13 @@
 // The editor in the panel. It is a module of its own, so that a map opens without it.
 
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import type { OpenEditor } from "../editor/editor.ts";
 import { Text } from "../editor/text.tsx";
 import { Large } from "../thought/files.tsx";
 import { Meaning } from "../thought/meaning.tsx";
 
 export interface TopicEditorProps {
-  node: NodeDocument;
+  node: VaultNode;
   onEditor: (editor: OpenEditor | null) => void;
 }
 

@@ -3,12 +3,13 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import type { NodeRef } from "../api/space.ts";
+import { useNode } from "../api/use_answer.ts";
 import type { OpenEditor } from "../editor/editor.ts";
 import { loadPart } from "../shell/loading.ts";
 import { tellNotLoaded } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo, go } from "../shell/route.ts";
+import { addressIn, goIn } from "../shell/route.ts";
 import { beginWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
 import type { Action } from "./actions.ts";
 import { topicName } from "./names.ts";
@@ -39,12 +40,12 @@ export function textAction({ selected, state }: View): Action {
 
 /** The actions of any topic that is a node. */
 export function nodeActions(view: View) {
-  const { key } = view.selected;
+  const [{ space }, { key }] = [view, view.selected];
   return {
     text: textAction(view),
-    note: { name: words.openNote, run: () => go("thought", key) },
-    map: { name: words.openMap, run: () => go("mind-map", key) },
-    neighbourhood: { name: words.openNeighbourhood, run: () => go("neighbourhood", key) },
+    note: { name: words.openNote, run: () => goIn(space, "thought", key) },
+    map: { name: words.openMap, run: () => goIn(space, "mind-map", key) },
+    neighbourhood: { name: words.openNeighbourhood, run: () => goIn(space, "neighbourhood", key) },
   } satisfies Record<string, Action>;
 }
 
@@ -58,7 +59,7 @@ interface TopicPanelProps {
 }
 
 export function TopicPanel({ view, isDraft = false, textOf, onUnlink }: TopicPanelProps) {
-  const { selected } = view;
+  const { space, selected } = view;
   const key = useSettled(isDraft ? null : selected.key);
   useLayoutEffect(
     () => () => {
@@ -73,17 +74,17 @@ export function TopicPanel({ view, isDraft = false, textOf, onUnlink }: TopicPan
         {isDraft || textOf ? (
           topicName(selected)
         ) : (
-          <a href={addressTo("thought", selected.key)}>{topicName(selected)}</a>
+          <a href={addressIn(space, "thought", selected.key)}>{topicName(selected)}</a>
         )}
       </h2>
-      {key !== null && <TopicText key={key} of={key} textOf={textOf} />}
+      {key !== null && <TopicText key={key} of={{ space, key }} textOf={textOf} />}
       <CrossLinks view={view} onUnlink={onUnlink} />
     </>
   );
 }
 
-function NodeText({ of: key, onEditor }: { of: string } & Pick<TopicEditorProps, "onEditor">) {
-  const { value: node } = useAnswer("GET /v1/nodes/{key}", { path: { key } }, changesNodes(key));
+function NodeText({ of, onEditor }: { of: NodeRef } & Pick<TopicEditorProps, "onEditor">) {
+  const { value: node } = useNode(of);
   const [Editor, setEditor] = useState<ComponentType<TopicEditorProps> | null>(null);
   useEffect(() => {
     const loading = loadPart(() => import("./topic_editor.tsx"));
@@ -92,9 +93,9 @@ function NodeText({ of: key, onEditor }: { of: string } & Pick<TopicEditorProps,
   return node && Editor && <Editor node={node} onEditor={onEditor} />;
 }
 
-function TopicText({ of: key, textOf }: { of: string; textOf: TopicTextOf | undefined }) {
+function TopicText({ of, textOf }: { of: NodeRef; textOf: TopicTextOf | undefined }) {
   const [editor, setOpenEditor] = useState<OpenEditor | null>(null);
-  const isAwaited = awaited.value === key;
+  const isAwaited = awaited.value === of.key;
   useLayoutEffect(() => {
     if (editor !== null && isAwaited) {
       awaited.value = null;
@@ -105,7 +106,7 @@ function TopicText({ of: key, textOf }: { of: string; textOf: TopicTextOf | unde
       }
     }
   }, [editor, isAwaited]);
-  return textOf?.(key, setOpenEditor) ?? <NodeText of={key} onEditor={setOpenEditor} />;
+  return textOf?.(of.key, setOpenEditor) ?? <NodeText of={of} onEditor={setOpenEditor} />;
 }
 
 /** Also those whose other end is folded away, and so not drawn. */

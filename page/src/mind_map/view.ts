@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { onSpaceChange } from "../api/space.ts";
+import { nameInSpace, type SpaceId } from "../api/space.ts";
 import { remembered } from "../shell/remembered.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { topicSizes } from "./sizes.ts";
@@ -47,10 +47,10 @@ export class MapState {
 }
 
 const states = new Map<string, MapState>();
-onSpaceChange(() => states.clear());
 const sizes = { wide: topicSizes(MOST_LINES), narrow: topicSizes(MOST_LINES, true) };
 
 export interface View {
+  space: SpaceId;
   state: MapState;
   tree: Tree;
   rows: readonly Row[];
@@ -69,9 +69,9 @@ export interface View {
   setFolded: (key: string, isFolded: boolean) => void;
 }
 
-/** `id` names the map among all that this tab has shown. */
-export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): View {
-  const state = useMemo(() => stateOf(id, () => foldsAtFirst(tree)), [id]);
+/** `id` names the map among those of its space. */
+export function useView(space: SpaceId, id: string, tree: Tree, foldsAtFirst = initialFolds): View {
+  const state = useMemo(() => stateOf(space, id, () => foldsAtFirst(tree)), [id]);
   const folded = state.folded.value;
   const rows = useMemo(() => rowsOf(tree, folded), [tree, folded]);
   const layout = useMemo(
@@ -115,6 +115,7 @@ export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): Vi
   const branches = topmost(rows, topic.key, state.alsoSelected.value);
   const wholeTree = async () => tree;
   return {
+    space,
     state,
     tree,
     rows,
@@ -142,12 +143,12 @@ function topmost(rows: readonly Row[], current: string, others: ReadonlySet<stri
   return keys.length > 0 ? keys : [current];
 }
 
-export function stateOf(id: string, folds: () => Folded): MapState {
-  let state = states.get(id);
+export function stateOf(space: SpaceId, id: string, folds: () => Folded): MapState {
+  let state = states.get(nameInSpace(id, space));
   if (state === undefined) {
     state = new MapState();
     state.folded.value = folds();
-    states.set(id, state);
+    states.set(nameInSpace(id, space), state);
   }
   return state;
 }

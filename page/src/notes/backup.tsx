@@ -1,10 +1,10 @@
 // Backups: one now, or one each day.
 
 import { useState } from "preact/hooks";
-import { ask } from "../api/client.ts";
-import { spaceId } from "../api/space.ts";
+import { ask, send, whenBroken } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Entry, Part } from "../devices/parts.tsx";
+import { Entry, Part, LeftOut } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { words as spaceWords } from "../spaces/texts.ts";
@@ -15,19 +15,22 @@ import { download } from "./export.tsx";
 import { usePolling } from "./polling.ts";
 import { browse, words } from "./texts.ts";
 
-export function Backup() {
+export function Backup({ space }: { space: SpaceId }) {
   const { backup } = texts.devices;
-  const { value, refresh } = useAnswer("GET /v1/backup/schedule", {});
+  const { value, refresh } = useAnswer("GET /v1/backup/schedule", { space });
   const [attachments, setAttachments] = useState(true);
+  const [omitted, setOmitted] = useState<string[]>([]);
   usePolling(refresh);
   const make = async () => {
-    download(await ask("GET /v1/backup", { query: { attachments } }), ".backup");
+    const response = await send("GET /v1/backup", { space, query: { attachments } });
+    download(await response.blob().catch(whenBroken(undefined)), space, ".backup");
+    setOmitted(response.headers.get("Fractality-Omitted-Spaces")?.split(", ") ?? []);
     tell(attachments ? backup.made : words.backups.withoutFiles);
     refresh();
   };
-  const schedule = (folder: string | null) => ask("PUT /v1/backup/schedule", { body: { folder } }).then(refresh);
+  const schedule = (folder: string | null) => ask("PUT /v1/backup/schedule", { space, body: { folder } }).then(refresh);
   return (
-    <Part title={backup.title} about={spaceId === null ? backup.about : spaceWords.backup}>
+    <Part title={backup.title} about={space === null ? backup.about : spaceWords.backup}>
       {value && <p>{value.backed_up_at === null ? backup.none : backup.last(ago(value.backed_up_at))}</p>}
       {value?.folder && (
         <ul>
@@ -58,6 +61,7 @@ export function Backup() {
         {words.backups.withFiles}
       </label>
       <Button onClick={make}>{backup.make}</Button>
+      <LeftOut says={texts.settings.leftOut} section="backup" spaces={omitted} />
     </Part>
   );
 }

@@ -16,6 +16,10 @@ interface BrowseProps {
   action: string;
   kind?: "main" | "quiet";
   startsOpen?: boolean;
+  /** The directory that is listed first. */
+  first?: string | undefined;
+  /** The name of a folder that is proposed inside the listed directory. */
+  proposed?: string;
   /** If the daemon refuses, the dialog stays, and a notice says why. */
   onChoose: (path: string) => Promise<unknown>;
   /** Further choices in the dialog. */
@@ -23,7 +27,7 @@ interface BrowseProps {
 }
 
 /** Windows copies a path with quotation marks. */
-export function unquoted(path: string): string {
+function unquoted(path: string): string {
   return path.replace(/^"(.*)"$/, "$1");
 }
 
@@ -39,20 +43,24 @@ export function Browse({ kind = "quiet", startsOpen = false, ...given }: BrowseP
   );
 }
 
-function Directories({
+export function Directories({
+  first = "~",
+  proposed,
   name,
   action,
   onChoose,
   onClose,
   children,
 }: BrowseProps & { onClose: () => void }) {
-  const [path, setPath] = useState("~");
+  const [path, setPath] = useState(first);
   /** Null while the field shows the listed directory. */
   const [typed, setTyped] = useState<string | null>(null);
-  const { value, problem } = useAnswer("GET /v1/directories", { query: { path } });
+  const { value, problem } = useAnswer("GET /v1/directories", { space: null, query: { path } });
   const listing = useLast(value);
   const list = useRef<HTMLUListElement>(null);
-  const text = typed ?? listing?.directory.path ?? "";
+  const { path: listed = "", name: listedName } = listing?.directory ?? {};
+  const text =
+    typed ?? (listed && proposed && listedName !== proposed ? `${listed}/${proposed}` : listed);
   const enter = (to: string) => {
     setPath(to);
     setTyped(null);
@@ -107,6 +115,7 @@ function Directories({
       </ul>
       <p class="faint notes-browse-hint" role="status">
         {listing &&
+          !proposed &&
           (listing.directory.is_vault
             ? browse.isVault
             : listing.is_complete

@@ -1,24 +1,33 @@
-// Tells if a notes folder waits for the person.
+// Tells what a restore has left to do, and if a notes folder of any space waits for the person.
 
-import { spaceId } from "../api/space.ts";
-import { useAnswer } from "../api/use_answer.ts";
-import { settingsAddress } from "../shell/route.ts";
+import { restored } from "../first_run/setup.ts";
+import { Button } from "../shell/pieces.tsx";
+import { addressTo, settingsOf } from "../shell/route.ts";
+import { useAttention, stopsSync } from "../shell/sync_status.ts";
 import { texts } from "../texts/texts.ts";
-import { PausedCards } from "./paused.tsx";
-import { usePolling } from "./polling.ts";
+import { ResumeAll } from "./paused.tsx";
 
-const EVERY_MS = 15_000;
+const words = texts.paused;
 
 export function FolderCards() {
-  const { value, refresh } = useAnswer("GET /v1/notes-folders", {});
-  usePolling(refresh, EVERY_MS);
-  const waiting = value?.items.filter(({ cause, paused }) => cause !== null && !paused) ?? [];
+  const entries = useAttention() ?? [];
+  const waiting = entries.filter((each) => each.kind === "notes_folder" && stopsSync(each) && !each.after_restore && each.messages?.["fix"]?.code !== "notes_folder.paused.fix");
+  const lacking = (restored.value?.missing?.length ?? 0) + (restored.value?.damaged?.length ?? 0);
   return (
     <>
-      <PausedCards />
-      {waiting.map(({ path, source }) => (
-        <p key={path} class="card">
-          <a href={settingsAddress(spaceId, "folders")}>{texts.shell.folderWaits(source)}</a>
+      {lacking > 0 && (
+        <p class="card">
+          {words.lacking(lacking)} <Button onClick={() => (restored.value = null)}>{words.close}</Button>
+        </p>
+      )}
+      {entries.some((each) => each.after_restore) && (
+        <div class="card">
+          {words.all} <ResumeAll />
+        </div>
+      )}
+      {waiting.map(({ space, subject }) => (
+        <p key={subject} class="card">
+          <a href={addressTo(...settingsOf(space, "folders"))}>{texts.shell.folderWaits(subject.replace(/^.*[/\\]/, ""))}</a>
         </p>
       ))}
     </>

@@ -1,13 +1,9 @@
 // Takes files and folders that somebody drops on the page. An open thought takes them itself.
 
-import { holdSpace, spaceId } from "../api/space.ts";
 import { loadPart } from "../shell/loading.ts";
-import { tell, tellNotLoaded } from "../shell/notice.tsx";
-import { isSwitching } from "../shell/panes.ts";
-import { goToAddress, place, settingsAddress } from "../shell/route.ts";
-import { canEdit } from "../spaces/current.ts";
-import { isInSharedFolder } from "../spaces/new_notes.ts";
-import { texts } from "../texts/texts.ts";
+import { tellNotLoaded, attempt } from "../shell/notice.tsx";
+import { place, settingsOf, go } from "../shell/route.ts";
+import { canEdit, vaultSpaces } from "../spaces/current.ts";
 
 /** Begins to listen; returns how to end this. */
 export function followDrops(): () => void {
@@ -19,19 +15,13 @@ export function followDrops(): () => void {
     (event) => {
       if (isImport(event)) {
         event.preventDefault();
-        if (!canEdit.value || isSwitching.value) {
-          return;
-        }
-        if (isInSharedFolder.value && place.value.join("/") !== "space-settings/import") {
-          goToAddress(settingsAddress(spaceId, "import"));
-          tell(texts.arrange.notImported);
-          return;
-        }
+        // Only the import on the card of a shared space is that space's.
+        const space = vaultSpaces.value.find((each) => settingsOf(each, "import").join() === place.value.join() && canEdit(each)) ?? null;
         // A browser tells what was dropped only during the event.
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
-        goToAddress(settingsAddress(spaceId, "import"));
-        loadPart(() => import("./importing.ts")).then(({ importDropped }) => holdSpace(importDropped(dropped)), tellNotLoaded);
+        go(...settingsOf(space, "import"));
+        loadPart(() => import("./importing.ts")).then(({ importDropped }) => attempt(() => importDropped(space, dropped)), tellNotLoaded);
       }
     },
     ending,

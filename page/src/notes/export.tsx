@@ -2,26 +2,29 @@
 
 import { useState } from "preact/hooks";
 import { send, whenBroken } from "../api/client.ts";
-import { Part } from "../devices/parts.tsx";
+import { type SpaceId, nameInSpace } from "../api/space.ts";
+import { Part, LeftOut } from "../devices/parts.tsx";
 import { download as saveFile } from "../shell/download.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { spaceName } from "../spaces/texts.ts";
 import { words } from "./texts.ts";
 
 const SUFFIXES = { markdown: ".tar", jsonl: ".jsonl", graphml: ".graphml" } as const;
 type Format = keyof typeof SUFFIXES;
 
-export function Export() {
+export function Export({ space }: { space: SpaceId }) {
   const [leftOut, setLeftOut] = useState<string[]>([]);
   const give = async (format: Format) => {
     setLeftOut([]);
-    const response = await send("GET /v1/export", { query: { format } });
-    download(await response.blob().catch(whenBroken(undefined)), SUFFIXES[format]);
+    const response = await send("GET /v1/export", { space, query: { format } });
+    download(await response.blob().catch(whenBroken(undefined)), space, SUFFIXES[format]);
     setLeftOut(leftOutOf(response));
     tell(words.export.done);
   };
   return (
     <Part title={words.export.title} about={words.export.about}>
+      {space === null && <LeftOut says={words.export.ownExports} section="import" />}
       <div class="notes-ways">
         {(Object.keys(SUFFIXES) as Format[]).map((format) => (
           <Button key={format} onClick={() => give(format)}>
@@ -41,7 +44,7 @@ function leftOutOf(response: Response): string[] {
   return [...pairs].map(([pair, kind = "", count]) => kinds[kind]?.(Number(count)) ?? pair);
 }
 
-/** Puts a file among the downloads of the browser, named after the day. */
-export function download(content: Blob, suffix: string): void {
-  saveFile(content, `fractality-${new Date().toISOString().slice(0, 10)}${suffix}`);
+/** Puts a file among the downloads of the browser, named after the day and a shared space. */
+export function download(content: Blob, space: SpaceId, suffix: string): void {
+  saveFile(content, `${nameInSpace("fractality", space && spaceName(space))}-${new Date().toISOString().slice(0, 10)}${suffix}`);
 }

@@ -3,16 +3,16 @@
 import { useState } from "preact/hooks";
 import { Problem, type SourceChoice, ask } from "../api/client.ts";
 import type { NotesFolderDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Entry, Part } from "../devices/parts.tsx";
+import { Entry, Part, LeftOut } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goInstead } from "../shell/route.ts";
-import { ShareFiles } from "../spaces/share_files.tsx";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { confirmIfShared } from "./adding.ts";
 import { Browse } from "./browse.tsx";
 import { usePolling } from "./polling.ts";
 import { Reasons } from "./reasons.tsx";
@@ -20,25 +20,22 @@ import { browse, words } from "./texts.ts";
 import { WhichSource } from "./which_source.tsx";
 
 /** While `isOpening`, it asks for a folder at once, and then shows the notes. */
-export function NotesFolders({ isOpening }: { isOpening: boolean }) {
-  const { value, refresh } = useAnswer("GET /v1/notes-folders", {});
+export function NotesFolders({ space, isOpening }: { space: SpaceId; isOpening: boolean }) {
+  const { value, refresh } = useAnswer("GET /v1/notes-folders", { space });
   const [takesNew, setTakesNew] = useState(true);
   const [hasStatusNote, setHasStatusNote] = useState(false);
   const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice; shares: boolean } | null>(null);
-  const [personal, setPersonal] = useState<string | null>(null);
   usePolling(refresh);
-  const add = async (path: string, source: string | null = null, shares = false) => {
+  const add = async (path: string, source: string | null, shares: boolean) => {
     try {
-      await ask("POST /v1/notes-folders", { body: { path, source, new_thoughts: takesNew, share_existing: shares, status_note: hasStatusNote } });
+      await ask("POST /v1/notes-folders", { space, body: { path, source, new_thoughts: takesNew, share_existing: shares, status_note: hasStatusNote } });
       setUnclear(null);
       if (isOpening) {
-        goInstead("home");
+        goInstead(space, "home");
       }
     } catch (error) {
       if (error instanceof Problem && error.choice) {
         setUnclear({ path, choice: error.choice, shares });
-      } else if (error instanceof Problem && error.code === "notes_folder.has_personal_files") {
-        setPersonal(path);
       } else {
         throw error;
       }
@@ -51,7 +48,7 @@ export function NotesFolders({ isOpening }: { isOpening: boolean }) {
         <input type="checkbox" checked={takesNew} onChange={({ currentTarget }) => setTakesNew(currentTarget.checked)} />
         {words.folders.takesNew}
       </label>
-      {spaceId === null && (isOpening || value?.items.length === 0) && (
+      {space === null && (isOpening || value?.items.length === 0) && (
         <label class="notes-choice">
           <input type="checkbox" checked={hasStatusNote} onChange={({ currentTarget }) => setHasStatusNote(currentTarget.checked)} />
           {words.folders.status_note}
@@ -63,7 +60,7 @@ export function NotesFolders({ isOpening }: { isOpening: boolean }) {
     <Part title={words.folders.title} about={words.folders.about}>
       <ul>
         {value?.items.map((folder) => (
-          <Folder key={folder.path} folder={folder} onChange={refresh} />
+          <Folder key={folder.path} space={space} folder={folder} onChange={refresh} />
         ))}
         {unclear && (
           <Entry name={unclear.path} ways={<Button onClick={() => setUnclear(null)}>{texts.common.cancel}</Button>}>
@@ -71,27 +68,27 @@ export function NotesFolders({ isOpening }: { isOpening: boolean }) {
           </Entry>
         )}
       </ul>
-      <Browse kind="main" startsOpen={isOpening} name={browse.notes} action={words.folders.add} onChoose={add}>
+      {space === null && <LeftOut says={words.folders.ownFolders} section="folders" />}
+      <Browse kind="main" startsOpen={isOpening} name={browse.notes} action={words.folders.add} onChoose={(path) => confirmIfShared(space, path, (shares) => add(path, null, shares))}>
         {choice}
       </Browse>
-      {personal !== null && <ShareFiles path={personal} onYes={() => add(personal, null, true)} onClose={() => setPersonal(null)} />}
     </Part>
   );
 }
 
-function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: () => void }) {
+function Folder({ space, folder, onChange }: { space: SpaceId; folder: NotesFolderDocument; onChange: () => void }) {
   const { path, source, notes, paused, gone, cause } = folder;
-  const pause = () => ask("POST /v1/notes-folders/pause", { body: { path } }).then(onChange);
-  const resume = (deleted: boolean | null) => ask("POST /v1/notes-folders/resume", { body: { path, deleted } }).then(onChange);
+  const pause = () => ask("POST /v1/notes-folders/pause", { space, body: { path } }).then(onChange);
+  const resume = (deleted: boolean | null) => ask("POST /v1/notes-folders/resume", { space, body: { path, deleted } }).then(onChange);
   const leave = async () => {
-    await ask("DELETE /v1/notes-folders", { query: { path } });
+    await ask("DELETE /v1/notes-folders", { space, query: { path } });
     const body = { path, source, new_thoughts: folder.new_thoughts, settings: folder.settings ?? false, plugins: folder.plugins ?? false, status_note: folder.status_note ?? false };
-    tell(words.folders.left, { name: texts.common.undo, run: () => ask("POST /v1/notes-folders", { body }) });
+    tell(words.folders.left, { name: texts.common.undo, run: () => ask("POST /v1/notes-folders", { space, body }) });
     onChange();
   };
   const [isUnsharing, setUnsharing] = useState(false);
   const unshare = async () => {
-    await ask("POST /v1/spaces/unshare", { body: { path }, space: null });
+    await ask("POST /v1/spaces/unshare", { body: { path } });
     tell(words.folders.unshared);
     onChange();
   };
@@ -99,15 +96,15 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
     <>
       <Button onClick={paused ? () => resume(null) : pause}>{paused ? words.folders.resume : words.folders.pause}</Button>
       <Button onClick={leave}>{words.folders.leave}</Button>
-      {spaceId !== null && <Button onClick={() => setUnsharing(true)}>{words.folders.unshare}</Button>}
+      {space !== null && <Button onClick={() => setUnsharing(true)}>{words.folders.unshare}</Button>}
     </>
   );
   const lines = (field: "left_out" | "remarks") => entriesOf(folder, field).map(([name, why]) => `${name}: ${why}`);
-  const answerErased = (deletes: boolean) => ask("POST /v1/notes-folders/resume", { body: { path, delete_erased: deletes } }).then(onChange);
+  const answerErased = (deletes: boolean) => ask("POST /v1/notes-folders/resume", { space, body: { path, delete_erased: deletes } }).then(onChange);
   const hasErased = gone === 0 && (folder.erased_files ?? []).length > 0;
   const choice = (name: "settings" | "plugins" | "status_note") => (
     <label class="notes-choice">
-      <input type="checkbox" checked={folder[name] ?? false} onChange={({ currentTarget }) => ask("PATCH /v1/notes-folders", { body: { path, [name]: currentTarget.checked } }).finally(onChange)} />
+      <input type="checkbox" checked={folder[name] ?? false} onChange={({ currentTarget }) => ask("PATCH /v1/notes-folders", { space, body: { path, [name]: currentTarget.checked } }).finally(onChange)} />
       {words.folders[name]}
     </label>
   );
@@ -146,9 +143,9 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
         </div>
       ))}
       <Reasons title={words.folders.remarks(remarks.length)} lines={remarks} />
-      {spaceId === null && choice("settings")}
-      {spaceId === null && choice("plugins")}
-      {spaceId === null && choice("status_note")}
+      {space === null && choice("settings")}
+      {space === null && choice("plugins")}
+      {space === null && choice("status_note")}
       {isUnsharing && <Question title={words.folders.unshareTitle} means={[path, words.folders.unshareMeans]} action={words.folders.unshare} onYes={unshare} onClose={() => setUnsharing(false)} />}
     </Entry>
   );

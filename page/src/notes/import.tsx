@@ -2,26 +2,27 @@
 
 import { useRef } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { Part } from "../devices/parts.tsx";
-import { go } from "../shell/route.ts";
-import { tell } from "../shell/notice.tsx";
+import { tell, attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { goIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { type Report, begin, importChosen, reports } from "./importing.ts";
 import { Reasons } from "./reasons.tsx";
 import { words } from "./texts.ts";
 import { WhichSource } from "./which_source.tsx";
 
-export function Import() {
+export function Import({ space }: { space: SpaceId }) {
   return (
     <Part title={words.import.title} about={words.import.about}>
       <div class="notes-drop">
         <p>{words.import.drop}</p>
-        <Chooser name={words.import.folder} isFolder />
-        <Chooser name={words.import.files} />
+        <Chooser space={space} name={words.import.folder} isFolder />
+        <Chooser space={space} name={words.import.files} />
       </div>
       <ul aria-live="polite">
-        {reports.value.map((report) => (
+        {reports.value.filter((each) => each.space === space).map((report) => (
           <li key={report.parcel} class="entry">
             <div>
               <strong dir="auto">{report.parcel.name}</strong>
@@ -34,7 +35,7 @@ export function Import() {
   );
 }
 
-function Chooser({ name, isFolder = false }: { name: string; isFolder?: boolean }) {
+function Chooser({ space, name, isFolder = false }: { space: SpaceId; name: string; isFolder?: boolean }) {
   const input = useRef<HTMLInputElement>(null);
   const choose = () => {
     if (input.current !== null) {
@@ -46,7 +47,7 @@ function Chooser({ name, isFolder = false }: { name: string; isFolder?: boolean 
   return (
     <>
       <Button onClick={choose}>{name}</Button>
-      <input ref={input} type="file" multiple hidden onChange={({ currentTarget }) => importChosen([...(currentTarget.files ?? [])])} />
+      <input ref={input} type="file" multiple hidden onChange={({ currentTarget }) => attempt(() => importChosen(space, [...(currentTarget.files ?? [])]))} />
     </>
   );
 }
@@ -57,15 +58,15 @@ function Progress({ report: { sent } }: { report: Report }) {
 }
 
 function Outcome({ report }: { report: Report }) {
-  const { parcel, effects, applied, skipped, remarks, failures, vanished, choice, source, step } = report;
+  const { space, parcel, effects, applied, skipped, remarks, failures, vanished, choice, source, step } = report;
   const told = Object.entries(words.import.effects).flatMap(([name, say]) => (effects[name] ? say(effects[name]) : []));
   const undo = async () => {
-    await ask("POST /v1/undo", { body: { step: step ?? 0 } });
+    await ask("POST /v1/undo", { space, body: { step: step ?? 0 } });
     reports.value = reports.value.filter((each) => each !== report);
     tell(texts.undo.done);
   };
   if (choice) {
-    return <WhichSource choice={choice} onChoose={(chosen) => begin(parcel, false, chosen)} />;
+    return <WhichSource choice={choice} onChoose={(chosen) => begin(space, parcel, false, chosen)} />;
   }
   return (
     <>
@@ -80,8 +81,8 @@ function Outcome({ report }: { report: Report }) {
       <Reasons title={words.import.failed(failures.length)} lines={failures} />
       {vanished && <p class="device-behind">{words.import.vanished(vanished.gone, vanished.known)}</p>}
       <div class="notes-ways">
-        {vanished && <Button onClick={() => begin(parcel, true, source)}>{words.import.delete}</Button>}
-        {step !== null && <Button onClick={() => go("home")}>{words.import.show}</Button>}
+        {vanished && <Button onClick={() => begin(space, parcel, true, source)}>{words.import.delete}</Button>}
+        {step !== null && <Button onClick={() => goIn(space, "home")}>{words.import.show}</Button>}
         {step !== null && <Button onClick={undo}>{texts.common.undo}</Button>}
       </div>
     </>

@@ -1,9 +1,11 @@
 // Imports files, one parcel after another. It goes on while the person is on another screen.
 
+import { signal } from "@preact/signals";
 import { Problem, type SourceChoice, addressOf, ask } from "../api/client.ts";
 import { session } from "../api/session.ts";
-import { signalInSpace, spaceHolds } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { loadMessages, messageOf, problemText } from "../texts/messages.ts";
+import { arranging } from "../tree/arranging.ts";
 import { type Parcel, folderParcel, parcelsOf } from "./parcels.ts";
 import { type Packed, tarOf } from "./tar.ts";
 import { words } from "./texts.ts";
@@ -12,6 +14,7 @@ const PATHS_AT_ONCE = 500;
 
 /** What has become of a parcel so far. */
 export interface Report {
+  space: SpaceId;
   parcel: Parcel;
   /** How much of it was sent, 0 to 1. */
   sent: number;
@@ -34,37 +37,48 @@ export interface Report {
 }
 
 /** The reports of this tab, the newest first. */
-export const reports = signalInSpace<readonly Report[]>([]);
+export const reports = signal<readonly Report[]>([]);
 let last = Promise.resolve();
-spaceHolds.add(() => reports.value.some(({ isOver }) => !isOver));
 
 /** Imports what a file chooser gave; the files of a folder know their paths. */
-export function importChosen(files: readonly File[]): void {
+export function importChosen(space: SpaceId, files: readonly File[]): Promise<void> {
   const [folder] = files[0]?.webkitRelativePath.split("/") ?? [];
   const inFolder = () => files.map((file) => ({ path: file.webkitRelativePath.replace(/^[^/]*\//, ""), file }));
-  (folder ? [folderParcel(folder, inFolder())] : parcelsOf(files, words.import.together)).forEach((each) => begin(each));
+  return importParcels(space, folder ? [folderParcel(folder, inFolder())] : parcelsOf(files, words.import.together));
 }
 
-export async function importDropped(dropped: readonly (FileSystemEntry | File)[]): Promise<void> {
+export async function importDropped(space: SpaceId, dropped: readonly (FileSystemEntry | File)[]): Promise<void> {
   const files: File[] = [];
+  const folders: Parcel[] = [];
   for (const each of dropped) {
     try {
       if (each instanceof File || each.isFile) {
         files.push(each instanceof File ? each : await fileOf(each));
       } else {
-        begin(folderParcel(each.name, await filesIn(each, "")));
+        folders.push(folderParcel(each.name, await filesIn(each, "")));
       }
     } catch {
-      const report = { ...waiting({ name: each.name, kind: "unknown" }), isOver: true, failures: [words.import.unread] };
+      const report = { ...waiting(space, { name: each.name, kind: "unknown" }), isOver: true, failures: [words.import.unread] };
       reports.value = [report, ...reports.value];
     }
   }
-  importChosen(files);
+  await importParcels(space, [...folders, ...parcelsOf(files, words.import.together)]);
+}
+
+/** A shared space gets them only after a question. */
+async function importParcels(space: SpaceId, parcels: readonly Parcel[]): Promise<void> {
+  const run = async () => parcels.forEach((each) => begin(space, each));
+  if (space === null || parcels.length === 0) {
+    return run();
+  }
+  const counts = await Promise.all(parcels.map(async (each) => ("files" in each ? (await wanted(each.files)).length : 1)));
+  const means = [parcels.map(({ name }) => name).join(", "), words.import.becomeShared];
+  arranging.value = { what: "files", space, count: counts.reduce((sum, each) => sum + each), means, run };
 }
 
 /** Imports a parcel when its turn comes. With `deletes`, all that is gone there goes to the trash. */
-export function begin(parcel: Parcel, deletes = false, source = ""): void {
-  let report = { ...waiting(parcel), source };
+export function begin(space: SpaceId, parcel: Parcel, deletes = false, source = ""): void {
+  let report = { ...waiting(space, parcel), source };
   reports.value = [report, ...reports.value.filter((each) => each.parcel !== parcel)];
   const change = (more: Partial<Report>) => {
     report = { ...report, ...more };
@@ -73,7 +87,7 @@ export function begin(parcel: Parcel, deletes = false, source = ""): void {
   last = last.then(async () => {
     try {
       await loadMessages();
-      change(await imported(parcel, deletes, source, change));
+      change(await imported(space, parcel, deletes, source, change));
     } catch (error) {
       change({ failures: [(error instanceof Problem && error.message) || words.import.broken] });
     }
@@ -81,21 +95,21 @@ export function begin(parcel: Parcel, deletes = false, source = ""): void {
   });
 }
 
-function waiting(parcel: Parcel): Report {
+function waiting(space: SpaceId, parcel: Parcel): Report {
   const nothing = { sent: 0, applied: 0, skipped: 0, effects: {}, remarks: [], failures: [], vanished: null, step: null };
-  return { parcel, isOver: false, choice: null, source: "", ...nothing };
+  return { space, parcel, isOver: false, choice: null, source: "", ...nothing };
 }
 
-async function imported(parcel: Parcel, deletes: boolean, source: string, change: (more: Partial<Report>) => void) {
+async function imported(space: SpaceId, parcel: Parcel, deletes: boolean, source: string, change: (more: Partial<Report>) => void) {
   if (parcel.kind === "unknown") {
     throw new Problem(words.import.unknown, 422);
   }
   const format = parcel.kind === "file" ? parcel.format : "markdown";
   const query = { format, file: parcel.name, source, partial: parcel.kind === "some", force_deletions: deletes, ask: true };
   const body = await bodyOf(parcel, change);
-  const before = await lastStep();
-  const report = reportOf(await upload(addressOf("/v1/import", {}, query), body, (sent) => change({ sent })));
-  const step = await lastStep();
+  const before = await lastStep(space);
+  const report = reportOf(await upload(addressOf("/v1/import", {}, query, space), body, (sent) => change({ sent })));
+  const step = await lastStep(space);
   return { ...report, step: step === before ? null : step };
 }
 
@@ -117,13 +131,13 @@ async function wanted(files: readonly Packed[]): Promise<Packed[]> {
   const ignore_file = btoa(Array.from(new Uint8Array(rules ?? new ArrayBuffer(0)), (byte) => String.fromCharCode(byte)).join(""));
   for (let at = 0; at < files.length; at += PATHS_AT_ONCE) {
     const paths = files.slice(at, at + PATHS_AT_ONCE).map(({ path }) => path);
-    (await ask("POST /v1/import/paths", { body: { paths, ignore_file } })).paths.forEach((path) => taken.add(path));
+    (await ask("POST /v1/import/paths", { space: null, body: { paths, ignore_file } })).paths.forEach((path) => taken.add(path));
   }
   return files.filter(({ path }) => taken.has(path));
 }
 
-async function lastStep(): Promise<number | null> {
-  return (await ask("GET /v1/undo", {}).catch(() => null))?.step ?? null; // there may be none
+async function lastStep(space: SpaceId): Promise<number | null> {
+  return (await ask("GET /v1/undo", { space }).catch(() => null))?.step ?? null; // there may be none
 }
 
 /** Sends a file, and returns the answer. Unlike `fetch`, this tells how far it is. */

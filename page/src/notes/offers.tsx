@@ -1,54 +1,94 @@
 // Offers to put the notes folders of the person's other devices on this computer.
 
-import { computed } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { nameInSpace, shownSpace, spaceId } from "../api/space.ts";
+import { useState } from "preact/hooks";
+import { ask } from "../api/client.ts";
+import { nameInSpace, type SpaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
+import { Checkbox } from "../spaces/choice.tsx";
+import { pathInVault } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
-import { arranging } from "../tree/arranging.ts";
+import { confirmIfShared } from "./adding.ts";
+import { Browse } from "./browse.tsx";
 
-const declined = computed(() => remembered(nameInSpace("no-folder-offer", shownSpace.value)));
+const words = texts.placeFolder;
 
 /** In the settings of folders the offer stays; elsewhere one `canDecline` it. */
-export function FolderOffers({ canDecline = false }: { canDecline?: boolean }) {
-  const devices = useAnswer("GET /v1/devices", {}, ({ type }) => type.startsWith("peer.")).value;
-  const isPaired = spaceId !== null || (devices?.items.length ?? 0) > 1;
-  return isPaired && !(canDecline && declined.value.value) ? (
-    <Offers canDecline={canDecline} />
-  ) : null;
+export function FolderOffers({
+  spaces,
+  canDecline = false,
+}: {
+  spaces: readonly SpaceId[];
+  canDecline?: boolean;
+}) {
+  const devices = useAnswer("GET /v1/devices", { space: null }, ({ type }) =>
+    type.startsWith("peer."),
+  ).value;
+  return spaces
+    .filter((space) => space !== null || (devices?.items.length ?? 0) > 1)
+    .map((space) => <Offers key={space} space={space} canDecline={canDecline} />);
 }
 
-function Offers({ canDecline }: { canDecline: boolean }) {
-  const sources = useAnswer("GET /v1/tree", {}, changesNodes()).value?.items ?? [];
-  const { value: here, refresh } = useAnswer("GET /v1/notes-folders", {}, changesNodes());
-  useEffect(refresh, [arranging.value]);
+function Offers({ space, canDecline }: { space: SpaceId; canDecline: boolean }) {
+  const [declined] = useState(() => remembered(nameInSpace("no-folder-offer", space)));
+  const sources = useAnswer("GET /v1/tree", { space }, changesNodes()).value?.items ?? [];
+  const { value: here, refresh } = useAnswer("GET /v1/notes-folders", { space }, changesNodes());
+  // A folder of the vault comes with the vault.
+  const isPlaced = (name: string) => pathInVault(space, name) !== name;
   const missing = sources.filter(
-    ({ name, count }) => count > 0 && here?.items.every(({ source }) => source !== name),
+    ({ name, count }) =>
+      count > 0 && !isPlaced(name) && here?.items.every(({ source }) => source !== name),
   );
-  return missing.map(({ name }) => (
+  return (canDecline && declined.value ? [] : missing).map(({ name }) => (
     <div key={name} class="card">
       <p>{texts.home.offer(name)}</p>
       <div class="notes-ways">
-        <Button
-          kind="main"
-          onClick={() => {
-            arranging.value = { what: "place", source: name };
-          }}
-        >
-          {texts.home.putHere}
-        </Button>
+        <PlaceFolder space={space} source={name} onAdded={refresh} />
         {canDecline && (
-          <Button
-            onClick={() => {
-              declined.value.value = true;
-            }}
-          >
-            {texts.home.noThanks}
-          </Button>
+          <Button onClick={() => (declined.value = true)}>{texts.home.noThanks}</Button>
         )}
       </div>
     </div>
   ));
+}
+
+/** It proposes a place in the vault for a shared folder, and else the home directory. */
+function PlaceFolder({
+  space,
+  source,
+  onAdded,
+}: {
+  space: SpaceId;
+  source: string;
+  onAdded: () => void;
+}) {
+  const vaults = useAnswer("GET /v1/notes-folders", { space: null }).value?.items;
+  const vault = vaults?.find((each) => each.new_thoughts) ?? vaults?.[0];
+  const [takesNew, setTakesNew] = useState(true);
+  const add = (path: string) =>
+    confirmIfShared(space, path, async (shares) => {
+      const body = { path, source, new_thoughts: takesNew, share_existing: shares };
+      tell(words.done((await ask("POST /v1/notes-folders", { space, body })).path));
+      onAdded();
+    });
+  const first = space === null ? undefined : vault?.path;
+  return (
+    vaults && (
+      <Browse
+        kind="main"
+        name={texts.home.putHere}
+        action={words.action}
+        first={first}
+        proposed={source}
+        onChoose={add}
+      >
+        <p class="soft">{words.hint}</p>
+        {space === null && (
+          <Checkbox name={texts.notes.folders.takesNew} isOn={takesNew} onChange={setTakesNew} />
+        )}
+      </Browse>
+    )
+  );
 }

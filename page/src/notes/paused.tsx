@@ -1,44 +1,48 @@
-// Tells what a restore has left paused, and which attachments it lacked.
+// Resumes all that a restore has left paused, and asks for a place where a folder is gone.
 
-import { ask } from "../api/client.ts";
-import type { PausedPart } from "../api/schema.ts";
-import { useAnswer } from "../api/use_answer.ts";
-import { restored } from "../first_run/setup.ts";
+import { useState } from "preact/hooks";
+import { type Answer, ask } from "../api/client.ts";
+import { deliver } from "../api/events.ts";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
+import { Directories } from "./browse.tsx";
 
 const words = texts.paused;
 
-const RESUME: Record<PausedPart["kind"], (path: string) => Promise<unknown>> = {
-  sync: () => ask("POST /v1/sync", { body: { paused: false, all_spaces: true } }),
-  shared_folder: (path) => ask("POST /v1/folders", { body: { path } }),
-  notes_folder: (path) => ask("POST /v1/notes-folders/resume", { body: { path, deleted: null } }),
-  backup_schedule: (folder) => ask("PUT /v1/backup/schedule", { body: { folder } }),
-};
+type Missing = Answer<"POST /v1/restore/resume">["missing"][number];
 
-export function PausedCards() {
-  const { value, refresh } = useAnswer("GET /v1/status", {});
-  const lacking = (restored.value?.missing?.length ?? 0) + (restored.value?.damaged?.length ?? 0);
+export function ResumeAll() {
+  const [asked, setAsked] = useState<{
+    gone: Missing;
+    places: Record<string, string | null>;
+  } | null>(null);
+  const resume = async (places: Record<string, string | null>) => {
+    const [gone] = (await ask("POST /v1/restore/resume", { body: { places } })).missing;
+    setAsked(gone ? { gone, places } : null);
+    deliver({ type: "sync.changed" }); // folders have no event
+  };
+  const answer = (path: string | null) =>
+    resume(asked ? { ...asked.places, [asked.gone.path]: path } : {});
   return (
     <>
-      {lacking > 0 && (
-        <p class="card">
-          {words.lacking(lacking)}{" "}
-          <Button
-            onClick={() => {
-              restored.value = null;
-            }}
-          >
-            {words.close}
+      <Button kind="main" onClick={() => resume({})}>
+        {words.resume}
+      </Button>
+      {asked && (
+        <Directories
+          key={asked.gone.path}
+          name={words.where}
+          action={words.resume}
+          proposed={asked.gone.path.replace(/^.*[/\\]/, "")}
+          onChoose={answer}
+          onClose={() => setAsked((now) => (now === asked ? null : now))}
+        >
+          <p class="soft">{words.gone(asked.gone.path)}</p>
+          <Button kind="text" onClick={() => answer(null)}>
+            {words.stop}
           </Button>
-        </p>
+        </Directories>
       )}
-      {value?.paused?.map(({ kind, path, command }) => (
-        <p key={command} class="card" title={command}>
-          {words[kind]} {path}{" "}
-          <Button onClick={() => RESUME[kind](path ?? "").then(refresh)}>{words.resume}</Button>
-        </p>
-      ))}
     </>
   );
 }

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { PlaceChoice, VaultPlaces } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Entry, Part } from "../devices/parts.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -16,15 +17,19 @@ const KINDS: readonly Kind[] = ["notes", "daily", "attachments"];
 const BESIDE = "./";
 const BELOW = "./attachments";
 
-export function Places() {
-  const { value, refresh } = useAnswer("GET /v1/places", {}, ({ type }) => type === "land.changed");
+export function Places({ space }: { space: SpaceId }) {
+  const { value, refresh } = useAnswer(
+    "GET /v1/places",
+    { space },
+    ({ type }) => type === "land.changed",
+  );
   const [asked, setAsked] = useState<Kind | null>(null);
   usePolling(refresh);
   if (value === null || value.vaults.length === 0) {
     return null;
   }
   const choose = async (kind: Kind, folder: string | null) => {
-    await ask("PUT /v1/places", { body: { kind, folder } });
+    await ask("PUT /v1/places", { space, body: { kind, folder } });
     setAsked(null);
     refresh();
   };
@@ -53,6 +58,7 @@ export function Places() {
         ))}
       {asked && (
         <FolderPicker
+          spaces={[space]}
           title={places.kinds[asked]}
           others={[
             { name: byDefault(asked, value.vaults), folder: null },

@@ -3,7 +3,7 @@
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
-import { spaceId } from "../api/space.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
 import { newMap } from "../mind_map/new_map.ts";
 import { type Section, sections } from "../settings/sections.ts";
 import { dialog, hasTree, hidesTitles, opened } from "../shell/beside.ts";
@@ -11,11 +11,11 @@ import { openToday, openTodayIn, toggleTree } from "../shell/keys.ts";
 import type { MenuEntry, MenuItem } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
 import { isSplit } from "../shell/panes.ts";
-import { closeSecond, go, type Place } from "../shell/route.ts";
+import { closeSecond, go, type VaultPlace } from "../shell/route.ts";
 import { chooseTheme, THEMES } from "../shell/theme.ts";
 import { undoByKey } from "../shell/undo.ts";
-import { canEdit, space } from "../spaces/current.ts";
-import { canCreate, isInSharedFolder } from "../spaces/new_notes.ts";
+import { canEdit, isInVault, vaultSpaces } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { noteActions } from "../thought/open_note.ts";
 import { showTab, TABS, togglePanel } from "../thought/panel_state.ts";
@@ -34,9 +34,9 @@ export function commands(): Command[] {
   const entries: MenuEntry[] = [
     { name: texts.say.name, keys: "/", run: () => go("say") },
     ...ofCreating(),
-    ...(opened.value === null ? [] : ofNote(opened.value.key)),
+    ...(opened.value === null ? [] : ofNote(opened.value)),
     isSplit.value && { name: texts.sheet.closeSecond, run: closeSecond },
-    canEdit.value && { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
+    { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
     ...ofViews(),
     ...ofSettings(),
@@ -52,34 +52,35 @@ export function commands(): Command[] {
   return entries.filter((each) => typeof each === "object");
 }
 
-/** Whether the person can write daily notes in the tab's space. A shared folder has none. */
-function hasDailyNotes(): boolean {
-  return canEdit.value && !isInSharedFolder.value;
+/** Whether the person can write daily notes in a space. A shared folder has none. */
+function hasDailyNotes(space: SpaceId): boolean {
+  return canEdit(space) && !isInVault(space);
 }
 
 function ofCreating(): MenuEntry[] {
   return [
-    canCreate.value && { name: sidebar.newNote, keys: "Alt+N", run: askForNote },
+    { name: sidebar.newNote, keys: "Alt+N", run: () => askForNote(null) },
     { name: does.today, keys: "Alt+T", run: openToday },
-    spaceId !== null &&
-      hasDailyNotes() && {
-        name: does.sharedToday(space.value?.name ?? ""),
-        run: () => openTodayIn(spaceId),
-      },
-    canCreate.value && { name: sidebar.newMap, run: newMap },
-    canEdit.value && {
+    ...vaultSpaces.value
+      .filter((space) => space && hasDailyNotes(space))
+      .map((space) => ({
+        name: does.sharedToday(spaceName(space)),
+        run: () => openTodayIn(space),
+      })),
+    { name: sidebar.newMap, run: newMap },
+    {
       name: arrange.newNoteIn,
       run: () => {
         arranging.value = { what: "note", folder: null };
       },
     },
-    canEdit.value && { name: sidebar.newFolder, run: askForFolder },
+    { name: sidebar.newFolder, run: askForFolder },
   ];
 }
 
-function ofNote(key: string): MenuEntry[] {
+function ofNote({ space, key }: NodeRef): MenuEntry[] {
   const makeTemplate = async () => {
-    await ask("PUT /v1/daily-notes/template", { body: { key } });
+    await ask("PUT /v1/daily-notes/template", { space, body: { key } });
     tell(words.isTemplate);
   };
   return [
@@ -89,17 +90,20 @@ function ofNote(key: string): MenuEntry[] {
       name: `${panel.name}: ${panel.tabs[each]}`,
       run: () => showTab(each),
     })),
-    hasDailyNotes() && { name: does.template, run: makeTemplate },
+    hasDailyNotes(space) && { name: does.template, run: makeTemplate },
   ];
 }
 
 function ofViews(): MenuEntry[] {
-  const view = (name: string, ...to: Place) => ({ name: does.goTo(name), run: () => go(...to) });
+  const view = (name: string, ...to: VaultPlace) => ({
+    name: does.goTo(name),
+    run: () => go(...to),
+  });
   return [
     view(texts.home.recent, "home"),
     view(sidebar.allNotes, "alive", "time"),
     view(texts.shell.land, "graph"),
-    spaceId === null && view(texts.circles.name, "circles"),
+    view(texts.circles.name, "circles"),
     view(`${texts.home.recent}: ${texts.alive.kinds.now.name}`, "alive"),
     view(`${texts.home.recent}: ${texts.time.name}`, "time"),
     view(texts.alive.kinds.trash.name, "trash"),

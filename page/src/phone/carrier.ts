@@ -1,13 +1,13 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
-import { spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { addressIn, partsOfAddress } from "./in_space.ts";
 import { READ, keep, madeNode } from "./kept.ts";
 import { SPACES, spacesAnswer } from "./kept_spaces.ts";
 import type { Link } from "./link.ts";
 import { link, send } from "./linking.ts";
 import { WAITING_FILE, noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
-import { add, capture, fileEntry, waiting } from "./outbox.ts";
+import { add, capture, fileEntry, waitingFor } from "./outbox.ts";
 import { words } from "./texts.ts";
 import { broken } from "./wires.ts";
 
@@ -31,45 +31,42 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
     const node = madeNode(await capture(space, thought), thought.text, new Date().toISOString());
     return Response.json({ node: { ...node, body: Boolean(thought.body) } }, { status: 201 });
   }
-  if (space !== spaceId) {
-    return link.value?.fetch(named, request) ?? Promise.reject(broken()); // such as a search in all spaces
-  }
   const [, name, part = ""] = OF_NODE.exec(address) ?? [];
   const key = name === undefined ? null : decodeURIComponent(name);
   const { method, body } = request;
-  if (address === "/v1/events") {
+  if (address.startsWith("/v1/events")) {
     return (await nextLink()).fetch(named, request);
   }
   if (method === "POST" && key !== null && part === "/files") {
-    const label = (await shownNotes()).get(key)?.node.label ?? key;
-    await add([await fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
+    const label = (await shownNotes(space)).get(key)?.node.label ?? key;
+    await add(space, [await fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
     return new Response(null, { status: 202 });
   }
   if (method === "POST" && address === READ && link.value === null) {
-    return (await readAnswer(JSON.parse(body as string))) ?? Promise.reject(broken());
+    return (await readAnswer(space, JSON.parse(body as string))) ?? Promise.reject(broken());
   }
   if (method !== "GET") {
-    return overLink(address, request);
+    return overLink(space, address, request);
   }
-  return key !== null && ["", "/body"].includes(part) ? readNote(address, request, key, part !== "") : read(address, request, key);
+  return key !== null && ["", "/body"].includes(part) ? readNote(space, address, request, key, part !== "") : read(space, address, request, key);
 }
 
 /** What waits in the outbox is newer than what the daemon has. */
-async function readNote(address: string, request: RequestInit, key: string, isText: boolean): Promise<Response> {
-  const isWritten = waiting.value.some((each) => each.key === key);
-  const away = async () => (await noteAnswer(key, isText)) ?? Response.json({ detail: words.notKept }, { status: 503 });
-  return (isWritten && (await noteAnswer(key, isText))) || keeping(address, request, key).catch(whenAway(away));
+async function readNote(space: SpaceId, address: string, request: RequestInit, key: string, isText: boolean): Promise<Response> {
+  const isWritten = waitingFor(space).some((each) => each.key === key);
+  const away = async () => (await noteAnswer(space, key, isText)) ?? Response.json({ detail: words.notKept }, { status: 503 });
+  return (isWritten && (await noteAnswer(space, key, isText))) || keeping(space, address, request, key).catch(whenAway(away));
 }
 
-async function read(address: string, request: RequestInit, key: string | null): Promise<Response> {
-  const away = async () => (await otherAnswer(address, key)) ?? Promise.reject(broken());
-  return address.startsWith(WAITING_FILE) ? away() : keeping(address, request, null).catch(whenAway(away));
+async function read(space: SpaceId, address: string, request: RequestInit, key: string | null): Promise<Response> {
+  const away = async () => (await otherAnswer(space, address, key)) ?? Promise.reject(broken());
+  return address.startsWith(WAITING_FILE) ? away() : keeping(space, address, request, null).catch(whenAway(away));
 }
 
-async function keeping(address: string, request: RequestInit, note: string | null): Promise<Response> {
-  const response = await overLink(address, request);
+async function keeping(space: SpaceId, address: string, request: RequestInit, note: string | null): Promise<Response> {
+  const response = await overLink(space, address, request);
   if (response.ok && !NOT_KEPT.test(address)) {
-    const kept = ownPart(address, response.clone()).then((own) => keep(address, own, note)).catch(() => undefined);
+    const kept = ownPart(address, response.clone()).then((own) => keep(space, address, own, note)).catch(() => undefined);
     await (note === null ? null : kept); // its text is asked for next
   }
   return response;
@@ -81,11 +78,11 @@ async function ownPart(address: string, response: Response): Promise<Response> {
   return isMixed ? Response.json({ ...(await response.json()), elsewhere: undefined }) : response;
 }
 
-async function overLink(address: string, request: RequestInit): Promise<Response> {
-  if (link.value && waiting.value.some(({ key }) => request.method !== "GET" || address.includes(encodeURIComponent(key)))) {
+async function overLink(space: SpaceId, address: string, request: RequestInit): Promise<Response> {
+  if (link.value && waitingFor(space).some(({ key }) => request.method !== "GET" || address.includes(encodeURIComponent(key)))) {
     await send(); // else the daemon would not know the thought
   }
-  return link.value?.fetch(addressIn(spaceId, address), request) ?? Promise.reject(broken());
+  return link.value?.fetch(addressIn(space, address), request) ?? Promise.reject(broken());
 }
 
 function whenAway(answer: () => Promise<Response>): (error: unknown) => Promise<Response> {

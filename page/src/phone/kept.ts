@@ -1,11 +1,11 @@
 // The notes and answers that a phone keeps, up to the size that the person has set.
-// All but the outbox's entries are those of the space that is open.
+// Each space has its own cache of that size.
 
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
 import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { fileNameOf } from "../shell/reading.ts";
 import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
@@ -13,53 +13,59 @@ import { DURABLE, type Entry, type Note, type Stores, database } from "./storage
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
 const FOR_NOTES = 0.75;
-export const MOST_LISTED = 1000;
+const MOST_LISTED = 1000;
 const ALIVE = 100;
 const NOT_FOUND = 404;
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
 
 const OF_THE_PHONE = ["entries", "megabytes"];
-const here = (name: string) => storedName(spaceId, name);
 
 type Writing = IDBPTransaction<Stores, typeof FROM_DAEMON, "readwrite">;
 
 export const megabytes = signal(50);
-/** When the notes were last the same as on the daemon. */
+/** When the personal notes were last the same as on the daemon. */
 export const keptAt = signal<number | undefined>(undefined);
 /** When the first note was stored. The app may be closed before it has all of them. */
 export const firstKeptAt = signal<number | undefined>(undefined);
 export const keptCount = signal(0);
 
-let loading: Promise<Map<string, Note>> | undefined;
-const trimming = paced(() => trim().catch(() => undefined));
+let loading: Promise<void> | undefined;
+const bySpace = new Map<SpaceId, Map<string, Note>>();
+const trimming = paced(() => trimAll().catch(() => undefined));
 
 /** Reads the size and the times, at the start of the app. */
 export async function readKept(): Promise<void> {
   const connection = await database();
-  const names = ["megabytes", here("keptAt"), here("firstKeptAt")];
+  const names = ["megabytes", "keptAt", "firstKeptAt"];
   const [size, last, first] = await Promise.all(names.map((name) => connection.get("numbers", name)));
   [megabytes.value, keptAt.value, firstKeptAt.value] = [size ?? megabytes.value, last, first];
 }
 
-export function keptNotes(): Promise<Map<string, Note>> {
-  return (loading ??= readNotes().catch((error: unknown) => {
+export async function keptNotes(space: SpaceId): Promise<Map<string, Note>> {
+  await (loading ??= readNotes().catch((error: unknown) => {
     loading = undefined; // the next connection may work
     throw error;
   }));
+  return notesOf(space);
 }
 
-async function readNotes(): Promise<Map<string, Note>> {
-  const all = await notesOf(spaceId);
-  keptCount.value = all.length;
-  return new Map(all.map((each) => [each.node.key, each]));
+async function readNotes(): Promise<void> {
+  for (const each of await (await database()).getAll("notes")) {
+    const [space, key] = partsOfName(each.node.key);
+    notesOf(space).set(key, withKey(each, key));
+  }
+  count();
 }
 
-export async function notesOf(space: string | null): Promise<Note[]> {
-  return (await (await database()).getAll("notes")).flatMap((each) => {
-    const [its, key] = partsOfName(each.node.key);
-    return its === space ? [withKey(each, key)] : [];
-  });
+function notesOf(space: SpaceId): Map<string, Note> {
+  const notes = bySpace.get(space) ?? new Map();
+  bySpace.set(space, notes);
+  return notes;
+}
+
+function count(): void {
+  keptCount.value = [...bySpace.values()].reduce((sum, { size }) => sum + size, 0);
 }
 
 function withKey(note: Note, key: string): Note {
@@ -88,69 +94,64 @@ export function madeNode(key: string, label: string, at: string): NodeDocument {
 
 /** Notes that the daemon has an entry, so that the phone goes on showing it. */
 export async function noteTaken(entry: Entry): Promise<void> {
-  if ((entry.space ?? null) === spaceId) {
-    return put({ ...after((await keptNotes()).get(entry.key), entry), textOf: "" });
-  }
-  const key = storedName(entry.space ?? null, entry.key);
-  await whilePaired(async (transaction) => {
-    const notes = transaction.objectStore("notes");
-    await notes.put({ ...after(await notes.get(key), { ...entry, key }), textOf: "" });
-  }).catch(() => undefined);
+  const space = entry.space ?? null;
+  return put(space, { ...after((await keptNotes(space)).get(entry.key), entry), textOf: "" });
 }
 
 /** Keeps the answer to a GET. `key` is that of a node, if it is this node or its text. */
-export async function keep(address: string, response: Response, key: string | null): Promise<void> {
-  const note = key === null ? undefined : (await keptNotes()).get(key);
+export async function keep(space: SpaceId, address: string, response: Response, key: string | null): Promise<void> {
+  const note = key === null ? undefined : (await keptNotes(space)).get(key);
   if (key === null) {
-    const answer = { address: here(address), body: await response.blob(), time: Date.now() };
+    const answer = { address: storedName(space, address), body: await response.blob(), time: Date.now() };
     await whilePaired((transaction) => transaction.objectStore("answers").put(answer));
   } else if (!/^\/v1\/nodes\/[^/]+\/body$/.test(address)) {
-    await put({ ...note, node: await response.json(), rank: Date.now() });
+    await put(space, { ...note, node: await response.json(), rank: Date.now() });
   } else if (note) {
-    await put({ ...note, text: await response.text(), textOf: "" });
+    await put(space, { ...note, text: await response.text(), textOf: "" });
   }
   trimming.want();
 }
 
-export async function keptAnswer(address: string): Promise<Blob | undefined> {
-  return (await (await database()).get("answers", here(address)))?.body;
+export async function keptAnswer(space: SpaceId, address: string): Promise<Blob | undefined> {
+  return (await (await database()).get("answers", storedName(space, address)))?.body;
 }
 
 /** Reads the pinned, alive and recent notes anew: those changed up to some days before the last time. */
-export async function refresh(link: Link, days: number | null): Promise<void> {
+export async function refresh(link: Link, space: SpaceId, days: number | null): Promise<void> {
   const began = Date.now();
-  await followErasures(link, spaceId);
-  const notes = await keptNotes();
+  await followErasures(link, space);
+  const notes = await keptNotes(space);
   const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
-    (await (await answerOf(link, path, request)).json()).items;
-  const since = days !== null && keptAt.value ? `&since=${new Date(keptAt.value - days * 86_400_000).toISOString()}` : "";
+    (await (await answerOf(link, addressIn(space, path), request)).json()).items;
+  const last = await (await database()).get("numbers", storedName(space, "keptAt"));
+  const since = days !== null && last ? `&since=${new Date(last - days * 86_400_000).toISOString()}` : "";
   const [pins, alive, recent] = await Promise.all([
     list("/v1/pins"),
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
     list(`/v1/nodes?order=updated&written=true&limit=${MOST_LISTED}${since}`),
   ]);
-  await keep("/v1/pins", Response.json({ items: pins }), null);
+  await keep(space, "/v1/pins", Response.json({ items: pins }), null);
   // This tells which notes are gone, and gives the land its names.
   const present: NodeDocument[] = [];
   for (const keys = [...new Set([...notes.keys(), ...[...recent, ...alive, ...pins].map(({ key }) => key)])]; keys.length > 0; ) {
     present.push(...(await list(READ, { method: "POST", body: JSON.stringify({ keys: keys.splice(0, MOST_LISTED) }) })));
   }
-  await keep(READ, Response.json(present), null);
+  await keep(space, READ, Response.json(present), null);
   const fresh = new Map<string, Note>();
   for (const note of present.flatMap(({ key }) => notes.get(key) ?? [])) {
     fresh.set(note.node.key, note.isPinned ? { ...note, isPinned: false } : note);
   }
-  await drop([...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
+  await drop(space, [...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
   for (const node of [...recent, ...alive, ...pins]) {
     const rank = Math.max(fresh.get(node.key)?.rank ?? 0, alive.includes(node) ? began : Date.parse(node.updated_at));
     fresh.set(node.key, { ...fresh.get(node.key), node, rank, isPinned: pins.includes(node) });
   }
-  await fill(link, [...fresh.values()]);
-  await noteFresh(began);
+  await fill(link, space, [...fresh.values()]);
+  await noteFresh(space, began);
 }
 
 /** Drops all kept answers of a space if something was erased since the last time: any list or picture may show it. */
-export async function followErasures(link: Link, space: string | null, dropNotes?: () => Promise<void>): Promise<void> {
+async function followErasures(link: Link, space: string | null): Promise<void> {
   const response = await link.fetch(addressIn(space, "/v1/phones/erasures"));
   if (response.status === NOT_FOUND) {
     return; // an older daemon erases nothing
@@ -158,7 +159,6 @@ export async function followErasures(link: Link, space: string | null, dropNotes
   const { tag }: ErasureTagDocument = response.ok ? await response.json() : await Promise.reject(new TypeError("The daemon has refused."));
   const name = storedName(space, "erasureTag");
   if (tag !== ((await (await database()).get("numbers", name)) ?? 0)) {
-    await dropNotes?.();
     await whilePaired(async (transaction) => {
       const answers = transaction.objectStore("answers");
       const stale = (await answers.getAllKeys()).filter((each) => partsOfName(each)[0] === space);
@@ -168,15 +168,15 @@ export async function followErasures(link: Link, space: string | null, dropNotes
 }
 
 /** Reads the texts that have changed, the most wanted first, as long as there is room. */
-async function fill(link: Link, wanted: Note[]): Promise<void> {
-  const notes = await keptNotes();
+async function fill(link: Link, space: SpaceId, wanted: Note[]): Promise<void> {
+  const notes = await keptNotes(space);
   const before = new Map(notes);
   let room = megabytes.value * 1e6 * FOR_NOTES;
   for (let note of wanted.sort(byRank)) {
     const { key, version, updated_at, body } = note.node;
     const [textOf, old] = [`${version} ${updated_at}`, before.get(key)];
     if (note.textOf !== textOf) {
-      const response = body ? await link.fetch(addressIn(spaceId, `/v1/nodes/${encodeURIComponent(key)}/body`)) : new Response("");
+      const response = body ? await link.fetch(addressIn(space, `/v1/nodes/${encodeURIComponent(key)}/body`)) : new Response("");
       note = response.ok ? { ...note, text: await response.text(), textOf } : note;
     }
     room -= sizeOf(note);
@@ -185,19 +185,20 @@ async function fill(link: Link, wanted: Note[]): Promise<void> {
     }
     if (notes.get(key) === old && note !== old) {
       notes.set(key, note); // unless it was opened or written meanwhile
-      await (note.textOf === old?.textOf && note.isPinned === old?.isPinned ? null : put(note));
+      await (note.textOf === old?.textOf && note.isPinned === old?.isPinned ? null : put(space, note));
     }
   }
-  await trim();
+  await trim(space);
 }
 
-export async function noteFresh(time: number): Promise<void> {
-  await whilePaired((transaction) => transaction.objectStore("numbers").put((keptAt.value = time), here("keptAt")));
+export async function noteFresh(space: SpaceId, time: number): Promise<void> {
+  keptAt.value = space === null ? time : keptAt.value;
+  await whilePaired((transaction) => transaction.objectStore("numbers").put(time, storedName(space, "keptAt")));
 }
 
 export async function setSize(size: number): Promise<void> {
   await (await database()).put("numbers", (megabytes.value = size), "megabytes");
-  await trim();
+  await trimAll();
 }
 
 /** Erases the pairing and all that came from the daemon, at once: without a pairing, nothing would erase the rest. */
@@ -212,10 +213,14 @@ export async function erase(): Promise<void> {
   ]);
 }
 
-/** Forgets what this tab has read of it. */
-export async function forget(): Promise<void> {
-  (await keptNotes()).clear();
-  [keptAt.value, firstKeptAt.value, keptCount.value] = [undefined, undefined, 0];
+/** Forgets what this tab has read of it, except for some spaces. */
+export async function forget(except: ReadonlySet<SpaceId> = new Set()): Promise<void> {
+  await loading;
+  bySpace.forEach((notes, space) => except.has(space) || notes.clear());
+  count();
+  if (!except.has(null)) {
+    keptAt.value = firstKeptAt.value = undefined;
+  }
 }
 
 /** Stores something in one transaction, unless it comes after `erase`, perhaps of another tab. */
@@ -225,36 +230,41 @@ export async function whilePaired(write: (transaction: Writing) => Promise<unkno
   await Promise.all([written, transaction.done]);
 }
 
-async function trim(): Promise<void> {
+async function trimAll(): Promise<void> {
+  await Promise.all([...bySpace.keys()].map(trim));
+}
+
+async function trim(space: SpaceId): Promise<void> {
   let room = megabytes.value * 1e6 * FOR_NOTES;
-  await drop([...(await keptNotes()).values()].sort(byRank).filter((each) => (room -= sizeOf(each)) < 0));
+  await drop(space, [...(await keptNotes(space)).values()].sort(byRank).filter((each) => (room -= sizeOf(each)) < 0));
   room = megabytes.value * 1e6 * (1 - FOR_NOTES);
   // Small answers first: one photo must not take the place of all lists.
-  const own = (await (await database()).getAll("answers")).filter(({ address }) => partsOfName(address)[0] === spaceId);
+  const own = (await (await database()).getAll("answers")).filter(({ address }) => partsOfName(address)[0] === space);
   const answers = own.sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
   const connection = await database();
   await Promise.all(answers.map(({ address, body }) => (room -= body.size + 200) < 0 && connection.delete("answers", address)));
 }
 
-async function put(note: Note): Promise<void> {
-  keptCount.value = (await keptNotes()).set(note.node.key, note).size;
+async function put(space: SpaceId, note: Note): Promise<void> {
+  (await keptNotes(space)).set(note.node.key, note);
+  count();
   await whilePaired(async (transaction) => {
-    await transaction.objectStore("notes").put(withKey(note, here(note.node.key)));
+    await transaction.objectStore("notes").put(withKey(note, storedName(space, note.node.key)));
     const numbers = transaction.objectStore("numbers");
-    const first = await numbers.get(here("firstKeptAt"));
+    const first = await numbers.get("firstKeptAt");
     firstKeptAt.value = first ?? Date.now();
-    await (first ?? numbers.put(firstKeptAt.value, here("firstKeptAt")));
+    await (first ?? numbers.put(firstKeptAt.value, "firstKeptAt"));
   }).catch(() => undefined); // a full phone keeps fewer notes
 }
 
-async function drop(gone: Note[]): Promise<void> {
-  const [notes, connection] = [await keptNotes(), await database()];
-  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && connection.delete("notes", here(node.key))));
-  keptCount.value = notes.size;
+async function drop(space: SpaceId, gone: Note[]): Promise<void> {
+  const [notes, connection] = [await keptNotes(space), await database()];
+  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && connection.delete("notes", storedName(space, node.key))));
+  count();
 }
 
-export async function answerOf(link: Link, path: string, request?: RequestInit, space = spaceId): Promise<Response> {
-  const response = await link.fetch(addressIn(space, path), request);
+async function answerOf(link: Link, path: string, request?: RequestInit): Promise<Response> {
+  const response = await link.fetch(path, request);
   return response.ok ? response : Promise.reject(new TypeError("The daemon has refused."));
 }
 

@@ -1,18 +1,9 @@
 // Keeps the list of spaces, and drops what the phone may no longer keep of them.
 
-import type { NodeDocument, SpaceList } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceList } from "../api/schema.ts";
 import { idOf } from "../spaces/current.ts";
 import { partsOfName, storedName } from "./in_space.ts";
-import {
-  answerOf,
-  followErasures,
-  forget,
-  MOST_LISTED,
-  notesOf,
-  READ,
-  whilePaired,
-} from "./kept.ts";
+import { forget, whilePaired } from "./kept.ts";
 import type { Link } from "./link.ts";
 import { database } from "./storage.ts";
 import { broken } from "./wires.ts";
@@ -47,29 +38,5 @@ async function keepList(body: Blob): Promise<void> {
     }
     await transaction.objectStore("answers").put({ address: LIST, body, time: Date.now() });
   });
-  await (given.has(spaceId) || forget());
-}
-
-/** Drops what was erased in spaces that are not open. One that fails is looked at the next time. */
-export async function followOthers(link: Link, others: readonly (string | null)[]): Promise<void> {
-  for (const space of others) {
-    await followErasures(link, space, () => dropChanged(link, space)).catch(() => undefined);
-  }
-}
-
-/** Drops the notes of a space that are gone, or whose kept text may be an erased version. */
-async function dropChanged(link: Link, space: string | null): Promise<void> {
-  const notes = await notesOf(space);
-  while (notes.length > 0) {
-    const some = notes.splice(0, MOST_LISTED);
-    const body = JSON.stringify({ keys: some.map(({ node }) => node.key) });
-    const response = await answerOf(link, READ, { method: "POST", body }, space);
-    const { items }: { items: NodeDocument[] } = await response.json();
-    const present = new Map(items.map((each) => [each.key, `${each.version} ${each.updated_at}`]));
-    const stale = some.filter(({ node, textOf = "" }) => present.get(node.key) !== textOf);
-    await whilePaired((transaction) => {
-      const store = transaction.objectStore("notes");
-      return Promise.all(stale.map(({ node }) => store.delete(storedName(space, node.key))));
-    });
-  }
+  await forget(given);
 }

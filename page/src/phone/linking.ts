@@ -2,15 +2,14 @@
 
 import { computed, signal } from "@preact/signals";
 import { isReachable } from "../api/client.ts";
-import { afterEvents, deliver } from "../api/events.ts";
+import { deliver, atEvents } from "../api/events.ts";
 import { session } from "../api/session.ts";
-import { spaceId } from "../api/space.ts";
-import { changesNodes, erases } from "../api/use_answer.ts";
-import { idOf, otherSpaces, readSpaces, spaces } from "../spaces/current.ts";
+import type { SpaceId } from "../api/space.ts";
+import { changesNodes, erases, ofSpace } from "../api/use_answer.ts";
+import { readSpaces, spaces, vaultSpaces } from "../spaces/current.ts";
 import { erase, forget, noteFresh, refresh } from "./kept.ts";
-import { followOthers } from "./kept_spaces.ts";
 import { Link, type Standing } from "./link.ts";
-import { allWaiting, handIn, inTurn, leaveAtRelay, retryRefused, spaceOf } from "./outbox.ts";
+import { allWaiting, handIn, inTurn, leaveAtRelay, retryRefused } from "./outbox.ts";
 import { type Pairing, database } from "./storage.ts";
 import { type Wire, atDoor, throughRelay } from "./wires.ts";
 
@@ -21,7 +20,7 @@ const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
 const REST_MS = 1000;
 const DOOR_MS = 30_000;
 const REFRESH_MS = 5000;
-/** No event tells of the spaces that are not open. */
+/** A daemon of 0.9 has no event for the list of spaces. */
 const SPACES_MS = 30_000;
 /** A change of another device may reach the daemon so much later than it was made. */
 const LATE_DAYS = 30;
@@ -124,26 +123,32 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
     deliver({ type: "lost" });
   }
   await follow(first, made).catch(restart);
-  let isFresh = false;
-  let days = LATE_DAYS;
+  /** The spaces that this link has read, and whether nothing has changed in each since. */
+  const isFresh = new Map<SpaceId, boolean>();
   let spacesAt = 0;
   retryRefused();
-  const stop = afterEvents((event) => changesNodes()(event) || erases(event), () => (isFresh = false));
+  const stop = atEvents((event) => {
+    const isChanged = (space: SpaceId) => ofSpace(space, (each) => changesNodes()(each) || erases(each))(event);
+    isFresh.forEach((_, space) => (event.type === "lost" || isChanged(space)) && isFresh.set(space, false));
+  });
   const stayFresh = async () => {
     for (; link.value === made; await sleep(REFRESH_MS)) {
       await send();
       if (Date.now() - spacesAt >= SPACES_MS) {
         spacesAt = Date.now();
         await readSpaces();
-        await followOthers(made, otherSpaces.value.map(idOf));
       }
       if (!(await readPairing())) {
-        made.close(); // another tab has forgotten the daemon
-      } else if (!isFresh) {
-        isFresh = true;
-        await refresh(made, days).then(() => (days = 1), () => (isFresh = false));
-      } else if (!made.isStale) {
-        await noteFresh(Date.now());
+        return made.close(); // another tab has forgotten the daemon
+      }
+      for (const space of vaultSpaces.value) {
+        if (!isFresh.get(space)) {
+          const days = isFresh.has(space) ? 1 : LATE_DAYS;
+          isFresh.set(space, true);
+          await refresh(made, space, days).catch(() => isFresh.delete(space));
+        } else if (!made.isStale) {
+          await noteFresh(space, Date.now());
+        }
       }
     }
   };
@@ -169,15 +174,15 @@ async function follow({ state, addresses = [], relays = {} }: Standing, made: Li
 
 function followPhone(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let newest = "";
+  let seen = new Map<number, string>();
   computed(() => spaces.value?.map(({ id, role }) => id + role).join()).subscribe(retryRefused);
   allWaiting.subscribe((entries) => {
-    const last = entries.findLast((each) => spaceOf(each) === spaceId) ?? entries.at(-1);
-    const now = last && !last.isSent ? `${last.number} ${last.text}` : newest;
-    if (now !== newest) {
-      newest = now;
+    const unsent = entries.filter(({ isSent }) => !isSent);
+    const last = unsent.findLast(({ number, text = "" }) => seen.get(number) !== text);
+    seen = new Map(unsent.map(({ number, text = "" }) => [number, text]));
+    if (last) {
       clearTimeout(timer);
-      timer = setTimeout(send, last?.kind === "text" ? REST_MS : 0);
+      timer = setTimeout(send, last.kind === "text" ? REST_MS : 0);
     }
   });
   addEventListener("online", hurry);

@@ -4,6 +4,7 @@ import { setAbilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import { becomePhone } from "../api/companion.ts";
 import { followEvents } from "../api/events.ts";
+import { isSameNode } from "../api/space.ts";
 import { isReady } from "../first_run/setup.ts";
 import { Later } from "../shell/later.tsx";
 import { ownScript } from "../shell/own_worker.ts";
@@ -16,7 +17,7 @@ import { texts } from "../texts/texts.ts";
 import { carry } from "./carrier.ts";
 import { readKept } from "./kept.ts";
 import { keepLinked, readPairing } from "./linking.ts";
-import { add, readOutbox, waiting } from "./outbox.ts";
+import { add, readOutbox, allWaiting } from "./outbox.ts";
 import { Photo, Standing, tellKept } from "./parts.tsx";
 import "./phone.css";
 import { words } from "./texts.ts";
@@ -32,8 +33,8 @@ setAbilities({
   hasKeyboard: false,
   hasQuickCapture: true,
   outbox: {
-    change: ({ key, label }, to) => add([{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
-    isOnlyHere: (key) => waiting.value.some((each) => (key ?? each.key) === each.key),
+    change: ({ space, key, label }, to) => add(space, [{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
+    isOnlyHere: (node) => allWaiting.value.some((each) => !node || isSameNode(node, each)),
     onlyHereText: words.onlyHere,
   },
 });

@@ -3,11 +3,11 @@
 // Entries have numbers, and a space takes only the next one that is meant for it. So they may be sent
 // any number of times, by any way. What a relay says removes nothing.
 
-import { computed, signal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import { Problem } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
 import type { ThoughtContent } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { MOST_ON_PHONE } from "../thought/file.ts";
 import { addressIn } from "./in_space.ts";
 import { noteTaken } from "./kept.ts";
@@ -37,8 +37,6 @@ type NewEntry = Omit<Entry, "number" | "time">;
 
 /** The entries for all spaces. */
 export const allWaiting = signal<Entry[]>([]);
-/** Those for the space that is open. */
-export const waiting = computed(() => waitingFor(spaceId));
 
 /** Why a space did not take its next entry. */
 export const refusals = signal<ReadonlyMap<string | null, { detail: string }>>(new Map());
@@ -62,7 +60,7 @@ export async function readOutbox(): Promise<void> {
 }
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
-export async function add(made: NewEntry[], share?: number, space = spaceId): Promise<void> {
+export async function add(space: SpaceId, made: NewEntry[], share?: number): Promise<void> {
   if (made.some(({ label, text }) => utf8(text ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
@@ -93,9 +91,9 @@ export async function add(made: NewEntry[], share?: number, space = spaceId): Pr
   };
   const [stored] = await Promise.all([write(), transaction.done]).catch(refuse);
   stored.forEach(note);
-  for (const { key } of made.filter(({ kind }) => kind !== "text" && space === spaceId)) {
-    deliver({ type: "node.changed", key });
-    deliver({ type: "edge.changed", from: key });
+  for (const { key } of made.filter(({ kind }) => kind !== "text")) {
+    deliver({ space, type: "node.changed", key });
+    deliver({ space, type: "edge.changed", from: key });
   }
 }
 
@@ -112,7 +110,7 @@ export async function fileEntry(key: string, label: string, file: Blob, name: st
 export async function capture(space: string | null, { text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number): Promise<string> {
   const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
   const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
-  await add([{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share, space);
+  await add(space, [{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
   return key;
 }
 
@@ -258,7 +256,7 @@ async function removeTaken(space: string | null, last: number): Promise<void> {
     await (await database()).delete("outbox", entry.number);
   }
   allWaiting.value = allWaiting.value.filter((each) => !isTaken(each));
-  taken.forEach(({ key }) => space === spaceId && deliver({ type: "node.changed", key }));
+  taken.forEach(({ key }) => deliver({ space, type: "node.changed", key }));
 }
 
 function notLeft(): Entry | undefined {

@@ -34,7 +34,7 @@ function PairingScreen({ given }: { given: string | null }) {
       const code = codeIn(text);
       setStep("calling");
       const pairing = code ? pair(code, { signal, onCheck, onTrouble }) : Promise.resolve(words.noCode);
-      void pairing.then((why) => (why ? onTrouble(why) : (goInstead("say"), hurry())));
+      void pairing.then((why) => (why ? onTrouble(why) : (goInstead(null, "say"), hurry())));
     });
   const isInstalled = matchMedia("(display-mode: standalone)").matches;
   // The camera has opened a browser's tab. On an iPhone, a pairing there is lost to the installed app.

@@ -1,12 +1,12 @@
 // What a phone adds to the screens of the page.
 
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
 import { newThought } from "../say/new_thought.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
-import { openNew, spaceOfNew } from "../spaces/new_notes.ts";
+import { addressTo, openNote } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
@@ -35,7 +35,7 @@ export function useAge(): string {
 }
 
 export function tellKept(space: string | null, key: string): void {
-  tell(words.isKept, { name: words.open, run: () => openNew(space, key) });
+  tell(words.isKept, { name: words.open, run: () => openNote({ space, key }) });
 }
 
 export function Standing() {
@@ -60,13 +60,13 @@ export function Standing() {
   );
 }
 
-export function Photo({ text, onKept }: { text: string; onKept: (key: string) => void }) {
+export function Photo({ space, text, onKept }: { space: SpaceId; text: string; onKept: (key: string) => void }) {
   const chooser = useRef<HTMLInputElement>(null);
   const keep = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
     const files = [...(currentTarget.files ?? [])];
     currentTarget.value = ""; // the next photo may have the same name
     const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
-    void attempt(async () => files.length > 0 && onKept(await capture(spaceOfNew.value, newThought(label), files)));
+    void attempt(async () => files.length > 0 && onKept(await capture(space, newThought(label), files)));
   };
   return (
     <>

@@ -7,6 +7,7 @@ import { Button, Headline } from "../shell/pieces.tsx";
 import { Attention } from "../devices/attention.tsx";
 import { useSyncStatus } from "../shell/sync_status.ts";
 import { safety } from "../shell/status_line.tsx";
+import { vaultSpaces } from "../spaces/current.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
@@ -17,15 +18,15 @@ import { Waiting } from "./waiting.tsx";
 const SIZES = [1, 10, 50, 200];
 
 export function ThisPhone() {
-  const status = useSyncStatus().value;
+  const status = useSyncStatus(null).value;
   const [isLeaving, setLeaving] = useState(false);
   const [age, count] = [useAge(), waitingCount()];
   const [isDenied, setDenied] = useState(false);
-  useEffect(() => void keptNotes(), []);
+  useEffect(() => void keptNotes(null), []);
   useEffect(() => void localNetworkAccess().then((state) => setDenied(state === "denied")), [way.value]);
   const resize = async (size: number) => {
     await setSize(size);
-    void (link.value && refresh(link.value, null).catch(() => undefined));
+    vaultSpaces.value.forEach((space) => link.value && refresh(link.value, space, null).catch(() => undefined));
   };
   return (
     <div class="devices">

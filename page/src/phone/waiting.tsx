@@ -1,13 +1,12 @@
 // What waits in the outbox, for each space, and what to do if a shared space refuses it.
 
 import { useState } from "preact/hooks";
-import { spaceId } from "../api/space.ts";
 import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { hasShared, idOf, spaces } from "../spaces/current.ts";
+import { hasShared, idOf, spaces, vaultSpaces } from "../spaces/current.ts";
 import { nameOfSpace } from "../spaces/texts.ts";
 import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
@@ -47,13 +46,14 @@ function WaitingFor({ space }: { space: string | null }) {
   );
 }
 
-/** It is a link only in the space that is open: another one may have the same key. */
 function WaitingThought({ entry }: { entry: Entry }) {
   const { key, label, time, isLeft } = entry;
   const facts = [ago(new Date(time).toISOString()), ...(isLeft ? [words.atRelay] : [])];
   const state = <small>{facts.join(", ")}</small>;
-  return spaceOf(entry) === spaceId ? (
-    <ThoughtLine node={{ key, label, energy: { atp: 1 } }}>{state}</ThoughtLine>
+  return vaultSpaces.value.includes(spaceOf(entry)) ? (
+    <ThoughtLine space={spaceOf(entry)} node={{ key, label, energy: { atp: 1 } }}>
+      {state}
+    </ThoughtLine>
   ) : (
     <div class="thought-line">
       <span />

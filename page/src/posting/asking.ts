@@ -2,12 +2,13 @@
 
 import { type Answer, ask } from "../api/client.ts";
 import type { NotePreviewContent } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { isOfOlderDaemon } from "../circles/older_daemon.ts";
 import { arranging } from "../tree/arranging.ts";
-import type { Extent } from "./choices.ts";
 
 const MOST_KEYS = 3000; // of one request
+
+export type Extent = "title" | "beginning" | "whole";
 
 export interface PostRequest {
   notes: NotePreviewContent;
@@ -24,19 +25,29 @@ export function askToPost(request: PostRequest): void {
 export type PostsByCircle = Answer<"POST /v1/note-posts/find">["items"];
 
 /** Returns the posts of some notes, and of the notes in some folders. A shared space has none. */
-export async function findPosts(keys: string[], folders: string[] = []): Promise<PostsByCircle> {
-  const circles = spaceId === null ? (await ask("GET /v1/circles", {})).items : [];
+export async function findPosts(
+  space: SpaceId,
+  keys: string[],
+  folders: string[] = [],
+): Promise<PostsByCircle> {
+  const circles = space === null ? (await ask("GET /v1/circles", {})).items : [];
   if (circles.length === 0 || circles.some(isOfOlderDaemon)) {
     return [];
   }
   const body = { keys: keys.slice(0, MOST_KEYS), folders };
   const { items } = await ask("POST /v1/note-posts/find", { body });
-  return keys.length > MOST_KEYS ? [...items, ...(await findPosts(keys.slice(MOST_KEYS)))] : items;
+  return keys.length > MOST_KEYS
+    ? [...items, ...(await findPosts(space, keys.slice(MOST_KEYS)))]
+    : items;
 }
 
 /** Runs the deletion of some notes, but asks first if any of them is posted. */
-export async function confirmIfPosted(keys: string[], run: () => Promise<void>): Promise<void> {
-  const posts = await findPosts(keys);
+export async function confirmIfPosted(
+  space: SpaceId,
+  keys: string[],
+  run: () => Promise<void>,
+): Promise<void> {
+  const posts = await findPosts(space, keys);
   if (posts.length === 0) {
     await run();
   } else {

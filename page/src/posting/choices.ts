@@ -1,12 +1,12 @@
 // What a person has chosen in the preview of many posts, and the request that follows from it.
 
 import type { NoteOrHeading, NotePostItem, NotePreviewItem } from "../api/schema.ts";
+import type { Extent } from "./asking.ts";
 
 export const MOST_EXCERPT_BYTES = 2000;
 
 /** How much of each note is posted. */
-export const EXTENTS = ["title", "beginning", "whole"] as const;
-export type Extent = (typeof EXTENTS)[number];
+export const EXTENTS = ["title", "beginning", "whole"] as const satisfies Extent[];
 
 /** Ticks and edited excerpts, by the `idOf` their rows. */
 export interface Choices {

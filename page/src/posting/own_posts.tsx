@@ -7,7 +7,7 @@ import { moderation } from "../circles/moderation_texts.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn, addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { askToPost } from "./asking.ts";
 import { hasWords } from "./choices.ts";
@@ -144,7 +144,7 @@ function Standing({ circle, post, placed }: StandingProps) {
         </a>
       )}
       {key !== null && (
-        <a href={addressTo("thought", key, ...(heading === null ? [] : [`#${heading}`]))}>
+        <a href={addressIn(null, "thought", key, ...(heading === null ? [] : [`#${heading}`]))}>
           {words.openNote}
         </a>
       )}

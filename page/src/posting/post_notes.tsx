@@ -11,12 +11,11 @@ import { tell } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import type { PostRequest } from "./asking.ts";
+import type { Extent, PostRequest } from "./asking.ts";
 import {
   bytesOf,
   type Choices,
   EXTENTS,
-  type Extent,
   excerptOf,
   hasWords,
   idOf,

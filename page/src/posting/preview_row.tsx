@@ -6,7 +6,8 @@ import type { NotePreviewItem } from "../api/schema.ts";
 import { PostText } from "../circles/reading/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { bytesOf, canPost, type Extent, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
+import type { Extent } from "./asking.ts";
+import { bytesOf, canPost, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
 import { Changes, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 

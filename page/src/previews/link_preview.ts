@@ -1,8 +1,9 @@
 // Shows the note that a link means, or its section, beside the link. It only reads.
 
 import { EditorView } from "@codemirror/view";
-import { ask } from "../api/client.ts";
 import { atEvents } from "../api/events.ts";
+import { referenceTo, type VaultNode } from "../api/space.ts";
+import { readNode } from "../api/use_answer.ts";
 import htmlStyles from "../editor/html/html.css" with { type: "text" };
 import { adopt, sheetOf } from "../editor/look.ts";
 import { embeddedText, nodeCalled } from "../editor/preview/embedded.ts";
@@ -12,9 +13,8 @@ import { preview } from "../editor/preview/preview.ts";
 import { note } from "../editor/preview/state.ts";
 import { partsOf } from "../editor/preview/targets.ts";
 import { nameOf } from "../shell/reading.ts";
-import { placeOf } from "../shell/route.ts";
+import { placeOf, spaceInAddress } from "../shell/route.ts";
 import { addStyles } from "../shell/styles.ts";
-import { referenceTo, type VaultNode } from "../spaces/references.ts";
 import { texts } from "../texts/texts.ts";
 import { element, withAttributes } from "../viewers/elements.ts";
 import viewerStyles from "../viewers/viewers.css" with { type: "text" };
@@ -62,12 +62,15 @@ async function meantNode(
   signal: AbortSignal,
 ): Promise<VaultNode | null> {
   const editor = link.closest<HTMLElement>(".cm-editor");
-  const writer = editor && EditorView.findFromDOM(editor)?.state.facet(note).key;
+  const writer = editor && EditorView.findFromDOM(editor)?.state.facet(note);
   if (writer) {
     return nodeCalled(name, writer, signal);
   }
-  const [screen, key] = placeOf(link.getAttribute("href") ?? "");
-  return screen === "thought" && key ? ask("GET /v1/nodes/{key}", { path: { key }, signal }) : null;
+  const { search, hash } = link as HTMLAnchorElement;
+  const [screen, key] = placeOf(hash);
+  return screen === "thought" && key
+    ? readNode({ space: spaceInAddress(search), key }, signal)
+    : null;
 }
 
 /** Puts it below the link, or above if there is more room. It never covers the link. */

@@ -4,24 +4,21 @@
 // A phone cannot ask, and stores notes in any case.
 
 import { abilities } from "../api/abilities.ts";
-import { nameInSpace } from "../api/space.ts";
 
 const NAME = "fractality-draft";
 
-/** By the name in their space. */
-const drafts = new Map<string, string>();
+let draft = "";
 
 export function keptDraft(): string {
-  return (abilities.canStoreDrafts ? localStorage.getItem(nameInSpace(NAME)) : drafts.get(nameInSpace(NAME))) ?? "";
+  return (abilities.canStoreDrafts ? localStorage.getItem(NAME) : draft) ?? "";
 }
 
 /** Keeps a text; an empty one ends this. */
 export function keepDraft(text: string): void {
-  const draft = text.trim() === "" ? "" : text;
-  drafts.set(nameInSpace(NAME), draft);
+  draft = text.trim() === "" ? "" : text;
   if (abilities.canStoreDrafts) {
-    localStorage.setItem(nameInSpace(NAME), draft);
-  } else if (![...drafts.values()].some(Boolean)) {
+    localStorage.setItem(NAME, draft);
+  } else if (draft === "") {
     removeEventListener("beforeunload", askFirst);
   } else {
     addEventListener("beforeunload", askFirst);

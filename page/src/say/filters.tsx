@@ -1,9 +1,8 @@
 // Narrows the hits by tag, folder and time.
 
 import { useRef } from "preact/hooks";
-import type { SearchHit } from "../api/schema.ts";
 import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
-import { folderOf } from "./hit_list.tsx";
+import { folderOf, type VaultHit } from "./hit_list.tsx";
 import type { Filters } from "./hits.ts";
 import { finding } from "./texts.ts";
 
@@ -12,7 +11,7 @@ const MOST_TAGS = 1000;
 interface FilterFieldsProps {
   filters: Filters;
   /** Their folders are offered. */
-  hits: readonly SearchHit[];
+  hits: readonly VaultHit[];
   onChange: (filters: Filters) => void;
 }
 

@@ -1,12 +1,12 @@
 // Hits of a search, each with the place where it has the words.
 
 import type { SearchHit } from "../api/schema.ts";
+import { type NodeRef, type VaultNode, referenceTo } from "../api/space.ts";
 import { Ember } from "../shell/ember.tsx";
 import { SharedSign } from "../shell/pieces.tsx";
 import { nameOf, readable } from "../shell/reading.ts";
 import { type Place, addressIn } from "../shell/route.ts";
-import { sharedFolders } from "../spaces/current.ts";
-import { type VaultNode, referenceTo } from "../spaces/references.ts";
+import { pathInVault } from "../spaces/current.ts";
 import { partsOf } from "./marks.ts";
 import { finding } from "./texts.ts";
 
@@ -38,14 +38,13 @@ export function isUnwritten({ node }: SearchHit): boolean {
 }
 
 /** Returns the id of the element of a hit. */
-export function idOfHit({ node }: Pick<SearchHit, "node">): string {
+export function idOfHit({ node }: { node: NodeRef }): string {
   return `hit-${encodeURIComponent(referenceTo(node))}`;
 }
 
 /** Returns the folder of a hit's file; empty if it has none. */
 export function folderOf({ node: { source, space } }: { node: VaultNode }): string {
-  const shared = sharedFolders.value.find((each) => each.space === space && each.source === source?.name);
-  return `${shared?.path ?? ""}/${source?.item}`.split("/").slice(1, -1).join("/");
+  return pathInVault(space, `${source?.name}/${source?.item}`).split("/").slice(1, -1).join("/");
 }
 
 interface HitListProps {
@@ -53,23 +52,22 @@ interface HitListProps {
   words: string;
   /** The id of what Enter would do. */
   chosen: string | undefined;
-  /** Returns the id and the address of a hit, if it is in another space. */
-  linkOf?: (hit: SearchHit) => { id: string; href: string };
+  idOf?: (hit: VaultHit) => string;
 }
 
-export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
+export function HitList({ hits, words, chosen, idOf = idOfHit }: HitListProps) {
   return (
     <ul>
       {hits.map((hit) => {
         const { node, highlight, found_in, location, passage } = hit;
         const isInTitle = found_in === "label" && !highlight?.startsWith("…") && node.label === nameOf(node);
-        const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressOfHit(hit, words) };
+        const id = idOf(hit);
         return (
           <li key={`${node.space} ${node.key}`}>
             <a
               id={id}
               class="thought-line say-hit"
-              href={href}
+              href={addressOfHit(hit, words)}
               aria-current={id === chosen}
             >
               <Ember atp={node.energy.atp} />

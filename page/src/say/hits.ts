@@ -2,12 +2,12 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem, ask, isReachable } from "../api/client.ts";
-import type { NamedList, NearDocument, SearchList } from "../api/schema.ts";
+import type { NamedList, NearDocument, SearchList, SearchHit } from "../api/schema.ts";
+import { type SpaceId, referenceTo } from "../api/space.ts";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
-import { sharedFolders } from "../spaces/current.ts";
-import { referenceTo } from "../spaces/references.ts";
-import { inVault, vaultSpaces } from "../spaces/whole_vault.ts";
+import { sharedFolders, vaultSpaces } from "../spaces/current.ts";
+import { inVault } from "../spaces/whole_vault.ts";
 import type { VaultHit } from "./hit_list.tsx";
 import type { Remarked } from "./search_remark.tsx";
 import { folderInSpace, mergedHits } from "./vault_hits.ts";
@@ -101,11 +101,10 @@ export function useWorded(words: string, filters: Filters | null, round = 0): Hi
 
 interface Sending {
   signal?: AbortSignal;
-  space?: string | null;
 }
 
 /** Searches again if the model did not answer in time. */
-export async function withModel(found: Worded, filters: Filters | null, sending: Sending): Promise<Worded> {
+async function withModel(found: Worded, filters: Filters | null, sending: Sending): Promise<Worded> {
   if (!found.cause) {
     return found;
   }
@@ -115,18 +114,15 @@ export async function withModel(found: Worded, filters: Filters | null, sending:
 
 type Asking = Sending & { cursor?: string | null; wait?: number };
 
-/** Searches the whole vault, unless a space is given. Its cursor lists those of the spaces. */
+/** Searches the whole vault. Its cursor lists those of the spaces. */
 export async function findWorded(words: string, filters: Filters | null, asking: Asking): Promise<Worded> {
-  if (asking.space !== undefined) {
-    return findInSpace(words, filters, asking);
-  }
   const cursors = new Map<string | null, string>(JSON.parse(asking.cursor ?? "[]"));
   const answers = await inVault(async (space) => {
     const folder = folderInSpace(filters?.folder ?? "", sharedFolders.value.filter((each) => each.space === space));
     if (folder === null || (asking.cursor && !cursors.has(space))) {
       return [];
     }
-    const found = await findInSpace(words, filters && { ...filters, folder }, { ...asking, space, cursor: cursors.get(space) ?? null });
+    const found = await findInSpace(space, words, filters && { ...filters, folder }, { ...asking, cursor: cursors.get(space) ?? null });
     return [{ ...found, space, items: found.items.map((hit) => ({ ...hit, node: { ...hit.node, space } })) }];
   });
   const items = mergedHits(answers.map((each) => each.items), words);
@@ -137,11 +133,11 @@ export async function findWorded(words: string, filters: Filters | null, asking:
 }
 
 /** Other remarks are about the query, so all spaces give the same. */
-export function isCutShort({ messages }: Worded): boolean {
+function isCutShort({ messages }: Worded): boolean {
   return JSON.stringify(messages ?? {}).includes("search.cut_short");
 }
 
-async function findInSpace(words: string, filters: Filters | null, { cursor, wait, ...sending }: Asking): Promise<Worded> {
+async function findInSpace(space: SpaceId, words: string, filters: Filters | null, { cursor, wait, signal }: Asking): Promise<Omit<Worded, "items"> & { items: SearchHit[] }> {
   if (words === "") {
     return { words, items: [], next: null };
   }
@@ -156,10 +152,10 @@ async function findInSpace(words: string, filters: Filters | null, { cursor, wai
     ...(wait && { wait }),
   } as const;
   try {
-    return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, ...sending })) };
+    return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, space, signal })) };
   } catch (error) {
     if (error instanceof Problem && [400, 422].includes(error.status)) {
-      return { words, ...(await ask("GET /v1/search", { query, ...sending })) }; // a phone may reach a daemon of 0.6
+      return { words, ...(await ask("GET /v1/search", { query, space, signal })) }; // a phone may reach a daemon of 0.6
     }
     throw error;
   }
@@ -178,18 +174,18 @@ interface Meant {
 const NOTHING: Meant = { near: null, named: null };
 
 /** Returns what the text names, and what others in a circle said. */
-export function useMeant(text: string): Meant {
+export function useMeant(space: SpaceId, text: string): Meant {
   const look = async (words: string, signal: AbortSignal): Promise<Meant> => {
     if (words.length < LEAST_MEANT) {
       return NOTHING;
     }
     const [near, named] = await Promise.all([
-      ask("POST /v1/near", { body: { text: words, limit: MOST_NEAR }, signal }),
-      NAMES.test(words) ? ask("POST /v1/named", { body: words, signal }) : null,
+      ask("POST /v1/near", { space, body: { text: words, limit: MOST_NEAR }, signal }),
+      NAMES.test(words) ? ask("POST /v1/named", { space, body: words, signal }) : null,
     ]);
     return { near, named };
   };
-  const found = useFinding(text, look) ?? NOTHING;
+  const found = useFinding(text, look, `${space}`) ?? NOTHING;
   useEffect(() => {
     marked.value = found.near?.place ?? null;
     return () => {

@@ -15,7 +15,7 @@ export function recentHashes(): string[] {
 export function noteVisit(visit: Visit | null): void {
   const [screen, key] = visit?.place ?? [];
   if ((screen === "thought" || screen === "mind-map") && key !== undefined) {
-    const hashes = new Set([nameInSpace(hashOf(key), visit?.space), ...recentHashes()]);
+    const hashes = new Set([nameInSpace(hashOf(key), visit?.space ?? null), ...recentHashes()]);
     localStorage.setItem(NAME, [...hashes].slice(0, KEPT).join(" "));
   }
 }

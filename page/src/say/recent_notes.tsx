@@ -2,13 +2,14 @@
 
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { nameInSpace } from "../api/space.ts";
+import { nameInSpace, referenceTo, type VaultNode } from "../api/space.ts";
+import { readNode } from "../api/use_answer.ts";
 import { hashOf } from "../shell/address.ts";
 import { Ember } from "../shell/ember.tsx";
+import { shows, visits } from "../shell/panes.ts";
 import { SharedSign } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressIn, behind } from "../shell/route.ts";
-import { located, referenceTo, type VaultNode } from "../spaces/references.ts";
+import { addressIn } from "../shell/route.ts";
 import { inVault, readVaultNodes, useVault } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { folderOf, idOfHit } from "./hit_list.tsx";
@@ -20,10 +21,9 @@ const CHANGED = { order: "updated", written: true, subtopics: false, limit: SHOW
 /** Returns the notes that were opened last, then those that changed last, without the open one. */
 export async function findRecent(signal?: AbortSignal): Promise<VaultNode[]> {
   const visited = recentHashes();
-  const sending = signal ? { signal } : {};
   const hashes = [...new Set(visited.map((each) => each.replace(/-.*/, "")))];
   const readOpened = async (space: string | null) => {
-    const { items } = await ask("POST /v1/nodes/read", { body: { hashes }, space, ...sending });
+    const { items } = await ask("POST /v1/nodes/read", { body: { hashes }, space, signal });
     return items.map(({ key }) => ({ key, space, name: nameInSpace(hashOf(key), space) }));
   };
   const [found, changed] = await Promise.all([
@@ -32,16 +32,12 @@ export async function findRecent(signal?: AbortSignal): Promise<VaultNode[]> {
   ]);
   const opened = visited.flatMap((each) => found.filter(({ name }) => name === each));
   const known = new Map(changed.map((node) => [referenceTo(node), node]));
-  const references = new Set([...opened, ...changed].map(referenceTo));
-  references.delete(behind.value?.[1] ?? "");
+  const notes = new Map([...opened, ...changed].map((note) => [referenceTo(note), note]));
+  const others = [...notes].filter(([, note]) => !shows(visits.main.value, note)).slice(0, SHOWN);
   // Only the whole node has its folder, which tells notes of one name apart.
-  const whole = async (reference: string) => {
-    const { path, space } = located(reference);
-    const node =
-      known.get(reference) ?? (await ask("GET /v1/nodes/{key}", { path, space, ...sending }));
-    return { ...node, space };
-  };
-  return Promise.all([...references].slice(0, SHOWN).map(whole));
+  return Promise.all(
+    others.map(([reference, note]) => known.get(reference) ?? readNode(note, signal)),
+  );
 }
 
 /** A phone has none: there the field is for writing, and its buttons must stay above the keyboard. */

@@ -5,10 +5,9 @@ import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NamedList, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { SpaceId, NodeRef } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../circles/tell.tsx";
-import type { ScreenProps } from "../screens.ts";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
@@ -19,20 +18,16 @@ import { onDemand } from "../shell/on_demand.tsx";
 import { wantsBeside } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { type Place, go, goBack, openBeside, addressIn, goToAddress } from "../shell/route.ts";
-import { hasShared, space } from "../spaces/current.ts";
-import { canCreate, openNew, spaceOfNew } from "../spaces/new_notes.ts";
-import { type VaultNode, isElsewhere, referenceTo } from "../spaces/references.ts";
-import { Elsewhere, linkTo, useElsewhere } from "../spaces/search.tsx";
-import { nameOfSpace } from "../spaces/texts.ts";
-import { vaultSpaces } from "../spaces/whole_vault.ts";
+import { go, goBack, type VaultPlace, openNote, goIn, type ScreenProps } from "../shell/route.ts";
+import { SpaceChoice } from "../spaces/choice.tsx";
+import { canEdit, vaultSpaces } from "../spaces/current.ts";
+import { readersOfNew } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { createNote } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
-import { fallbackHit, findFallbackHit } from "./fallback_hit.ts";
 import { FilterFields } from "./filters.tsx";
-import { HitList, hasAllWords, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
-import { type Filters, type Worded, useMeant, useWorded } from "./hits.ts";
+import { HitList, hasAllWords, idOfHit, isUnwritten, placeOfHit, type VaultHit } from "./hit_list.tsx";
+import { type Filters, type Worded, useMeant, useWorded, findWorded } from "./hits.ts";
 import { SearchRemark } from "./search_remark.tsx";
 import { keepSearch } from "./kept_search.ts";
 import { isSameTitle } from "./marks.ts";
@@ -48,31 +43,29 @@ const MORE = "say-more";
 const NEW = "say-new";
 
 /** Its names are none, or `all` with the words, a tag, a folder and a number of days. */
-export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: ScreenProps) {
+export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: Pick<ScreenProps, "names">) {
   const field = useRef<HTMLTextAreaElement>(null);
   const [text, setText] = useState(asked || keptDraft());
   const [filters, setFilters] = useState<Filters>({ tag, folder, days });
   const [picked, setPicked] = useState<string | null>(null);
+  const [space, setSpace] = useState<SpaceId>(null); // that of a new note
   const [told, setTold] = useState<NodeDocument | null>(null);
   const circle = useAnswer("GET /v1/circles", {}).value?.items.find(({ state }) => state === "active") ?? null;
   const isAll = part === ALL;
   const words = text.trim();
   const { shown, problem, latest, more } = useWorded(words, isAll ? filters : null);
-  const { named } = useMeant(isAll ? "" : text);
-  const elsewhere = useElsewhere(words, isAll ? filters : null);
-  const mayKeep = !isAll && canCreate.value;
+  const { named } = useMeant(space, isAll ? "" : text);
+  const mayKeep = !isAll;
   const name = texts.say.name;
-  const isOneSpace = vaultSpaces.value.length === 1;
-  const here = isOneSpace && hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
   const isEmpty = words === "";
   const isAway = !isReachable.value && !abilities.canWorkOffline;
 
-  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys()];
+  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : [])];
   const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
   // Several lines or a link are a note that somebody writes, and so is what is typed on a phone.
   const isSearch = !mayKeep || !(abilities.hasQuickCapture || /\n|\[\[/.test(words));
-  const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(shown.items, elsewhere.groups) : undefined;
-  const best = fallback ? (fallback.space ? linkTo(fallback.space, fallback.hit).id : idOfHit(fallback.hit)) : first;
+  const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(shown) : undefined;
+  const best = fallback ? idOfHit(fallback) : first;
   const recent = useRecent();
   const recentIds = isEmpty && !isAll ? recent.map((node) => idOfHit({ node })) : [];
   const offered = isEmpty ? recentIds : choices;
@@ -81,19 +74,15 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     setPicked(id ?? null);
     document.getElementById(id ?? "")?.scrollIntoView({ block: "nearest" });
   };
-  const allHits: Place = ["say", ALL, words, filters.tag, filters.folder, filters.days];
+  const allHits: VaultPlace = ["say", ALL, words, filters.tag, filters.folder, filters.days];
   const showAll = () => {
     go(...allHits);
     field.current?.focus();
   };
   const isBeside = useRef(false);
-  const leave = (...to: Place) => {
+  const open = (note: NodeRef, at = "") => {
     keepDraft("");
-    to[0] === "thought" && to[1] && isBeside.current ? openBeside(to[1], to[2]) : go(...to);
-  };
-  const open = (node: VaultNode, ...to: Place) => {
-    keepDraft("");
-    isElsewhere(referenceTo(node)) ? goToAddress(addressIn(node.space, ...to)) : leave(...to);
+    openNote(note, at, isBeside.current ? "second" : "main");
   };
   /** Returns the new thought, or null if the person must first see that this name is taken. */
   const keep = async (hasSeenTwin: boolean) => {
@@ -101,7 +90,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       setPicked(NEW);
       return null;
     }
-    const node = await createNote(newThought(words));
+    const node = await createNote(space, newThought(words));
     keepDraft("");
     return node;
   };
@@ -111,15 +100,14 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     return node && (abilities.hasQuickCapture ? goOn(node.key) : write(node.key));
   };
   const write = (key: string) => {
-    const opening = spaceOfNew.value === spaceId ? leave("thought", key, "!") : openNew(spaceOfNew.value, key, "!");
+    open({ space, key }, "!");
     writeAheadAfter(text, field.current?.value);
-    return opening;
   };
   /** Who catches a thought on a phone is done, or has the next one. */
   const goOn = (key: string) => {
     setText("");
     field.current?.blur(); // the keyboard would cover the notice
-    phone?.tellKept(spaceOfNew.value, key);
+    phone?.tellKept(space, key);
   };
   const wantsNew = useRef(false);
   // Somebody may press Enter again, or before the hits are there.
@@ -130,13 +118,11 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     }
     const found = picked === chosen ? shown : await latest();
     const id = picked === chosen ? chosen : firstChoice(found, isAll);
-    const other = isSearch && (id ?? NEW) === NEW ? (isAll ? fallback : await findFallbackHit(words)) : undefined;
-    const hit = other?.hit ?? found.items.find((each) => idOfHit(each) === id);
-    const address = other?.space ? linkTo(other.space, other.hit).href : elsewhere.addresses.get(id ?? "");
-    if (address) {
-      goToAddress(address);
-    } else if (hit) {
-      open(hit.node, ...placeOfHit(hit, found.words));
+    // It asks anew, and waits for the model: speed must not decide whether a note is made.
+    const other = isSearch && (id ?? NEW) === NEW ? (isAll ? fallback : fallbackHit(await findWorded(words, null, {}))) : undefined;
+    const hit = other ?? found.items.find((each) => idOfHit(each) === id);
+    if (hit) {
+      open(hit.node, placeOfHit(hit, found.words)[2]);
     } else if (id === MORE) {
       await (isAll ? more() : showAll());
     } else if (id === NEW) {
@@ -146,7 +132,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   // Enter may come before the list, to return to the note before.
   const [, openRecent] = useAttempt(async () => {
     const node = recent[recentIds.indexOf(chosen ?? "")] ?? (await findRecent())[0];
-    return node && open(node, "thought", node.key);
+    return node && open(node);
   });
   const onEnter = () => (isEmpty ? !isAll && !abilities.hasQuickCapture && openRecent() : enter());
   const canStay = !isEmpty && !isNarrow.value;
@@ -222,8 +208,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       <div id="say-choices">
         {recentIds.length > 0 && <RecentNotes nodes={recent} chosen={chosen} />}
         {shown.items.length > 0 && (
-          <section aria-label={here} data-words={shown.words}>
-            <h2 class={isOneSpace && space.value?.personal === false ? "kind kind-others" : "kind"}>{here}</h2>
+          <section aria-label={texts.say.before} data-words={shown.words}>
+            <h2 class="kind">{texts.say.before}</h2>
             <HitList hits={shown.items} words={shown.words} chosen={chosen} />
             {shown.next && (
               <Choice id={MORE} chosen={chosen} onClick={isAll ? more : showAll}>
@@ -237,38 +223,43 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             )}
           </section>
         )}
-        {!mayKeep && shown.words !== "" && shown.items.length + elsewhere.groups.length === 0 && <p class="faint">{finding.none}</p>}
+        {!mayKeep && shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
         {mayKeep && (
           <div class="say-ways">
             <Choice id={NEW} chosen={chosen} disabled={isEmpty} onClick={() => keepAndOpen(isTwin)}>
               {isTwin ? finding.keepTwin : finding.keep}
             </Choice>
-            {phone && <phone.Photo text={words} onKept={goOn} />}
-            {circle && (
+            {phone && <phone.Photo space={space} text={words} onKept={goOn} />}
+            <SpaceChoice among={vaultSpaces.value.filter(canEdit)} chosen={space} onChoose={setSpace} />
+            {circle && space === null && (
               <Button kind="others" disabled={isEmpty || (abilities.canWorkOffline && !isReachable.value)} onClick={async () => setTold(await keep(isTwin))}>
                 {texts.say.tell(circle.name)}
               </Button>
             )}
           </div>
         )}
+        {mayKeep && space && <p class="soft">{readersOfNew(space)}</p>}
         {mayKeep && <Named named={named} />}
-        {/* What comes later stands below, so that nothing moves under the hand. */}
-        <Elsewhere hits={elsewhere} chosen={chosen} onAll={isAll ? null : showAll} />
       </div>
       {circle && !isEmpty && filters.tag + filters.folder + filters.days === "" && <FoundPosts text={words} isAll={isAll} />}
       {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
       {abilities.canAdminister && <ModelOffer />}
-      {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
+      {told && circle && <Tell node={told} circle={circle} onClose={() => goIn(null, "thought", told.key)} />}
     </section>
   );
 }
 
 /** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
 function firstChoice(found: Worded, isAll: boolean): string | undefined {
-  const opens = !abilities.hasQuickCapture || !canCreate.value || hasTwin(found);
+  const opens = !abilities.hasQuickCapture || hasTwin(found);
   const written = found.items.filter((hit) => !isUnwritten(hit));
   const first = isAll ? found.items[0] : opens && written.some(hasAllWords) && written[0];
-  return first ? idOfHit(first) : isAll || !canCreate.value ? undefined : NEW;
+  return first ? idOfHit(first) : isAll ? undefined : NEW;
+}
+
+/** Returns what Enter opens if no note has all words. */
+function fallbackHit({ items }: Worded): VaultHit | undefined {
+  return items.find((hit) => !isUnwritten(hit));
 }
 
 function hasTwin({ items, words }: Worded): boolean {

@@ -2,15 +2,14 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { atEvents } from "../api/events.ts";
-import type { SearchHit } from "../api/schema.ts";
-import { shownSpace } from "../api/space.ts";
 import { erases } from "../api/use_answer.ts";
 import { isComposing } from "../shell/composing.ts";
+import { shows, visits } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { goToAddress, place } from "../shell/route.ts";
+import { goIn } from "../shell/route.ts";
 import { addStyles } from "../shell/styles.ts";
 import { texts } from "../texts/texts.ts";
-import { addressOfHit, HitList, idOfHit } from "./hit_list.tsx";
+import { HitList, idOfHit, placeOfHit, type VaultHit } from "./hit_list.tsx";
 import { useWorded } from "./hits.ts";
 import { type KeptSearch, keptSearch, wantsField } from "./kept_search.ts";
 import { SearchRemark } from "./search_remark.tsx";
@@ -20,7 +19,7 @@ import { finding } from "./texts.ts";
 addStyles(styles);
 
 /** The search dialog may show the same hit at the same time. */
-const idOf = (hit: SearchHit) => `kept-${idOfHit(hit)}`;
+const idOf = (hit: VaultHit) => `kept-${idOfHit(hit)}`;
 
 export function SidebarSearch() {
   return keptSearch.value && <Results search={keptSearch.value} />;
@@ -44,12 +43,12 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
     }
   }, [wantsField.value]);
 
-  const open = shown.items.find(
-    ({ node }) => node.space === shownSpace.value && node.key === place.value[1],
-  );
+  const open = shown.items.find(({ node }) => shows(visits.main.value, node));
   const openFirst = async () => {
     const found = await latest();
-    return found.items[0] && goToAddress(addressOfHit(found.items[0], found.words));
+    return (
+      found.items[0] && goIn(found.items[0].node.space, ...placeOfHit(found.items[0], found.words))
+    );
   };
   const onKey = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -100,12 +99,7 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
       <div class="kept-search-hits" data-words={shown.words}>
         <ErrorLine problem={problem} onRetry={again} />
         <SearchRemark answer={shown} />
-        <HitList
-          hits={shown.items}
-          words={shown.words}
-          chosen={open && idOf(open)}
-          linkOf={(hit) => ({ id: idOf(hit), href: addressOfHit(hit, shown.words) })}
-        />
+        <HitList hits={shown.items} words={shown.words} chosen={open && idOf(open)} idOf={idOf} />
         {shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
         {shown.next && <Button onClick={more}>{finding.more}</Button>}
       </div>

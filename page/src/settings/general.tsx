@@ -14,7 +14,7 @@ const words = texts.lifecycle;
 
 export function General() {
   const autostart = useAnswer("GET /v1/autostart", {});
-  const status = useAnswer("GET /v1/status", {});
+  const status = useAnswer("GET /v1/status", { space: null });
   const [isAsking, setAsking] = useState(false);
   if (autostart.value?.is_system_service) {
     return <p class="soft">{words.systemService}</p>;

@@ -1,8 +1,10 @@
 // The one screen of all settings.
 
 import type { ComponentType } from "preact";
+import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Devices } from "../devices/devices.tsx";
 import { Folders } from "../devices/folders.tsx";
@@ -17,15 +19,14 @@ import { NotesFolders } from "../notes/folders.tsx";
 import { Import } from "../notes/import.tsx";
 import { FolderOffers } from "../notes/offers.tsx";
 import { Places } from "../notes/places.tsx";
-import type { ScreenProps } from "../screens.ts";
 import { tell } from "../shell/notice.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
-import { changesSafety } from "../shell/sync_status.ts";
-import { canEdit, space } from "../spaces/current.ts";
+import { addressTo, type ScreenProps, settingsOf } from "../shell/route.ts";
+import { changesSafety, useSyncStatus } from "../shell/sync_status.ts";
+import { SpaceCard } from "../spaces/card.tsx";
+import { canEdit, spaceWith, vaultSpaces } from "../spaces/current.ts";
 import { Spaces } from "../spaces/spaces.tsx";
-import { OF_SPACE } from "../texts/places.ts";
 import { texts } from "../texts/texts.ts";
 import { Appearance } from "./appearance.tsx";
 import { General } from "./general.tsx";
@@ -36,7 +37,7 @@ const words = texts.settings;
 const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   folders: FolderSettings,
   devices: phone?.Settings ?? Devices,
-  sharing: Spaces,
+  sharing: Sharing,
   backup: BackupSettings,
   import: ImportSettings,
   appearance: Appearance,
@@ -44,44 +45,65 @@ const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   advanced: Advanced,
 };
 
-/** In a shared space it shows that space's settings, which only `settingsAddress` leads to. */
-export function Settings({ names: [name, ...names] }: ScreenProps) {
-  const shared = phone || space.value?.personal ? undefined : space.value;
-  const shown = shared ? OF_SPACE : sections();
-  const open = shown.find((each) => each === name) ?? shown[0];
-  const Content = CONTENT[open];
-  const parts = shown.map((each) => ({
-    title: words.sections[each],
-    href: addressTo(shared ? "space-settings" : "settings", each),
-    isOpen: each === open,
-  }));
+/** The sections that a shared space has for itself. */
+const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
+
+export function Settings({ names }: ScreenProps) {
   return (
     <div class="settings">
-      <h1>{shared ? words.ofSpace(shared.name) : texts.sidebar.settings}</h1>
-      {shared && <p class="soft">{words.onlyOfSpace}</p>}
-      <Parts name={texts.sidebar.settings} parts={parts} />
-      <Content names={names} />
+      <h1>{texts.sidebar.settings}</h1>
+      <Sections space={null} names={names} />
     </div>
   );
 }
 
-function FolderSettings({ names: [action] }: ScreenProps) {
+function Sections({ space, names: [name, ...names] }: ScreenProps) {
+  const shown = space === null ? sections() : OF_SPACE;
+  const open = shown.find((each) => each === name) ?? shown[0];
+  const Content = CONTENT[open];
+  const parts = shown.map((each) => ({
+    title: words.sections[each],
+    href: addressTo(...settingsOf(space, each)),
+    isOpen: each === open,
+  }));
   return (
     <>
-      <FolderOffers />
-      <NotesFolders key={action} isOpening={action === "open"} />
-      {canEdit.value && <Places />}
-      <FromScript>{"fractality folder add …"}</FromScript>
+      <Parts name={space === null ? texts.sidebar.settings : texts.spaces.settings} parts={parts} />
+      <Content space={space} names={names} />
     </>
   );
 }
 
-function BackupSettings() {
+/** With the id of a shared space, it shows that card alone, with its settings. */
+function Sharing({ names: [id = "", ...names] }: ScreenProps) {
+  const space = spaceWith(id);
+  return space && !space.closed && abilities.canAdminister ? (
+    <SpaceCard key={id} space={space}>
+      <p class="soft">{words.onlyOfSpace}</p>
+      <Sections space={id} names={names} />
+    </SpaceCard>
+  ) : (
+    <Spaces />
+  );
+}
+
+function FolderSettings({ space, names: [action] }: ScreenProps) {
+  return (
+    <>
+      <FolderOffers spaces={space === null ? vaultSpaces.value : [space]} />
+      <NotesFolders space={space} key={action} isOpening={action === "open"} />
+      {canEdit(space) && <Places space={space} />}
+      <FromScript space={space}>{"fractality folder add …"}</FromScript>
+    </>
+  );
+}
+
+function BackupSettings({ space }: ScreenProps) {
   const { value } = useAnswer("GET /v1/recovery-phrase", {});
   return (
     <>
-      <Backup />
-      {value && (
+      <Backup space={space} />
+      {value && space === null && (
         <Part title={words.phrase} about={texts.firstRun.purpose}>
           {value.confirmed || isPhraseConfirmed.value ? (
             <p>{words.phraseConfirmed}</p>
@@ -92,24 +114,24 @@ function BackupSettings() {
           )}
         </Part>
       )}
-      <FromScript>{"fractality backup …\nfractality words --check"}</FromScript>
+      <FromScript space={space}>{"fractality backup …\nfractality words --check"}</FromScript>
     </>
   );
 }
 
-function ImportSettings() {
+function ImportSettings({ space }: ScreenProps) {
   return (
     <>
-      {canEdit.value && <Import />}
-      <Export />
-      <FromScript>{"fractality import …\nfractality export …"}</FromScript>
+      {canEdit(space) && <Import space={space} />}
+      <Export space={space} />
+      <FromScript space={space}>{"fractality import …\nfractality export …"}</FromScript>
     </>
   );
 }
 
-function Advanced() {
-  const devices = useAnswer("GET /v1/devices", {}, changesSafety);
-  const status = useAnswer("GET /v1/status", {}, changesSafety);
+function Advanced({ space }: ScreenProps) {
+  const devices = useAnswer("GET /v1/devices", { space }, changesSafety);
+  const status = useSyncStatus(space);
   const refresh = () => {
     devices.refresh();
     status.refresh();
@@ -120,18 +142,18 @@ function Advanced() {
   const relays = devices.value.items.filter((each) => isRelay(each) && !each.is_removed);
   return (
     <>
-      <Relays relays={relays} onChange={refresh} />
-      <Folders folders={status.value.folders} onChange={refresh} />
-      <DeviceAddress />
-      <Programs />
+      <Relays space={space} relays={relays} onChange={refresh} />
+      <Folders space={space} folders={status.value.folders} onChange={refresh} />
+      <DeviceAddress space={space} />
+      <Programs space={space} />
     </>
   );
 }
 
-function DeviceAddress() {
+function DeviceAddress({ space }: { space: SpaceId }) {
   const { title, about, action, done } = words.address;
   const add = async (address: string) => {
-    await ask("POST /v1/peers", { body: { address } });
+    await ask("POST /v1/peers", { space, body: { address } });
     tell(done);
   };
   return (

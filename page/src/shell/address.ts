@@ -15,7 +15,7 @@ export const BY_HASH = "t";
 const TOKEN = "~";
 const TAB = Math.random().toString(36).slice(2, 6);
 /** Screens whose further names are words of the program, or hashes. */
-const PLAIN = new Set(["alive", "settings", "space-settings", "post", BY_HASH]);
+const PLAIN = new Set(["alive", "settings", "post", BY_HASH]);
 
 /** Other screens that show one thought. Their names follow its hash. */
 const VIEWS = new Set(["mind-map", "neighbourhood"]);

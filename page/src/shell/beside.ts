@@ -1,9 +1,10 @@
 // What is open beside the screen, and what the tab is called.
 
 import { computed, effect, signal } from "@preact/signals";
-import type { NodeDocument } from "../api/schema.ts";
-import { space } from "../spaces/current.ts";
+import type { VaultNode } from "../api/space.ts";
+import { spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
+import { visits, activePane } from "./panes.ts";
 import { nameOf, shortened } from "./reading.ts";
 import { remembered } from "./remembered.ts";
 import { place } from "./route.ts";
@@ -21,7 +22,7 @@ export const dialog = signal<"palette" | "keys" | null>(null);
 /** Browsers keep titles in a file that is not encrypted. */
 export const hidesTitles = remembered("no-titles");
 /** The thought that is open. */
-export const opened = signal<NodeDocument | null>(null);
+export const opened = signal<VaultNode | null>(null);
 /** The name of the map that is open. */
 export const mapTitle = signal<string | null>(null);
 
@@ -34,7 +35,6 @@ const title = computed(() => {
     settings: texts.sidebar.settings,
     circles: texts.circles.name,
     time: texts.sidebar.home,
-    "space-settings": texts.sidebar.settings,
   };
   const [screen] = place.value;
   if (screen === "thought" && opened.value !== null && !hidesTitles.value) {
@@ -49,7 +49,8 @@ const title = computed(() => {
 /** Names the tab after what it shows; returns how to end this. */
 export function followTitle(): () => void {
   return effect(() => {
-    const shared = !space.value?.personal && !hidesTitles.value && space.value?.name;
+    const space = visits[activePane.value].value?.space;
+    const shared = space && !hidesTitles.value && spaceWith(space)?.name;
     document.title = [title.value, shared, "Fractality"].filter(Boolean).join(" · ");
   });
 }

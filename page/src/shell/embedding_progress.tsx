@@ -7,8 +7,11 @@ import { texts } from "../texts/texts.ts";
 const MIN_QUEUED = 50;
 
 export function EmbeddingProgress() {
-  const embeddings = useAnswer("GET /v1/status", {}, ({ type }) => type === "embedding.progress")
-    .value?.embeddings;
+  const embeddings = useAnswer(
+    "GET /v1/status",
+    { space: null },
+    ({ type }) => type === "embedding.progress",
+  ).value?.embeddings;
   if (embeddings?.progress == null || embeddings.queued < MIN_QUEUED || embeddings.cause !== null) {
     return null;
   }

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
 import { findThoughts, useFinding } from "./finding.ts";
@@ -12,6 +13,7 @@ const MOST = 6;
 const MOST_ASKED = 30; // some of them cannot be chosen
 
 interface FinderProps {
+  space: SpaceId;
   name: string;
   canChoose: (node: NodeDocument) => boolean;
   onChoose: (node: NodeDocument) => unknown;
@@ -21,10 +23,10 @@ interface FinderProps {
   onCancel?: () => void;
 }
 
-export function Finder({ name, canChoose, onChoose, candidates = MOST_ASKED, onCancel }: FinderProps) {
+export function Finder({ space, name, canChoose, onChoose, candidates = MOST_ASKED, onCancel }: FinderProps) {
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
-  const found = useFinding(text, (words, signal) => findThoughts(words, words === "" ? candidates : MOST_ASKED, signal));
+  const found = useFinding(text, (words, signal) => findThoughts(space, words, words === "" ? candidates : MOST_ASKED, signal));
   const nodes = found?.filter(canChoose).slice(0, MOST);
   useLayoutEffect(() => {
     const opener = document.activeElement;

@@ -3,17 +3,17 @@
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useLast, useReading } from "../api/use_answer.ts";
 
 const PAUSE_MS = 180; // after a letter, before the daemon is asked
 
 /** Returns the thoughts that fit to words; without words, the most alive. */
-export async function findThoughts(words: string, limit: number, signal?: AbortSignal): Promise<NodeDocument[]> {
-  const sending = signal === undefined ? {} : { signal };
+export async function findThoughts(space: SpaceId, words: string, limit: number, signal?: AbortSignal): Promise<NodeDocument[]> {
   if (words === "") {
-    return (await ask("GET /v1/nodes", { query: { order: "energy", limit }, ...sending })).items;
+    return (await ask("GET /v1/nodes", { space, query: { order: "energy", limit }, signal })).items;
   }
-  return (await ask("GET /v1/search", { query: { q: words, limit }, ...sending })).items.map(({ node }) => node);
+  return (await ask("GET /v1/search", { space, query: { q: words, limit }, signal })).items.map(({ node }) => node);
 }
 
 /**

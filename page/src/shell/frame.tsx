@@ -7,7 +7,7 @@ import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
-import { shownSpace } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { Resting } from "../api/use_answer.ts";
 import { AskingApps } from "../devices/asking_apps.tsx";
 import { erasing } from "../erasing/erasing.ts";
@@ -16,9 +16,16 @@ import { isReady, setup } from "../first_run/setup.ts";
 import { followDrops } from "../notes/dropping.ts";
 import { Keys, Palette } from "../palette/palette.tsx";
 import { Say } from "../say/say.tsx";
-import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
-import { followSpaces, hasShared, listProblem, space, spaces } from "../spaces/current.ts";
-import { useSwitching } from "../spaces/switching.ts";
+import { type Screen, screenOf } from "../screens.ts";
+import {
+  followSpaces,
+  hasShared,
+  listProblem,
+  spaces,
+  spaceWith,
+  vaultSpaces,
+} from "../spaces/current.ts";
+import { SpaceLine } from "../spaces/line.tsx";
 import { loadMessages } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { arranging } from "../tree/arranging.ts";
@@ -29,9 +36,11 @@ import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
 import { focused } from "./menu.tsx";
 import { NoticeLine } from "./notice.tsx";
-import { isSplit, isSwitching } from "./panes.ts";
-import { Button, ErrorLine } from "./pieces.tsx";
-import { behind, goBack, place } from "./route.ts";
+import { onDemand } from "./on_demand.tsx";
+import { isSplit, visits } from "./panes.ts";
+import { ErrorLine } from "./pieces.tsx";
+import { useRedirect } from "./redirect.ts";
+import { goBack, goInstead, place, type ScreenProps } from "./route.ts";
 import { Sidebar, Tabs } from "./sidebar.tsx";
 import { SignIn } from "./sign_in.tsx";
 
@@ -41,6 +50,8 @@ const FIRST_RUN: Screen = {
   load: async () => (await import("../first_run/first_run.tsx")).FirstRun,
 };
 
+const Graph = onDemand(async () => (await import("../land/graph.tsx")).Graph);
+
 export function Frame() {
   if (session.value === null) {
     return phone ? <phone.Pairing /> : <SignIn />;
@@ -48,12 +59,16 @@ export function Frame() {
   if (isReady.value) {
     return <InSpace />;
   }
-  return setup.value && <Opened screen={FIRST_RUN} names={[]} />; // it is known in a moment
+  return setup.value && <Opened screen={FIRST_RUN} space={null} names={[]} />; // it is known in a moment
 }
 
 /** A shared space is shown only once its readers are known, and never another one in its place. */
 const spaceState = computed(() => {
-  if (shownSpace.value === null || (space.value && !space.value.closed)) {
+  const id = visits.main.value?.space ?? null;
+  if (id !== null && id === spaceWith(null)?.id) {
+    return "personal";
+  }
+  if (vaultSpaces.value.includes(id)) {
     return "open";
   }
   return spaces.value === null && listProblem.value === null ? "asked" : "unavailable";
@@ -61,7 +76,7 @@ const spaceState = computed(() => {
 
 function InSpace() {
   useLayoutEffect(followSpaces, []);
-  useSwitching();
+  useRedirect(spaceState.value === "personal" || null, () => goInstead(null, ...place.value));
   if (spaceState.value === "unavailable") {
     return (
       <Later
@@ -75,56 +90,52 @@ function InSpace() {
 
 function SignedIn() {
   const isSearching = place.value[0] === "say";
-  const [name = "", ...names] = (isSearching ? behind.value : place.value) ?? [];
+  const { space = null, place: behind = [] } = visits.main.value ?? {};
+  const [name = "", ...names] = isSearching ? behind : place.value;
   const screen = name === "graph" || name === "" ? undefined : (screenOf(name) ?? screenOf("home"));
-  const hasGraph = useRef(false);
-  const isShown = !isSwitching.value;
-  hasGraph.current = isShown && (hasGraph.current || name === "graph");
+  const graph = useRef<SpaceId | undefined>(undefined);
+  graph.current =
+    name === "graph" ? space : vaultSpaces.value.find((each) => each === graph.current);
   useLayoutEffect(followKeys, []); // somebody may press `/` at once
   useEffect(followDrops, []);
   useEffect(followTitle, []);
   return (
     <>
-      {hasShared.value && (
-        <Later load={async () => (await import("../spaces/line.tsx")).SpaceLine} />
-      )}
+      <SpaceLine />
       <Sidebar />
       <main class={screen?.where ?? "over"} inert={isNarrow.value && hasTree.value}>
         <div inert={isSearching} aria-hidden={isSearching || undefined}>
           {/* The graph stays while it is hidden, so that it keeps its zoom. */}
-          {hasGraph.current && (
+          {graph.current !== undefined && (
             <div class="land-place" hidden={name !== "graph"}>
               <Resting.Provider value={name !== "graph"}>
-                <Later load={async () => (await import("../land/graph.tsx")).Graph} />
+                <Graph key={graph.current} space={graph.current} />
               </Resting.Provider>
             </div>
           )}
-          {screen && <Opened key={name} screen={screen} names={names} />}
+          {screen && <Opened key={name} screen={screen} space={space} names={names} />}
         </div>
-        {isShown && isSplit.value && (
+        {isSplit.value && (
           <div class="second-pane" inert={isSearching} aria-hidden={isSearching || undefined}>
             <Later load={async () => (await import("./second_pane.tsx")).SecondPane} />
           </div>
         )}
         {isSearching && <Search />}
-        {!isShown && (
-          <p class="space-switching soft">
-            {texts.tree.switching}{" "}
-            <Button onClick={() => location.reload()}>{texts.shell.reload}</Button>
-          </p>
-        )}
       </main>
-      {isShown && dialog.value === "palette" && <Palette />}
+      {dialog.value === "palette" && <Palette />}
       {dialog.value === "keys" && <Keys />}
-      {isShown && erasing.value && (
+      {erasing.value && (
         <Later
           needs={loadMessages}
           load={async () => (await import("../erasing/erase.tsx")).Erase}
         />
       )}
-      {isShown && arranging.value?.what === "new" && <NewNote />}
-      {isShown && arranging.value && arranging.value.what !== "new" && (
+      {arranging.value?.what === "new" && <NewNote space={arranging.value.space} />}
+      {arranging.value && arranging.value.what !== "new" && (
         <Later load={async () => (await import("../tree/dialogs.tsx")).ArrangingDialog} />
+      )}
+      {hasShared.value && (
+        <Later load={async () => (await import("../spaces/move.tsx")).MoveDialog} />
       )}
       {phraseRequest.value && (
         <Later load={async () => (await import("../first_run/phrase.tsx")).PhraseDialog} />
@@ -165,7 +176,8 @@ function Search() {
   );
 }
 
-function Opened({ screen, names }: { screen: Screen; names: readonly string[] }) {
+/** Another space mounts the screen anew, so no component ever changes its space. */
+function Opened({ screen, space, names }: ScreenProps & { screen: Screen }) {
   const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(
     () => screen.content ?? null,
   );
@@ -179,8 +191,9 @@ function Opened({ screen, names }: { screen: Screen; names: readonly string[] })
       setProblem,
     );
   }, [screen]);
-  if (isSwitching.value) {
-    return null;
-  }
-  return Content === null ? <ErrorLine problem={problem} /> : <Content names={names} />;
+  return Content === null ? (
+    <ErrorLine problem={problem} />
+  ) : (
+    <Content key={space} space={space} names={names} />
+  );
 }

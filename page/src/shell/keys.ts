@@ -1,14 +1,12 @@
 // Keys that work everywhere. `palette/texts.ts` lists them for people.
 
-import { canEdit } from "../spaces/current.ts";
-import { canCreate } from "../spaces/new_notes.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { dialog, hasTree, isNarrow, wantsFocus } from "./beside.ts";
 import { isComposing } from "./composing.ts";
 import { latinKey } from "./keyboard_layout.ts";
 import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
-import { go, goBack, isSettings, place } from "./route.ts";
+import { go, goBack, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
 import { writingAhead } from "./written_ahead.ts";
 
@@ -36,13 +34,13 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     // A Mac makes a sign of Alt with a letter, which one may want to write.
     const typed = /Mac/.test(navigator.platform) ? key : latinKey(event);
     const letter = /^[a-z]$/.test(typed) ? typed : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
-    return isControl ? undefined : { b: toggleTree, n: canCreate.value ? askForNote : undefined, t: openToday }[letter];
+    return isControl ? undefined : { b: toggleTree, n: () => askForNote(null), t: openToday }[letter];
   }
   if (isControl) {
-    return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
+    return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree ? undoByKey : undefined }[latinKey(event)];
   }
   if (key === "Escape") {
-    return isNarrow.value && hasTree.value ? toggleTree : place.value[0] === "say" || isSettings(place.value[0]) ? goBack : undefined;
+    return isNarrow.value && hasTree.value ? toggleTree : place.value[0] === "say" || place.value[0] === "settings" ? goBack : undefined;
   }
   return isFree ? { "/": say, "?": () => (dialog.value = "keys") }[key] : undefined;
 }
@@ -57,7 +55,7 @@ function openPalette(): void {
   dialog.value = "palette";
 }
 
-/** Opens the personal daily note, whichever space the tab shows. */
+/** Opens the personal daily note. */
 export function openToday(): Promise<void> {
   return openTodayIn(null);
 }

@@ -4,7 +4,6 @@ import { signal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { isReachable, Problem } from "../api/client.ts";
-import { holdSpace, signalInSpace } from "../api/space.ts";
 import { texts } from "../texts/texts.ts";
 import { PartNotLoaded } from "./loading.ts";
 
@@ -25,7 +24,7 @@ interface Notice {
   isRefusal?: boolean;
 }
 
-const notice = signalInSpace<Notice | null>(null);
+const notice = signal<Notice | null>(null);
 /** What a reverse proxy breaks, or an empty text. It is shown whenever no notice is. */
 export const proxyFault = signal("");
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -54,7 +53,7 @@ export function tellNotLoaded(): void {
 /** Does something; a notice says why, if the daemon refuses it. */
 export async function attempt(run: () => unknown): Promise<void> {
   try {
-    await holdSpace(run());
+    await run();
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;

@@ -2,7 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import { createContext } from "preact";
-import { shownSpace } from "../api/space.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
 import type { Place } from "./address.ts";
 
 export type Pane = "main" | "second";
@@ -11,8 +11,8 @@ export type Pane = "main" | "second";
 export interface Visit {
   id: string;
   place: Place;
-  /** Null for the personal space. */
-  space: string | null;
+  /** That of the note, or the one that the person has chosen for a view. */
+  space: SpaceId;
   /** The note was found by a search, so its text takes the focus. */
   isFound?: boolean;
 }
@@ -28,18 +28,13 @@ const SHARING_SCREENS = new Set([
   "home",
 ]);
 
+const NOTE_SCREENS = new Set(["thought", "mind-map", "neighbourhood"]);
+
 export const visits = {
   /** It stays the same while the search is open. */
   main: signal<Visit | null>(null),
   second: signal<Visit | null>(null),
 };
-
-/** The space in the address. */
-export const wantedSpace = computed(() =>
-  visits.main.value ? visits.main.value.space : shownSpace.value,
-);
-/** While this holds, requests still go to the space before, so no screen may be mounted. */
-export const isSwitching = computed(() => wantedSpace.value !== shownSpace.value);
 
 /** The pane that a component is in. */
 export const InPane = createContext<Pane>("main");
@@ -91,4 +86,9 @@ export function followActivePane(): void {
   };
   addEventListener("focusin", use, true);
   addEventListener("pointerdown", use, true);
+}
+
+/** Whether a visit shows a note: its text, its mind map or its neighbourhood. */
+export function shows(visit: Visit | null, { space, key }: NodeRef): boolean {
+  return visit?.space === space && visit.place[1] === key && NOTE_SCREENS.has(visit.place[0]);
 }

@@ -5,8 +5,8 @@ import { useEffect, useRef } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
-import { sharedFolders } from "../spaces/current.ts";
+import type { SpaceId } from "../api/space.ts";
+import { isInVault, spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
 import { PartNotLoaded } from "./loading.ts";
@@ -66,7 +66,8 @@ export function Headline({ children, more, as: Heading = "h1" }: { children: str
 export type ShortNode = Pick<NodeDocument, "key" | "label" | "energy" | "source">;
 
 interface ThoughtLineProps {
-  node: ShortNode & { space?: string | null };
+  space: SpaceId;
+  node: ShortNode;
   /** Where in its text it opens: `#Heading`, `#^block`, `?words`, or `!` for the end. */
   at?: string | undefined;
   screen?: string;
@@ -74,9 +75,9 @@ interface ThoughtLineProps {
 }
 
 /** A thought in a list: its light, its label as text, and what `children` add. */
-export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtLineProps) {
+export function ThoughtLine({ space, node, at, screen = "thought", children }: ThoughtLineProps) {
   return (
-    <a class="thought-line" href={addressIn(node.space, screen, node.key, ...(at ? [at] : []))}>
+    <a class="thought-line" href={addressIn(space, screen, node.key, ...(at ? [at] : []))}>
       <Ember atp={node.energy.atp} />
       <span class="said" dir="auto">
         {nameOf(node)}
@@ -86,9 +87,9 @@ export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtL
   );
 }
 
-/** Marks a shared note in a list of the whole vault. */
-export function SharedSign({ node }: { node: { space?: string | null } }) {
-  return sharedFolders.value.some(({ space }) => space === node.space) ? <span class="shared-sign"> {texts.tree.shared}</span> : null;
+/** Marks a shared note in a list of the whole vault. Outside the vault, no folder tells its space. */
+export function SharedSign({ node: { space } }: { node: { space: SpaceId } }) {
+  return space && <span class="shared-sign"> {isInVault(space) ? texts.tree.shared : spaceWith(space)?.name}</span>;
 }
 
 /** Says what went wrong, and offers to try again. `NoticeLine` tells if the daemon is away. */
@@ -105,11 +106,11 @@ export function ErrorLine({ problem, onRetry }: { problem: Problem | null; onRet
 }
 
 /** Shows, at the foot of a screen, the commands that do the same. */
-export function FromScript({ children }: { children: string }) {
+export function FromScript({ space = null, children }: { space?: SpaceId; children: string }) {
   return !abilities.hasCommandLine ? null : (
     <details class="from-script">
       <summary>{texts.common.script}</summary>
-      <pre>{spaceId === null ? children : children.replace(/^fractality (?!space )/gm, (start) => `${start}--space ${spaceId} `)}</pre>
+      <pre>{space === null ? children : children.replace(/^fractality (?!space )/gm, (start) => `${start}--space ${space} `)}</pre>
     </details>
   );
 }

@@ -51,7 +51,7 @@ export async function checkEvents(): Promise<void> {
     }
   }, FIRST_BYTES_MS);
   try {
-    const { body } = await send("GET /v1/events", { signal: reading.signal });
+    const { body } = await send("GET /v1/events", { space: null, signal: reading.signal });
     await body?.getReader().read();
   } catch (error) {
     if (!(error instanceof Problem || error instanceof TypeError)) {

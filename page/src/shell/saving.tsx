@@ -5,14 +5,12 @@
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
-import { spaceHolds, spaceId } from "../api/space.ts";
 import { newThought } from "../say/new_thought.ts";
-import { isWritable, spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
-import { addressIn, goToAddress } from "./route.ts";
+import { goIn } from "./route.ts";
 import { type Unsaved, unsaved } from "./unsaved.ts";
 
 /** Saving takes a few milliseconds, as a rule. A daemon that hangs is known only by its silence. */
@@ -31,8 +29,6 @@ const isOpen = signal(false);
 /** The text on the clipboard. Its entry is made anew with each try to save it. */
 const copied = signal<string | null>(null);
 let last: Promise<unknown> = Promise.resolve();
-
-spaceHolds.add(() => [...kept.keys()].some((owner) => unsaved.value.get(owner)?.refusal === undefined));
 
 /** Says that `owner` has something that is not stored, until `release`; again if it has changed. */
 export function keep(owner: object, describe: () => Unsaved): void {
@@ -54,8 +50,7 @@ export function release(owner: object): void {
 
 /** Shows what the daemon will never take, until the person has put it elsewhere or discards it. */
 export function keepRefused(owner: object, what: Unsaved, refusal: string): void {
-  const space = spaceId;
-  keep(owner, () => ({ ...what, refusal, space }));
+  keep(owner, () => ({ ...what, refusal }));
   show(owner);
   isOpen.value = true;
 }
@@ -130,15 +125,15 @@ function Card() {
 }
 
 function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
-  const { title, text, file, refusal, space = null } = what;
+  const { title, text, file, refusal } = what;
   const name = words.of(readable(title) || texts.common.unnamed);
   const shown = text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text;
   // The usual notice is not seen while the daemon is away, so the button says it.
   const copy = () => navigator.clipboard.writeText(text).then(() => (copied.value = text), () => undefined);
   const asNew = async () => {
-    const { node } = await ask("POST /v1/thoughts", { body: newThought(text), space });
+    const { node } = await ask("POST /v1/thoughts", { body: newThought(text), space: null });
     onDone();
-    goToAddress(addressIn(space, "thought", node.key));
+    goIn(null, "thought", node.key);
   };
   return (
     <li>
@@ -148,7 +143,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
       {text === "" ? <p class="soft">{words.onlyDeleted}</p> : <textarea readOnly dir="auto" aria-label={name} value={shown} />}
       {file && <Button onClick={() => download(file, file.name)}>{words.download}</Button>}
       {!file && text !== "" && <Button onClick={copy}>{copied.value === text ? words.copied : words.copy}</Button>}
-      {!file && text.trim() !== "" && refusal && (space === null || isWritable(spaceWith(space))) && <Button onClick={asNew}>{words.asNew}</Button>}
+      {!file && text.trim() !== "" && refusal && <Button onClick={asNew}>{words.asNew}</Button>}
       {refusal && <Button onClick={onDone}>{words.discard}</Button>}
     </li>
   );

@@ -7,7 +7,7 @@ export function SecondPane() {
   const visit = visits.second.value;
   return (
     <InPane.Provider value="second">
-      {visit && <Thought names={visit.place.slice(1)} />}
+      {visit && <Thought key={visit.space} space={visit.space} names={visit.place.slice(1)} />}
     </InPane.Provider>
   );
 }

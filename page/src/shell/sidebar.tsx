@@ -8,8 +8,6 @@ import { NewCount } from "../circles/new_count.tsx";
 import { newMap } from "../mind_map/new_map.ts";
 import { keptSearch, onSearchKey } from "../say/kept_search.ts";
 import { noteVisit } from "../say/recent.ts";
-import { canEdit } from "../spaces/current.ts";
-import { canCreate, spaceOfNew } from "../spaces/new_notes.ts";
 import { texts } from "../texts/texts.ts";
 import { askForFolder, askForNote } from "../tree/arranging.ts";
 import { Tree } from "../tree/tree.tsx";
@@ -20,17 +18,17 @@ import { Later } from "./later.tsx";
 import { MenuButton } from "./menu.tsx";
 import { attempt } from "./notice.tsx";
 import { visits } from "./panes.ts";
-import { addressIn, place } from "./route.ts";
+import { addressIn, addressTo, place } from "./route.ts";
 import { SidebarEdge } from "./sidebar_edge.tsx";
 import { StatusLine } from "./status_line.tsx";
 
 const words = texts.sidebar;
 
 const NEW_MENU = [
-  { name: words.newNote, keys: "Alt+N", run: askForNote },
+  { name: words.newNote, keys: "Alt+N", run: () => askForNote(null) },
   { name: words.newMap, run: newMap },
+  { name: words.newFolder, run: askForFolder },
 ];
-const NEW_FOLDER = { name: words.newFolder, run: askForFolder };
 
 export function Sidebar() {
   // The daemon answers in turn, so the open screen asks first.
@@ -44,11 +42,7 @@ export function Sidebar() {
   return (
     <header class={hasTree.value ? "sidebar is-open" : "sidebar"}>
       <div class="sidebar-top">
-        <a
-          class="home"
-          href={addressIn(phone ? undefined : spaceOfNew.value, "home")}
-          title={words.home}
-        >
+        <a class="home" href={addressTo("home")} title={words.home}>
           <svg viewBox="0 0 20 20" aria-hidden="true">
             <circle class="ring-far" cx="10" cy="10" r="9" />
             <circle class="ring" cx="10" cy="10" r="6" />
@@ -69,16 +63,10 @@ export function Sidebar() {
       </div>
       <div class="sidebar-actions">
         <ScreenLink screen="say" icon="search" name={words.search} />
-        {canCreate.value && (
-          <MenuButton
-            name={words.new}
-            class="sidebar-item"
-            entries={[...NEW_MENU, canEdit.value && NEW_FOLDER]}
-          >
-            <Icon name="new" />
-            <span>{words.new}</span>
-          </MenuButton>
-        )}
+        <MenuButton name={words.new} class="sidebar-item" entries={NEW_MENU}>
+          <Icon name="new" />
+          <span>{words.new}</span>
+        </MenuButton>
         <button
           type="button"
           class="sidebar-item"
@@ -97,11 +85,9 @@ export function Sidebar() {
       )}
       <nav class="sidebar-foot" aria-label={words.views}>
         <ScreenLink screen="graph" icon="graph" name={texts.shell.land} />
-        {spaceOfNew.value === null && (
-          <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
-            {!isStarting && <NewInCircles />}
-          </ScreenLink>
-        )}
+        <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
+          {!isStarting && <NewInCircles />}
+        </ScreenLink>
         <ScreenLink screen="home" icon="activity" name={words.home} />
         <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
         <ScreenLink screen="settings" icon="settings" name={words.settings} />
@@ -127,21 +113,17 @@ export function Tabs() {
         <span>{texts.shell.tree}</span>
       </button>
       <ScreenLink screen="say" icon="search" name={words.search} />
-      {canCreate.value && (
-        <button type="button" class="sidebar-item" onClick={askForNote}>
-          <Icon name="new" />
-          <span>{words.new}</span>
-        </button>
-      )}
+      <button type="button" class="sidebar-item" onClick={() => askForNote(null)}>
+        <Icon name="new" />
+        <span>{words.new}</span>
+      </button>
       <ScreenLink screen="settings" icon="settings" name={words.settings} />
     </nav>
   );
 }
 
 function NewInCircles() {
-  const { value } = useAnswer("GET /v1/circles", { space: null }, ({ type }) =>
-    type.startsWith("circle."),
-  );
+  const { value } = useAnswer("GET /v1/circles", {}, ({ type }) => type.startsWith("circle."));
   return <NewCount circles={value?.items ?? []} />;
 }
 
@@ -157,10 +139,7 @@ function ScreenLink({ screen, icon, name, children }: ScreenLinkProps) {
   return (
     <a
       class="sidebar-item"
-      href={addressIn(
-        screen === "circles" || (screen === "home" && !phone) ? spaceOfNew.value : undefined,
-        screen,
-      )}
+      href={addressIn(null, screen)}
       title={name}
       aria-current={open === screen ? "page" : undefined}
     >

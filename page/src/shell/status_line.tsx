@@ -3,25 +3,24 @@
 import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
 import { hasUnsyncedFiles } from "../devices/standing_files.ts";
 import { askForPhrase, isPhraseConfirmed } from "../first_run/phrase_request.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { addressTo } from "./route.ts";
 import { stopsSync, useAttention, useSyncStatus } from "./sync_status.ts";
 import { hasUnsaved } from "./unsaved.ts";
 
 export function StatusLine() {
-  const status = useSyncStatus().value;
+  const status = useSyncStatus(null).value;
   const attention = useAttention() ?? [];
   const doubt = doubtOf(attention);
   const said = doubt ?? (status && safety(status));
-  const has = (kind: AttentionDocument["kind"], space: string | null) =>
-    attention.some((each) => each.kind === kind && each.space === space);
+  const has = (kind: AttentionDocument["kind"]) => attention.some((each) => each.kind === kind);
   const { canAdminister } = abilities;
   return (
     <nav class="facts" aria-label={texts.shell.standing}>
-      {canAdminister && has("recovery_phrase", null) && !isPhraseConfirmed.value && (
+      {canAdminister && has("recovery_phrase") && !isPhraseConfirmed.value && (
         <button
           type="button"
           class="fact fact-reminder"
@@ -31,8 +30,8 @@ export function StatusLine() {
           <span>{texts.sidebar.phrase}</span>
         </button>
       )}
-      {has("conflict", spaceId) && <Reminder text={texts.sidebar.conflicts} />}
-      {canAdminister && has("erasure", spaceId) && <Reminder text={texts.sidebar.erasures} />}
+      {has("conflict") && <Reminder text={texts.sidebar.conflicts} />}
+      {canAdminister && has("erasure") && <Reminder text={texts.sidebar.erasures} />}
       {said && (
         <a
           class={doubt ? "fact fact-trouble" : "fact"}
@@ -69,7 +68,7 @@ function doubtOf(attention: readonly AttentionDocument[]): string | null {
 }
 
 /** Returns on how many devices everything is that this device holds. A relay is none: it only says that it has it. */
-export function safety({ spaces }: Status): string {
+export function safety({ spaces, unsynced_spaces: unsynced = [] }: Status): string {
   if (hasUnsyncedFiles(spaces[0])) {
     return texts.shell.filesNotSynced;
   }
@@ -77,6 +76,9 @@ export function safety({ spaces }: Status): string {
   const others = all.filter((each) => each.role !== "relay");
   const count = others.length + 1;
   const safe = others.filter((each) => each.safe).length + 1;
+  if (unsynced.length > 0 && all.some((each) => each.safe)) {
+    return texts.shell.notSynced(unsynced.map(spaceName).join(", "));
+  }
   if (safe === 1 && all.some((each) => each.safe)) {
     return texts.shell.hereAndRelay;
   }

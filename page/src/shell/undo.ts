@@ -2,9 +2,11 @@
 
 import { ask } from "../api/client.ts";
 import type { UndoDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { pressUndo, tell } from "./notice.tsx";
-import { isSwitching } from "./panes.ts";
+import { visits, activePane } from "./panes.ts";
 import { nameOf, shortened } from "./reading.ts";
 
 const MOST_LETTERS = 40; // of a name in a question
@@ -13,22 +15,23 @@ const MOST_LETTERS = 40; // of a name in a question
 export const undoInNote = new Set<() => boolean>();
 
 /** Says what was just done, with a button that undoes exactly this. */
-export async function tellUndoable(text: string, afterwards: () => void = () => undefined): Promise<void> {
-  const { step } = await ask("GET /v1/undo", {});
-  offer(text, step, afterwards);
+export async function tellUndoable(space: SpaceId, text: string, afterwards: () => void = () => undefined): Promise<void> {
+  const { step } = await ask("GET /v1/undo", { space });
+  offer(space, text, step, afterwards);
 }
 
-/** Undoes what a notice offers to undo. If none does, the last edit of the note; or else one asks about the last step. */
+/** Undoes what a notice offers to undo. If none does, the last edit of the note; or else one asks about the last step in its space. */
 export async function undoByKey(): Promise<void> {
-  if (!isSwitching.value && !pressUndo() && ![...undoInNote].some((undo) => undo())) {
-    const plan = await ask("GET /v1/undo", {});
-    offer(question(plan), plan.step);
+  const space = visits[activePane.value].value?.space ?? null;
+  if (!pressUndo() && canEdit(space) && ![...undoInNote].some((undo) => undo())) {
+    const plan = await ask("GET /v1/undo", { space });
+    offer(space, question(plan), plan.step);
   }
 }
 
-function offer(text: string, step: number, afterwards: () => void = () => undefined): void {
+function offer(space: SpaceId, text: string, step: number, afterwards: () => void = () => undefined): void {
   const undo = async () => {
-    const done = await ask("POST /v1/undo", { body: { step } });
+    const done = await ask("POST /v1/undo", { space, body: { step } });
     tell(done.copies_in?.length ? texts.undo.copyStays : texts.undo.done);
     afterwards();
   };

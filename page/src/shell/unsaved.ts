@@ -14,8 +14,6 @@ export interface Unsaved {
   file?: File;
   /** Why the daemon will never take it, if this is so. */
   refusal?: string;
-  /** The space that refused it. */
-  space?: string | null;
 }
 
 /** What waits for longer than saving takes, by whoever keeps it. */

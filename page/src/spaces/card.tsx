@@ -1,15 +1,15 @@
 // One space with its members, and what the person may do with them.
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { pageOf, spaceId } from "../api/space.ts";
 import { Entry } from "../devices/parts.tsx";
 import { Form, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo, goToAddress, settingsAddress } from "../shell/route.ts";
-import { messageOf } from "../texts/messages.ts";
+import { addressIn, go, settingsOf } from "../shell/route.ts";
+import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { Choice } from "./choice.tsx";
 import { idOf, readSpaces, type Space } from "./current.ts";
@@ -24,7 +24,8 @@ import {
 import { Leave } from "./leave.tsx";
 import { nameOfSpace, roleName, words } from "./texts.ts";
 
-export function SpaceCard({ space }: { space: Space }) {
+/** `children` are its settings, while they are open. */
+export function SpaceCard({ space, children }: { space: Space; children?: ComponentChildren }) {
   const [asked, setAsked] = useState<"invite" | "leave" | null>(null);
   const [invitation, setInvitation] = useState<SpaceInvitation | null>(null);
   const name = nameOfSpace(space);
@@ -33,10 +34,7 @@ export function SpaceCard({ space }: { space: Space }) {
   return (
     <section class={space.personal ? "space-card" : "space-card is-shared"} aria-label={name}>
       <h2 dir="auto">
-        <a
-          class="space-link"
-          href={idOf(space) === spaceId ? addressTo("home") : pageOf(idOf(space))}
-        >
+        <a class="space-link" href={addressIn(idOf(space), "home")}>
           {name}
         </a>
       </h2>
@@ -58,8 +56,8 @@ export function SpaceCard({ space }: { space: Space }) {
               {words.invite.command}
             </Button>
           )}
-          {!space.closed && (
-            <Button kind="text" onClick={() => goToAddress(settingsAddress(space.id))}>
+          {!space.closed && !children && (
+            <Button kind="text" onClick={() => go(...settingsOf(space.id))}>
               {words.settings}
             </Button>
           )}
@@ -68,6 +66,7 @@ export function SpaceCard({ space }: { space: Space }) {
           </Button>
         </div>
       )}
+      {children}
       {asked === "leave" && <Leave space={space} onClose={close} />}
       {invitation ? (
         <InvitationCode space={space} invitation={invitation} onClose={() => setInvitation(null)} />
@@ -80,7 +79,7 @@ export function SpaceCard({ space }: { space: Space }) {
 
 /** A space that only the person's other devices are in. */
 export function OtherSpaceCard(props: { id: string; name: string; following: boolean }) {
-  const given = { path: { id: props.id }, space: null };
+  const given = { path: { id: props.id } };
   const follow = () => ask("POST /v1/spaces/{id}/follow", { ...given, body: {} }).then(readSpaces);
   const stayOut = () => ask("DELETE /v1/spaces/{id}", given).then(readSpaces);
   return (
@@ -101,7 +100,7 @@ function Standing({ space }: { space: Space }) {
   const { closed, role, personal, notes = 0, files = 0 } = space;
   if (closed || role === "removed") {
     return (
-      <p class="device-behind">{closed ? messageOf(space, "closed") : words.wasRemovedMore}</p>
+      <p class="device-behind">{closed ? sentencesOf(space, "closed") : words.wasRemovedMore}</p>
     );
   }
   return (
@@ -125,12 +124,12 @@ function Member({ space, member, onInvited }: MemberProps) {
   const [newRole, setNewRole] = useState<InvitedRole | null>(null);
   const changeRole = async (to: InvitedRole) => {
     const path = { id: space.id, name };
-    await ask("PATCH /v1/spaces/{id}/members/{name}", { path, body: { role: to }, space: null });
+    await ask("PATCH /v1/spaces/{id}/members/{name}", { path, body: { role: to } });
     await readSpaces();
   };
   const remove = async () => {
     const path = { id: space.id, name };
-    await ask("DELETE /v1/spaces/{id}/members/{name}", { path, space: null });
+    await ask("DELETE /v1/spaces/{id}/members/{name}", { path });
     tell(words.remove.done(name));
     await readSpaces();
   };

@@ -1,6 +1,10 @@
-// Radio buttons, each with a line that explains it, and a checkbox.
+// Radio buttons with explanations, a checkbox, and the choice of a space.
 
 import { useId } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
+import { texts } from "../texts/texts.ts";
+import { vaultSpaces } from "./current.ts";
+import { spaceName } from "./texts.ts";
 
 interface ChoiceProps<Value extends string> {
   name: string;
@@ -44,5 +48,37 @@ export function Checkbox(props: {
       />
       {props.name}
     </label>
+  );
+}
+
+interface SpaceChoiceProps {
+  chosen: SpaceId;
+  onChoose: (space: SpaceId) => void;
+  /** By default, all open spaces. */
+  among?: readonly SpaceId[];
+  /** Whether null stands for all spaces, as in a list. */
+  offersAll?: boolean;
+}
+
+/** Shows nothing while there is only the personal space. */
+export function SpaceChoice({
+  chosen,
+  onChoose,
+  among = vaultSpaces.value,
+  offersAll,
+}: SpaceChoiceProps) {
+  return among.length < 2 ? null : (
+    <select
+      class={chosen === null ? "space-select" : "space-select is-shared"}
+      aria-label={texts.access.space}
+      value={chosen ?? ""}
+      onChange={({ currentTarget }) => onChoose(currentTarget.value || null)}
+    >
+      {among.map((each) => (
+        <option key={each} value={each ?? ""}>
+          {each === null && offersAll ? texts.spaces.all : spaceName(each)}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -1,10 +1,10 @@
-// The spaces of this device, and what the person may do in the one that the tab shows.
+// The spaces of this device, and what the person may do in each.
 
 import { computed, signal } from "@preact/signals";
 import { type Answer, ask, Problem } from "../api/client.ts";
 import { afterEvents } from "../api/events.ts";
 import type { SharedVaultFolder } from "../api/schema.ts";
-import { pageOf, shownSpace, spaceId } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 
 export type Space = Answer<"GET /v1/spaces">["items"][number];
 
@@ -19,41 +19,56 @@ export const sharedFolders = signal<readonly SharedVaultFolder[]>([]);
 /** Why the daemon has not listed them. */
 export const listProblem = signal<Problem | null>(null);
 
-/** The space of this tab, if the device has it. */
-export const space = computed(() => spaceWith(shownSpace.value));
 export const hasShared = computed(() => spaces.value?.some(({ personal }) => !personal) ?? false);
-/** The spaces that are open, without that of this tab. */
-export const otherSpaces = computed(
-  () => spaces.value?.filter((each) => idOf(each) !== shownSpace.value && !each.closed) ?? [],
-);
-export const canEdit = computed(() => shownSpace.value === null || isWritable(space.value));
+export const openSpaces = computed(() => spaces.value?.filter(({ closed }) => !closed) ?? []);
+/** The ids of the open spaces. The personal one is known before the daemon has answered. */
+export const vaultSpaces = computed(() => [
+  null,
+  ...openSpaces.value.flatMap((each) => idOf(each) ?? []),
+]);
+
+export function canEdit(space: SpaceId): boolean {
+  return isAdmin(space) || spaceWith(space)?.role === "writer";
+}
+
 /** Whether the person may add and remove devices and relays. */
-export const isAdmin = computed(() => shownSpace.value === null || space.value?.role === "admin");
+export function isAdmin(space: SpaceId): boolean {
+  return space === null || spaceWith(space)?.role === "admin";
+}
+
+/** Whether a shared space has a folder in the person's vault. */
+export function isInVault(space: SpaceId): boolean {
+  return sharedFolders.value.some((each) => each.space === space);
+}
+
+/** Returns the path that a file or folder of a space has in the vault. Both begin with a source. */
+export function pathInVault(space: SpaceId, path: string): string {
+  const [top = "", ...below] = path.split("/");
+  const shared = sharedFolders.value.find((each) => each.space === space && each.source === top);
+  return [shared?.path ?? top, ...below].join("/");
+}
 
 /** Returns what names a space in addresses: null for the personal one. */
-export function idOf({ id, personal }: Space): string | null {
+export function idOf({ id, personal }: Space): SpaceId {
   return personal ? null : id;
 }
 
 /** Returns the space that `idOf` names. */
-export function spaceWith(id: string | null): Space | undefined {
+export function spaceWith(id: SpaceId): Space | undefined {
   return spaces.value?.find((each) => idOf(each) === id);
 }
 
-export function isWritable(given: Space | undefined): boolean {
-  return given?.personal || given?.role === "admin" || given?.role === "writer";
-}
-
 let requests = 0;
+let listed = "";
 
 export async function readSpaces(): Promise<void> {
   const request = ++requests;
   try {
-    const answer = await ask("GET /v1/spaces", { space: null });
+    const answer = await ask("GET /v1/spaces", {});
     const { items, elsewhere: others = [], folders = [] } = answer;
-    if (items.some(({ id, personal }) => personal && id === spaceId)) {
-      location.replace(pageOf(null) + location.hash);
-    } else if (request === requests) {
+    // Most components read the list, so an equal one must not render them again.
+    if (request === requests && JSON.stringify(answer) !== listed) {
+      listed = JSON.stringify(answer);
       spaces.value = items;
       elsewhere.value = others;
       sharedFolders.value = folders;
@@ -68,16 +83,12 @@ export async function readSpaces(): Promise<void> {
 
 /** Keeps the list up to date; returns how to end this. */
 export function followSpaces(): () => void {
-  const read = () => void readSpaces();
-  const end = afterEvents(
+  void readSpaces();
+  return afterEvents(
     // The places of shared folders are recorded in the personal land.
-    ({ type }) => (spaceId === null ? type === "land.changed" : /^(?:sync|peer)\./.test(type)),
-    read,
+    ({ type, space }) =>
+      type === "spaces.changed" ||
+      (space ? /^(?:sync|peer)\./.test(type) : type === "land.changed"),
+    readSpaces,
   );
-  addEventListener("focus", read); // no event tells of a space that a command has made
-  read();
-  return () => {
-    end();
-    removeEventListener("focus", read);
-  };
 }

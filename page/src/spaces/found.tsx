@@ -12,11 +12,11 @@ import { words } from "./texts.ts";
 
 /** Returns the checkbox for the relays, and a function that makes a space and returns its id. */
 export function useFounding() {
-  const [relays, setRelays] = useState(true);
+  const [relays, setRelays] = useState(false);
   const names = useAnswer("GET /v1/relays", { space: null }).value?.items.map(({ name }) => name);
   const found = async (wish: { name: string; member: string; device?: string }) => {
     const body = { ...wish, relays: relays && !!names?.length };
-    const made = await ask("POST /v1/spaces", { body, space: null });
+    const made = await ask("POST /v1/spaces", { body });
     const failed = Object.keys(made.failed_relays);
     if (failed.length > 0) {
       tell(words.found.noRelay(failed.join(", ")));

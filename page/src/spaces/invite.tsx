@@ -27,7 +27,7 @@ export async function invite(
   member: string,
   role?: InvitedRole,
 ): Promise<SpaceInvitation> {
-  const given = { path: { id }, body: { member, ...(role && { role }) }, space: null };
+  const given = { path: { id }, body: { member, ...(role && { role }) } };
   return { ...(await ask("POST /v1/spaces/{id}/invitations", given)), member };
 }
 

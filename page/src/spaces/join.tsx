@@ -2,12 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../api/client.ts";
-import { pageOf } from "../api/space.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { goIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { readSpaces } from "./current.ts";
 import { roleName, words } from "./texts.ts";
 
 type SpaceOffer = Answer<"POST /v1/spaces/joining">;
@@ -34,7 +35,7 @@ function CodeForm(props: { onOffer: (offer: SpaceOffer) => void; onClose: () => 
   const { firstRun } = texts;
   const look = async () => {
     const body = { code: code.trim(), ...(endpoint.trim() && { endpoint: endpoint.trim() }) };
-    props.onOffer(await ask("POST /v1/spaces/joining", { body, space: null }));
+    props.onOffer(await ask("POST /v1/spaces/joining", { body }));
   };
   return (
     <Form
@@ -59,12 +60,13 @@ function Offer({ offer, onClose }: { offer: SpaceOffer; onClose: () => void }) {
   const [device, setDevice] = useState("");
   const accept = async () => {
     const body = device.trim() === "" ? {} : { device: device.trim() };
-    const { id } = await ask("POST /v1/spaces/joining/accept", { body, space: null });
-    location.assign(pageOf(id));
+    const { id } = await ask("POST /v1/spaces/joining/accept", { body });
+    await readSpaces();
+    goIn(id, "home");
   };
   const decline = () => {
     onClose();
-    return attempt(() => ask("POST /v1/spaces/joining/decline", { space: null }));
+    return attempt(() => ask("POST /v1/spaces/joining/decline", {}));
   };
   return (
     <Dialog title={words.join.offer(offer.name)} onClose={decline}>

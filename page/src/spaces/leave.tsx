@@ -19,7 +19,6 @@ export function Leave({ space, onClose }: { space: Space; onClose: () => void })
       await ask("DELETE /v1/spaces/{id}", {
         path: { id: space.id },
         query: { force },
-        space: null,
       });
     } catch (error) {
       if (force || !(error instanceof Problem) || error.field !== "force") {

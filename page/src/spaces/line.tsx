@@ -1,40 +1,41 @@
-// The line above everything: who can read the open screen of a shared space.
+// The line above everything: who can read what each pane shows of a shared space.
 
-import { isSwitching } from "../shell/panes.ts";
+import { isSplit, visits } from "../shell/panes.ts";
 import { addressTo, place } from "../shell/route.ts";
-import { space } from "./current.ts";
-import { MoveDialog } from "./move.tsx";
-import { isInSharedFolder } from "./new_notes.ts";
+import { type Space, spaceWith } from "./current.ts";
 import { nameOfSpace, readersOf, words } from "./texts.ts";
 
 const NAMED_IF_NARROW = 1;
-const VAULT_LISTS = new Set(["home", "alive", "tag", "say"]);
 
-/** It also holds the dialog of a move, which outlives the sheet of the note. */
 export function SpaceLine() {
-  const shown = space.value;
-  if (shown === undefined || isSwitching.value) {
-    return null;
+  const left = visits.main.value?.space ?? null;
+  const right = isSplit.value ? (visits.second.value?.space ?? null) : left;
+  // The search stands over the note, and belongs to no space.
+  const isCovered = place.value[0] === "say";
+  return (left ?? right) === null ? null : (
+    <aside class={isCovered ? "space-line is-covered" : "space-line"} aria-label={words.whoReads}>
+      <Readers of={spaceWith(left)} isNarrow={left !== right} />
+      {left !== right && <Readers of={spaceWith(right)} isNarrow />}
+    </aside>
+  );
+}
+
+function Readers({ of: space, isNarrow }: { of: Space | undefined; isNarrow: boolean }) {
+  if (space === undefined || space.personal) {
+    return <span />;
   }
-  if (shown.personal) {
-    return <MoveDialog />;
-  }
-  const isRemoved = shown.role === "removed";
-  const kind = isRemoved ? "is-removed" : "";
-  const listsVault = isInSharedFolder.value && VAULT_LISTS.has(place.value[0]);
-  const instead = isRemoved ? words.wasRemoved : listsVault && words.alsoPrivate;
-  const [all, few] = [instead || readersOf(shown), instead || readersOf(shown, NAMED_IF_NARROW)];
+  const isRemoved = space.role === "removed";
+  const readers = (most?: number) => (isRemoved ? words.wasRemoved : readersOf(space, most));
   return (
-    <>
-      <aside class={`space-line ${kind}`} aria-label={words.whoReads}>
-        <a href={addressTo("settings", "sharing")} title={all}>
-          <strong dir="auto">{nameOfSpace(shown)}</strong>
-          <span class="space-wide">{all}</span>
-          <span class="space-narrow">{few}</span>
-          {(isRemoved || shown.role === "reader") && <em>{words.readOnly}</em>}
-        </a>
-      </aside>
-      <MoveDialog />
-    </>
+    <a
+      class={isRemoved ? "is-removed" : ""}
+      href={addressTo("settings", "sharing")}
+      title={readers()}
+    >
+      <strong dir="auto">{nameOfSpace(space)}</strong>
+      <span class="space-wide">{readers(isNarrow ? NAMED_IF_NARROW : undefined)}</span>
+      <span class="space-narrow">{readers(NAMED_IF_NARROW)}</span>
+      {(isRemoved || space.role === "reader") && <em>{words.readOnly}</em>}
+    </a>
   );
 }

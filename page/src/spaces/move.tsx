@@ -1,27 +1,28 @@
 // Moves a note into another space, and then offers to erase the original.
 
+import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask, Problem } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
-import { signalInSpace } from "../api/space.ts";
+import { located, type NodeRef, type SpaceId, type VaultNode } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressIn, goToAddress, leaveNote } from "../shell/route.ts";
+import { goIn, leaveNote } from "../shell/route.ts";
 import { allStored } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
 import { Choice } from "./choice.tsx";
-import { canEdit, idOf, isWritable, otherSpaces, readSpaces, type Space } from "./current.ts";
+import { canEdit, idOf, openSpaces, readSpaces, type Space } from "./current.ts";
 import { Paths } from "./share.tsx";
 import { nameOfSpace, readersOf, words } from "./texts.ts";
 
 const CONFLICT = 409;
 
 interface MovedNote {
+  space: SpaceId;
   /** The keys of the note and of its topics. */
   originals: string[];
   to: Space;
@@ -29,20 +30,20 @@ interface MovedNote {
   key: string;
 }
 
-const moving = signalInSpace<NodeDocument | null>(null);
-const moved = signalInSpace<MovedNote | null>(null);
+const moving = signal<VaultNode | null>(null);
+const moved = signal<MovedNote | null>(null);
 
 /** Returns the command that moves a note, if there is a space that can take it. */
-export function moveCommands(node: NodeDocument) {
+export function moveCommands(node: VaultNode) {
   const run = () => {
     moving.value = node;
   };
-  const isOffered = abilities.canAdminister && canEdit.value && targets().length > 0;
+  const isOffered = abilities.canAdminister && canEdit(node.space) && targets(node).length > 0;
   return isOffered ? [{ name: words.move.command, run }] : [];
 }
 
-function targets(): Space[] {
-  return otherSpaces.value.filter(isWritable);
+function targets({ space }: NodeRef): Space[] {
+  return openSpaces.value.filter((each) => idOf(each) !== space && canEdit(idOf(each)));
 }
 
 export function MoveDialog() {
@@ -52,23 +53,23 @@ export function MoveDialog() {
   return moving.value && <Target node={moving.value} />;
 }
 
-function Target({ node }: { node: NodeDocument }) {
-  const all = targets();
+function Target({ node }: { node: VaultNode }) {
+  const all = targets(node);
   const [chosen, setChosen] = useState(all.length === 1 ? all[0]?.id : undefined);
   const to = all.find(({ id }) => id === chosen);
-  useEffect(() => void readSpaces(), []); // this tab gets no events of the other spaces
+  useEffect(() => void readSpaces(), []); // the readers must be up to date
   const files = useReading(`${node.key} ${chosen}`, async () => {
-    const given = { path: { key: node.key }, body: { to: chosen ?? "", dry_run: true } };
+    const given = { ...located(node), body: { to: chosen ?? "", dry_run: true } };
     return chosen === undefined ? [] : (await ask("POST /v1/nodes/{key}/move", given)).files;
   });
   const move = async (target: Space) => {
     if (!(await allStored())) {
       throw new Problem(words.move.notStored, CONFLICT);
     }
-    const given = { path: { key: node.key }, body: { to: target.id } };
+    const given = { ...located(node), body: { to: target.id } };
     const { key, topics = [] } = await ask("POST /v1/nodes/{key}/move", given);
-    leaveNote(node.key);
-    moved.value = { originals: [node.key, ...topics], to: target, key };
+    leaveNote(node);
+    moved.value = { space: node.space, originals: [node.key, ...topics], to: target, key };
   };
   return (
     <Form
@@ -94,14 +95,14 @@ function Target({ node }: { node: NodeDocument }) {
   );
 }
 
-function Original({ originals, to, key }: MovedNote) {
+function Original({ space, originals, to, key }: MovedNote) {
   const done = words.move.done(nameOfSpace(to));
-  const open = () => goToAddress(addressIn(idOf(to), "thought", key));
+  const open = () => goIn(idOf(to), "thought", key);
   const close = () => (moved.value = null);
   const erase = () => {
     close();
     const afterwards = () => tell(done, { name: words.move.open, run: open });
-    erasing.value = { what: "thoughts", keys: originals, afterwards };
+    erasing.value = { space, what: "thoughts", keys: originals, afterwards };
   };
   return (
     <Dialog title={done} onClose={close}>

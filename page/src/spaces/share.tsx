@@ -9,10 +9,12 @@ import { tell } from "../shell/notice.tsx";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
 import { allStored } from "../shell/saving.tsx";
+import { type Arranged, spaceOfRows } from "../tree/arranging.ts";
+import { isWithin } from "../tree/paths.ts";
 import { Checkbox, Choice } from "./choice.tsx";
-import { idOf, isWritable, otherSpaces, type Space } from "./current.ts";
+import { canEdit, openSpaces, spaceWith } from "./current.ts";
 import { useFounding } from "./found.tsx";
-import { nameOfSpace, readersOf, words } from "./texts.ts";
+import { nameOfSpace, readersOf, spaceName, words } from "./texts.ts";
 
 const CONFLICT = 409;
 const NEW = "new";
@@ -34,8 +36,8 @@ export function ShareFolder({ path, onClose }: { path: string; onClose: () => vo
   };
   const options = [
     { value: NEW, name: words.share.newSpace(name), means: words.share.newMeans },
-    ...otherSpaces.value
-      .filter(isWritable)
+    ...openSpaces.value
+      .filter((each) => !each.personal && canEdit(each.id))
       .map((each) => ({ value: each.id, name: nameOfSpace(each), means: readersOf(each) })),
   ];
   return (
@@ -57,44 +59,50 @@ export function ShareFolder({ path, onClose }: { path: string; onClose: () => vo
   );
 }
 
-export function MoveFiles(props: { paths: readonly string[]; to: Space; onClose: () => void }) {
-  const { paths, to, onClose } = props;
+export function MoveFiles(props: {
+  items: readonly Arranged[];
+  folder: Arranged;
+  onClose: () => void;
+}) {
+  const { items, folder, onClose } = props;
+  const to = spaceWith(folder.space);
   const [withEmbedded, setWithEmbedded] = useState(false);
-  const send = async (more: { dry_run?: boolean; with_embedded?: boolean }) =>
-    ask("POST /v1/spaces/move", { body: { ...(await onDisk(paths, to)), ...more } });
-  const plan = useReading(JSON.stringify([paths, to.id]), () => send({ dry_run: true }));
+  const send = async (more: { dry_run?: boolean; with_embedded?: boolean }) => {
+    const [paths, [to = ""]] = await Promise.all([onDisk(items), onDisk([folder])]);
+    return ask("POST /v1/spaces/move", { body: { paths, to, ...more } });
+  };
+  const plan = useReading(JSON.stringify([items, folder]), () => send({ dry_run: true }));
   const move = async () => {
     await checkStored();
     await send({ with_embedded: withEmbedded });
-    tell(words.move.done(nameOfSpace(to)));
+    tell(words.move.done(spaceName(folder.space)));
   };
   return (
     <Form
-      title={words.share.moveTo(nameOfSpace(to))}
+      title={words.share.moveTo(spaceName(folder.space))}
       action={words.move.action}
       canSend={plan.value !== null}
       onSend={move}
       onClose={onClose}
     >
-      <p class="soft">{readersOf(to)}.</p>
+      <p class="soft">{to && readersOf(to)}.</p>
       <Crossing plan={plan} withEmbedded={withEmbedded} onChange={setWithEmbedded} />
     </Form>
   );
 }
 
-/** Returns where rows of this tab's tree are on the disk, and the folder of a space near them. */
-async function onDisk(rows: readonly string[], space: Space) {
-  const here = (await ask("GET /v1/notes-folders", {})).items;
-  const there = (await ask("GET /v1/notes-folders", { space: idOf(space) })).items;
-  const own = here.find(({ source }) => rows.every((row) => row.startsWith(`${source}/`)));
-  const near = there.find(
-    ({ path }) => own && (path.startsWith(own.path) || own.path.startsWith(path)),
-  );
-  const to = (near ?? there[0])?.path;
-  if (own === undefined || to === undefined) {
-    throw new Problem(words.share.needsFolders, CONFLICT);
-  }
-  return { paths: rows.map((row) => own.path + row.slice(own.source.length)), to };
+/** Returns where rows of the tree are on the disk. An empty path is the first folder of its space. */
+async function onDisk(rows: readonly Arranged[]): Promise<string[]> {
+  const { items } = await ask("GET /v1/notes-folders", { space: spaceOfRows(rows) });
+  return rows.map(({ path, key }) => {
+    const folder = items.find(({ source }) =>
+      path === "" ? key === null : isWithin(path, source),
+    );
+    if (folder === undefined) {
+      throw new Problem(words.share.needsFolders, CONFLICT);
+    }
+    return folder.path + path.slice(folder.source.length);
+  });
 }
 
 async function checkStored(): Promise<void> {

@@ -1,26 +1,22 @@
-// Asks before the files of a personal folder become those of this tab's shared space.
+// Asks before existing files enter a shared space.
 
 import { Question } from "../shell/dialogs.tsx";
-import { space } from "./current.ts";
+import type { Arranging } from "../tree/arranging.ts";
+import { spaceWith } from "./current.ts";
 import { readersOf, words } from "./texts.ts";
 
-interface ShareFilesProps {
-  path: string;
-  onYes: () => Promise<void>;
-  onClose: () => void;
-}
-
-export function ShareFiles({ path, onYes, onClose }: ShareFilesProps) {
-  const { title, inside, stay, action } = words.shareFiles;
+export function ShareFiles(props: Extract<Arranging, { what: "files" }> & { onClose: () => void }) {
+  const space = spaceWith(props.space);
+  const { title, readers, action } = words.shareFiles;
   return (
-    space.value && (
+    space && (
       <Question
-        title={title(space.value.name)}
-        means={[inside(path), `${readersOf(space.value)}.`, stay]}
+        title={title(props.count, space.name)}
+        means={[...props.means, `${readersOf(space)}. ${readers}`]}
         action={action}
         kind="others"
-        onYes={onYes}
-        onClose={onClose}
+        onYes={props.run}
+        onClose={props.onClose}
       />
     )
   );

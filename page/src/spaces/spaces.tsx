@@ -3,7 +3,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { usePolling } from "../notes/polling.ts";
-import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { OtherSpaceCard, SpaceCard } from "./card.tsx";
 import { elsewhere, listProblem, readSpaces, spaces } from "./current.ts";
@@ -15,10 +14,10 @@ const COMMANDS = ["new", "share", "invite", "join", "role", "remove", "leave"]
   .map((name) => `fractality space ${name} …`)
   .join("\n");
 
-export function Spaces(_: ScreenProps) {
+export function Spaces() {
   const [isFounding, setFounding] = useState(false);
   useEffect(() => void readSpaces(), []);
-  usePolling(readSpaces); // this tab gets no events of the other spaces
+  usePolling(readSpaces); // the counts of notes have no event
   if (spaces.value === null) {
     return <ErrorLine problem={listProblem.value} onRetry={readSpaces} />;
   }

@@ -1,7 +1,8 @@
 // The texts of spaces, and how a space and its readers are named.
 
+import type { SpaceId } from "../api/space.ts";
 import { texts } from "../texts/texts.ts";
-import type { Space } from "./current.ts";
+import { hasShared, type Space, spaceWith } from "./current.ts";
 
 const SHOWN_OF_ID = 6;
 
@@ -29,4 +30,16 @@ export function readersOf({ members }: Space, most = Number.POSITIVE_INFINITY): 
 
 export function roleName(role: string | null): string {
   return words.roles[role ?? ""]?.name ?? role ?? "";
+}
+
+/** Returns the name of the space that `idOf` names. */
+export function spaceName(id: SpaceId): string {
+  const space = spaceWith(id);
+  return space ? nameOfSpace(space) : (id ?? words.personal);
+}
+
+/** Returns a sentence on who can read a new note. It is empty if nothing is shared. */
+export function readersOfNew(space: SpaceId): string {
+  const { inVault, inSpace } = texts.arrange;
+  return space !== null ? inSpace(spaceName(space)) : hasShared.value ? inVault : "";
 }

@@ -1,30 +1,22 @@
-// Reads from all spaces of the vault: the personal one, and those of its shared folders.
+// Reads from all spaces of this device at once.
 
-import { computed } from "@preact/signals";
 import { ask, type Given, Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
-import { shownSpace, spaceId } from "../api/space.ts";
+import type { SpaceId, VaultNode } from "../api/space.ts";
 import { type Live, useReading } from "../api/use_answer.ts";
-import { idOf, otherSpaces, sharedFolders, spaceWith } from "./current.ts";
-import type { VaultNode } from "./references.ts";
-import { useOtherSpaces } from "./refreshing.ts";
+import { vaultSpaces } from "./current.ts";
 
-/** A space outside the vault stands alone. */
-export const vaultSpaces = computed(() => {
-  const shared = new Set(sharedFolders.value.map(({ space }) => space));
-  const all = [null, ...[...shared].filter((id) => spaceWith(id) && !spaceWith(id)?.closed)];
-  return all.includes(shownSpace.value) ? all : [shownSpace.value];
-});
-
-export const spacesOutside = computed(() =>
-  otherSpaces.value.filter((each) => !vaultSpaces.value.includes(idOf(each))),
-);
-
-/** Joins the lists of all spaces. Another space that cannot answer, as on an offline phone, adds none. */
-export async function inVault<T>(read: (space: string | null) => Promise<T[]>): Promise<T[]> {
-  const lists = vaultSpaces.value.map((space) =>
+/**
+ * Joins the lists of all spaces, or gives `only` that of a shared one.
+ * Among several, a shared space that cannot answer, as on an offline phone, adds none.
+ */
+export async function inVault<T>(
+  read: (space: SpaceId) => Promise<T[]>,
+  only: SpaceId = null,
+): Promise<T[]> {
+  const lists = (only === null ? vaultSpaces.value : [only]).map((space) =>
     read(space).catch((error: unknown) => {
-      if (space === spaceId || !(error instanceof Problem)) {
+      if (space === only || !(error instanceof Problem)) {
         throw error;
       }
       return [];
@@ -39,20 +31,19 @@ export function useVault<T>(
   read: (signal: AbortSignal) => Promise<T>,
   concerns?: (event: DaemonEvent) => boolean,
 ): Live<T> {
-  const live = useReading(JSON.stringify([question, vaultSpaces.value]), read, concerns);
-  useOtherSpaces(live.refresh, vaultSpaces.value.length > 1);
-  return live;
+  return useReading(JSON.stringify([question, vaultSpaces.value]), read, concerns);
 }
 
 /** Returns up to `limit` nodes of each space, merged. */
 export async function readVaultNodes(
   query: NonNullable<Given<"GET /v1/nodes">["query"]>,
   signal?: AbortSignal,
+  only: SpaceId = null,
 ): Promise<VaultNode[]> {
   const nodes = await inVault(async (space) => {
-    const { items } = await ask("GET /v1/nodes", { query, space, ...(signal && { signal }) });
+    const { items } = await ask("GET /v1/nodes", { query, space, signal });
     return items.map((node) => ({ ...node, space }));
-  });
+  }, only);
   return merged(nodes, query.order);
 }
 

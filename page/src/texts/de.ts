@@ -1,9 +1,8 @@
 // All texts of the page in German.
 
-import type { StanceCount } from "../api/schema.ts";
 import type { GuestTexts, Texts } from "./en.ts";
 import type { MessageTable } from "./translate.ts";
-import { figuresIn, numberWords, upper } from "./words.ts";
+import { figuresIn, numberWords, upper, type Votes } from "./words.ts";
 
 const figure = figuresIn("de");
 const many = (count: number, one: string, more: string) => (count === 1 ? one : `${figure(count)} ${more}`);
@@ -43,7 +42,7 @@ const named = (name: string, others: number) => `„${name}“${others > 0 ? ` u
 const stances = { affirm: "Ich stimme zu", dissent: "Ich widerspreche", pass: "Enthalten" };
 const textsLeft = (count: number) => `Noch ${figure(count)}`;
 const undoVote = "Letzte Stimme zurücknehmen";
-const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+const stanceCount = ({ affirm, dissent, passed }: Votes) =>
   affirm + dissent + passed === 0 ? "Noch keine Stimmen." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen, ${figure(passed)} enthalten.`;
 const sideName = (name: string) => `Gruppe ${name}`;
 const tooFew = "Zu wenige Stimmen, um Meinungsgruppen zu erkennen: Dazu braucht es 20 Personen mit je 7 Stimmen. Dies sind die Gesamtzahlen.";
@@ -240,6 +239,7 @@ export const de: Texts = {
     signIn: "Anmelden",
     signInHow: "Dieser Browser ist nicht angemeldet. Öffne Fractality über dein Anwendungsmenü, oder führe aus:",
     signInWhy: "Das öffnet die Web-App mit einem Einmalcode, damit kein anderes Programm deine Notizen lesen kann.",
+    notSynced: (names) => `Noch nicht synchron: ${names}`,
   },
   sidebar: {
     relayPlace: "Einstellungen → Erweitert → Relays",
@@ -269,7 +269,7 @@ export const de: Texts = {
     import: "Notizen importieren",
     commands: "Befehle",
     offer: (name) => `„${name}“ ist auf diesem Computer noch kein Ordner. Lege ihn hier an, um die Notizen in Obsidian oder einem anderen Editor zu bearbeiten.`,
-    putHere: "Auf diesem Computer anlegen…",
+    putHere: "Auf diesem Computer anlegen",
     noThanks: "Nein, danke",
     aboutGraph: "Notizen mit ähnlicher Bedeutung liegen nah beieinander. Die meistgenutzten sind am hellsten.",
   },
@@ -292,9 +292,7 @@ export const de: Texts = {
     below: (name) => `Inhalt von ${name}`,
     more: "Mehr anzeigen",
     shared: "Geteilt",
-    enter: "Ordner öffnen",
     cannotFollow: "Mitglieder können diesem Link nicht folgen",
-    switching: "Wird geöffnet, sobald deine Änderungen gespeichert sind.",
   },
   arrange: {
     share: "Teilen…",
@@ -315,7 +313,6 @@ export const de: Texts = {
     inFolder: (folder) => `In ${folder}`,
     inVault: "In deinem Vault. Nur du kannst sie lesen.",
     inSpace: (space) => `Alle Mitglieder von „${space}“ können sie lesen.`,
-    notImported: "Nichts wurde importiert, weil ein geteilter Bereich offen ist. Um diese Dateien zu teilen, lege sie noch einmal hier ab.",
     create: "Erstellen",
     rename: "Umbenennen",
     renameOne: (name) => `„${name}“ umbenennen`,
@@ -355,6 +352,7 @@ export const de: Texts = {
       byDefault: (place) => `${place} (Standard)`,
       unusable: (source, list) => `Diese Einstellungen von „${source}“ sind ungültig und werden ignoriert: ${list}.`,
     },
+    createShared: "Geteilte Notiz erstellen",
   },
   land: {
     name: "Graph",
@@ -610,6 +608,9 @@ export const de: Texts = {
         "Es speichert deine Änderungen nicht mehr. Deine Geräte synchronisieren sich dann nur, wenn sie gleichzeitig online sind.",
         "Es lässt sich nur wieder hinzufügen, wenn sein Betreiber ihm neue Schlüssel gibt.",
       ],
+      without: "Diese geteilten Bereiche haben kein Relay:",
+      share: (space) => `Dieses Relay an die Mitglieder von „${space}“ weitergeben?`,
+      shareMeans: "Alle jetzigen und späteren Mitglieder erfahren seine Adresse, und ihre Geräte synchronisieren diesen Bereich darüber.",
     },
     folders: {
       title: "Transferordner",
@@ -623,6 +624,7 @@ export const de: Texts = {
       leave: "Nicht mehr nutzen",
       left: "Dieses Gerät nutzt den Transferordner nicht mehr. Die Dateien bleiben für die anderen Geräte erhalten.",
       undo: "Wieder nutzen",
+      includeAll: "Geteilte Bereiche einbeziehen",
     },
     backup: {
       title: "Sicherung",
@@ -680,6 +682,10 @@ export const de: Texts = {
       copySettings: "Einstellungen kopieren",
       done: "Fertig",
     },
+    notSynced: (names) => `Noch nicht synchronisiert: ${names}.`,
+    privateOn: (count) => `Deine privaten Notizen sind auf ${inWords(count)} Geräten synchronisiert.`,
+    privateAtRelay: "Deine privaten Notizen sind auf diesem Gerät und dem Relay.",
+    removeFrom: (space) => `Es verlässt nur „${space}“ und behält, was es hat. Ein verlorenes eigenes Gerät entfernst du unter Einstellungen → Geräte.`,
   },
   conflicts: {
     name: "Konflikte",
@@ -851,14 +857,14 @@ export const de: Texts = {
     alike: (isMore) => `Die Beiträge sind ${isMore ? "ähnlicher" : "weniger ähnlich"} als vor einer Woche`,
   },
   paused: {
-    sync: "Die Synchronisierung mit Geräten, Relays und Kreisen ist pausiert.",
-    shared_folder: "Das Schreiben in diesen Transferordner ist pausiert:",
-    notes_folder: "Dieser Notizordner ist pausiert:",
-    backup_schedule: "Die täglichen Sicherungen in diesen Ordner sind pausiert:",
     resume: "Fortsetzen",
     lacking: (count) =>
       `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
     close: "Schließen",
+    all: "Die Synchronisierung ist seit der Wiederherstellung pausiert.",
+    where: "Wo soll dieser Ordner liegen?",
+    gone: (path) => `${path} ist nicht auf diesem Computer. Wähle einen neuen Ordner oder den, in den er verschoben wurde.`,
+    stop: "Diesen Ordner nicht mehr verwenden",
   },
   access: {
     canReplace: "Ersetzen von Text in kleinen Änderungen erlauben",
@@ -1150,13 +1156,14 @@ export const de: Texts = {
     phrase: "Wiederherstellungsphrase",
     showPhrase: "Wiederherstellungsphrase anzeigen",
     whyPhrase: "Schreibe diese 24 Wörter auf Papier, bevor du ein Gerät koppelst, etwas teilst oder eine Sicherung anlegst. Nach der Bestätigung lassen sie sich nicht mehr anzeigen.",
-    ofSpace: (name) => `Einstellungen von „${name}“`,
     onlyOfSpace: "Sie gelten nur für diesen geteilten Bereich. Alle seine Mitglieder können die Ordner und Dateien lesen, die du hier hinzufügst.",
     phraseConfirmed: "Deine Wiederherstellungsphrase ist nicht auf diesem Gerät gespeichert. Bewahre deine Abschrift gut auf.",
     later: "Später",
     pair: "Computer oder Telefon koppeln",
     share: "Geteilten Bereich erstellen oder einem beitreten",
     connections: "Relays, Transferordner und Tokens",
+    leftOut: "Diese geteilten Bereiche fehlen darin:",
+    ownPrograms: "Jeder geteilte Bereich hat eigene Programme:",
   },
   posting: {
     toCircle: "In einem Kreis posten",
@@ -1253,8 +1260,6 @@ export const de: Texts = {
     whichFolder: "Welchen Ordner willst du posten?",
   },
   placeFolder: {
-    title: (name) => `„${name}“ auf diesem Computer anlegen`,
-    field: "Ordner",
     hint: "Er wird erstellt, falls er fehlt. Dateien, die er schon enthält, werden mit synchronisiert. Dateien in einem Ordner sind nicht verschlüsselt.",
     action: "Diesen Ordner synchronisieren",
     done: (path) => `Deine Notizen werden nach ${path} geschrieben.`,
@@ -1330,6 +1335,7 @@ export const de: Texts = {
       unread: "Der Browser konnte das nicht lesen. Nichts davon wurde importiert.",
       broken:
         "Der Import wurde unterbrochen: Eine Datei ist beschädigt oder nicht lesbar, oder Fractality läuft nicht mehr. Was importiert wurde, bleibt. Du kannst noch einmal importieren: Nichts wird doppelt angelegt.",
+      becomeShared: "Alles darin wird in den Bereich importiert. Ein Archiv zählt als eine Datei.",
     },
     source: {
       unclear: "Diese Dateien mit vorhandenen Notizen synchronisieren? Beide werden dann zusammengeführt. Noch wurde nichts geändert.",
@@ -1364,6 +1370,8 @@ export const de: Texts = {
       plugins: "Externe Erweiterungen synchronisieren. Obsidian führt dann Code von deinen anderen Geräten aus.",
       leftOut: (count) => `${figure(count)} Dateien werden nicht synchronisiert`,
       remarks: (count) => `${many(count, "Eine Notiz ist", "Notizen sind")} mit einer Warnung synchronisiert`,
+      ownFolders: "Geteilte Ordner stehen bei ihren Bereichen:",
+      becomeShared: "Dieser Ordner ist nicht leer. Seine Dateien werden Notizen des Bereichs und sind nicht mehr privat.",
     },
     export: {
       title: "Export",
@@ -1386,6 +1394,7 @@ export const de: Texts = {
         circles: (count) => many(count, "ein Kreis", "Kreise"),
         spaces: (count) => many(count, "ein geteilter Bereich", "geteilte Bereiche"),
       },
+      ownExports: "Geteilte Bereiche fehlen darin. Jeder hat seinen eigenen Export:",
     },
     backups: {
       add: "Täglich sichern",
@@ -1620,20 +1629,17 @@ export const de: Texts = {
     ],
   },
   spaces: {
-    title: "Bereiche",
     personal: "Persönlich",
     personalMeans: "Dieser Bereich wird nie geteilt.",
     closedName: (id: string) => `Geschlossener Bereich ${id}`,
     shareFiles: {
-      title: (space: string) => `Diese Dateien mit „${space}“ teilen?`,
-      inside: (path: string) => `${path} liegt in einem persönlichen Notizordner und ist nicht leer. Alle seine Dateien werden Notizen dieses Bereichs, für seine jetzigen und späteren Mitglieder.`,
-      stay: "Sie verlassen deinen persönlichen Bereich, auf allen deinen Geräten.",
+      title: (count, space) => `${many(count, "1 Datei", "Dateien")} mit „${space}“ teilen?`,
       action: "Dateien teilen",
+      readers: "Das können auch alle, die später beitreten.",
     },
     headline: "Deine Bereiche.",
     headlineMore: "Jeder hat eigene Notizen und eigene Mitglieder.",
     whoReads: "Wer das lesen kann",
-    alsoPrivate: "Hier stehen auch deine privaten Notizen",
     onlyYou: "Nur du kannst das lesen",
     you: "Du",
     others: (count) => `${count} weitere`,
@@ -1699,6 +1705,7 @@ export const de: Texts = {
       none: "Es gibt nichts zu beachten.",
       levels: { question: "Frage", problem: "Störung", waiting: "Wartet", notice: "Hinweis" },
       open: "Öffnen",
+      advice: "Was zu tun ist",
     },
     invite: {
       command: "Jemanden einladen",
@@ -1759,6 +1766,7 @@ export const de: Texts = {
       open: "Dort öffnen",
       erase: "Original endgültig löschen…",
     },
+    all: "Alle Bereiche",
   },
   topics: {
     news: {

@@ -3,8 +3,7 @@
 // Each screen has a part of its own. A text with figures is a function. The build loads each
 // export separately: the page for guests loads only `guest`.
 
-import type { StanceCount } from "../api/schema.ts";
-import { figuresIn, numberWords, upper } from "./words.ts";
+import { figuresIn, numberWords, upper, type Votes } from "./words.ts";
 
 const figure = figuresIn("en");
 const many = (count: number, one: string, more: string) => (count === 1 ? one : `${figure(count)} ${more}`);
@@ -40,7 +39,7 @@ const named = (name: string, others: number) => `“${name}”${others > 0 ? ` a
 const stances = { affirm: "I agree", dissent: "I disagree", pass: "Pass" };
 const textsLeft = (count: number) => `${figure(count)} left`;
 const undoVote = "Undo last vote";
-const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+const stanceCount = ({ affirm, dissent, passed }: Votes) =>
   affirm + dissent + passed === 0 ? "No votes yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`;
 const sideName = (name: string) => `Group ${name}`;
 const tooFew = "Too few votes to find opinion groups: that takes 20 people with 7 votes each. These are the totals.";
@@ -238,6 +237,7 @@ export const en = {
     signIn: "Sign in",
     signInHow: "This browser is not signed in. Open Fractality from your applications menu, or run:",
     signInWhy: "It opens the web app with a one-time code, so that no other program can read your notes.",
+    notSynced: (names: string) => `Not synced yet: ${names}`,
   },
   sidebar: {
     relayPlace: "Settings → Advanced → Relays",
@@ -267,7 +267,7 @@ export const en = {
     import: "Import notes",
     commands: "Commands",
     offer: (name: string) => `“${name}” is not a folder on this computer yet. Put it here to edit its notes in Obsidian or another editor.`,
-    putHere: "Put it on this computer…",
+    putHere: "Put it on this computer",
     noThanks: "No, thanks",
     aboutGraph: "Notes with a similar meaning are close together. Those that you use most are brightest.",
   },
@@ -290,9 +290,7 @@ export const en = {
     below: (name: string) => `Contents of ${name}`,
     more: "Show more",
     shared: "Shared",
-    enter: "Open the folder",
     cannotFollow: "Members cannot follow this link",
-    switching: "This opens when your changes are saved.",
   },
   arrange: {
     share: "Share…",
@@ -313,7 +311,6 @@ export const en = {
     inFolder: (folder: string) => `In ${folder}`,
     inVault: "In your vault. Only you can read it.",
     inSpace: (space: string) => `All members of “${space}” can read it.`,
-    notImported: "Nothing was imported, because a shared space is open. To share these files, drop them here again.",
     create: "Create",
     rename: "Rename",
     renameOne: (name: string) => `Rename “${name}”`,
@@ -353,6 +350,7 @@ export const en = {
       byDefault: (place: string) => `${place} (default)`,
       unusable: (source: string, list: string) => `These settings of “${source}” are not valid, and are ignored: ${list}.`,
     },
+    createShared: "Create shared note",
   },
   land: {
     name: "Graph",
@@ -609,6 +607,9 @@ export const en = {
         "It stops storing your changes. Your devices then sync only while they are online at the same time.",
         "It can only be added again if its operator gives it new keys.",
       ],
+      without: "These shared spaces have no relay:",
+      share: (space: string) => `Give this relay to the members of “${space}”?`,
+      shareMeans: "All present and later members learn its address, and their devices sync this space through it.",
     },
     folders: {
       title: "Transfer folders",
@@ -622,6 +623,7 @@ export const en = {
       leave: "Stop using",
       left: "This device no longer uses the transfer folder. Its files stay for the other devices.",
       undo: "Use it again",
+      includeAll: "Include shared spaces",
     },
     backup: {
       title: "Backup",
@@ -676,6 +678,10 @@ export const en = {
       copySettings: "Copy settings",
       done: "Done",
     },
+    notSynced: (names: string) => `Not synced yet: ${names}.`,
+    privateOn: (count: number) => `Your private notes are synced to ${inWords(count)} devices.`,
+    privateAtRelay: "Your private notes are on this device and the relay.",
+    removeFrom: (space: string) => `It leaves only “${space}”, and keeps what it has. Remove a lost device of yours in Settings → Devices.`,
   },
   conflicts: {
     name: "Conflicts",
@@ -850,14 +856,14 @@ export const en = {
     alike: (isMore: boolean) => `Posts are ${isMore ? "more" : "less"} similar than a week ago`,
   },
   paused: {
-    sync: "Sync with devices, relays and circles is paused.",
-    shared_folder: "Writing to this transfer folder is paused:",
-    notes_folder: "This notes folder is paused:",
-    backup_schedule: "Daily backups to this folder are paused:",
     resume: "Resume",
     lacking: (count: number) =>
       `Attachments missing from the backup: ${count}. They will sync from a notes folder or a device that has them.`,
     close: "Close",
+    all: "Sync is paused since the restore.",
+    where: "Where should this folder be?",
+    gone: (path: string) => `${path} is not on this computer. Choose a new folder, or the one to which it has moved.`,
+    stop: "Stop using this folder",
   },
   access: {
     canReplace: "Allow replacing text in small edits",
@@ -1137,13 +1143,14 @@ export const en = {
     phrase: "Recovery phrase",
     showPhrase: "Show the recovery phrase",
     whyPhrase: "Write these 24 words on paper before you pair a device, share or make a backup. Once you have confirmed them, they cannot be shown again.",
-    ofSpace: (name: string) => `Settings of “${name}”`,
     onlyOfSpace: "These apply only to this shared space. All its members can read the folders and files that you add here.",
     phraseConfirmed: "Your recovery phrase is not stored on this device. Keep your copy safe.",
     later: "Later",
     pair: "Pair a computer or phone",
     share: "Create or join a shared space",
     connections: "Relays, transfer folders and tokens",
+    leftOut: "It leaves out these shared spaces:",
+    ownPrograms: "Each shared space has its own programs:",
   },
   posting: {
     toCircle: "Post to a circle",
@@ -1240,8 +1247,6 @@ export const en = {
     whichFolder: "Which folder do you want to post?",
   },
   placeFolder: {
-    title: (name: string) => `Put “${name}” on this computer`,
-    field: "Folder",
     hint: "It is created if it does not exist. Files that it already has are synced, too. Files in a folder are not encrypted.",
     action: "Sync this folder",
     done: (path: string) => `Your notes are being written to ${path}.`,
@@ -1317,6 +1322,7 @@ export const en = {
       unread: "The browser could not read it. Nothing was imported.",
       broken:
         "The import was interrupted: a file is damaged or could not be read, or Fractality has stopped. What was imported stays. You can import again: nothing is added twice.",
+      becomeShared: "Everything in them is imported into the space. An archive counts as one file.",
     },
     source: {
       unclear: "Sync these files with notes that you already have? The two sets are then merged. Nothing has changed yet.",
@@ -1350,6 +1356,8 @@ export const en = {
       unshared: "The folder is no longer shared, on any of your devices. The members keep the notes they have.",
       leftOut: (count: number) => `${figure(count)} files are not synced`,
       remarks: (count: number) => `${many(count, "One note is", "notes are")} synced with a warning`,
+      ownFolders: "Shared folders are listed with their spaces:",
+      becomeShared: "This folder is not empty. Its files become notes of the space, and are no longer private.",
     },
     export: {
       title: "Export",
@@ -1372,6 +1380,7 @@ export const en = {
         circles: (count: number) => many(count, "one circle", "circles"),
         spaces: (count: number) => many(count, "one shared space", "shared spaces"),
       },
+      ownExports: "It leaves out shared spaces. Each has its own export:",
     },
     backups: {
       add: "Back up daily",
@@ -1606,7 +1615,6 @@ export const en = {
     ],
   },
   spaces: {
-    title: "Spaces",
     personal: "Personal",
     personalMeans: "It is never shared.",
     headline: "Your spaces.",
@@ -1614,12 +1622,10 @@ export const en = {
     whoReads: "Who can read this",
     closedName: (id: string) => `Closed space ${id}`,
     shareFiles: {
-      title: (space: string) => `Share these files with “${space}”?`,
-      inside: (path: string) => `${path} is inside a personal notes folder, and is not empty. All its files become notes of this space, for its present and later members.`,
-      stay: "They leave your personal space, on all your devices.",
+      title: (count: number, space: string) => `Share ${many(count, "1 file", "files")} with “${space}”?`,
       action: "Share the files",
+      readers: "So can everyone who joins later.",
     },
-    alsoPrivate: "This list also has your private notes",
     onlyYou: "Only you can read this",
     you: "You",
     others: (count: number) => `${count} others`,
@@ -1685,6 +1691,7 @@ export const en = {
       none: "Nothing needs attention.",
       levels: { question: "Question", problem: "Problem", waiting: "Waiting", notice: "Notice" },
       open: "Open",
+      advice: "What to do",
     },
     invite: {
       command: "Invite a person",
@@ -1745,6 +1752,7 @@ export const en = {
       open: "Open it there",
       erase: "Erase the original…",
     },
+    all: "All spaces",
   },
   topics: {
     news: {

@@ -1,11 +1,10 @@
 // Shows the daemon's messages in the language of the page, once `loadMessages` has finished.
 
 import { signal } from "@preact/signals";
-import type { CodedMessage } from "../api/schema.ts";
-import { placesOf } from "./places.ts";
+import { placesOf, withoutCommands } from "./places.ts";
 import { language } from "./tables.ts";
 import { texts } from "./texts.ts";
-import { type MessageTable, translate } from "./translate.ts";
+import { type CodedMessage, type MessageTable, translate } from "./translate.ts";
 import { wholeSentence } from "./words.ts";
 
 /** An answer whose texts have codes. An older daemon sends none. */
@@ -53,12 +52,12 @@ export function entriesOf<Field extends string>(
   ]);
 }
 
-/** Returns some text fields of an answer, such as a cause and its fix, as sentences. */
+/** Returns some text fields of an answer, such as a cause and its fix, as sentences without commands. */
 export function sentencesOf<Field extends string>(
   answer: WithMessages & Record<NoInfer<Field>, string | null>,
   ...fields: Field[]
 ): string {
-  const sentences = fields.map((field) => wholeSentence(messageOf(answer, field)));
+  const sentences = fields.map((field) => wholeSentence(withoutCommands(messageOf(answer, field))));
   return sentences.filter((each) => each !== "").join(" ");
 }
 

@@ -16,7 +16,7 @@ const COMMANDS = {
 type Place = keyof typeof COMMANDS;
 
 /** The sections of the settings that a shared space has for itself. */
-export const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
+const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
 
 export function placesOf(text: string): (Place | "space")[] {
   const commands = text.split(/\bfractality /).slice(1);
@@ -27,4 +27,13 @@ export function placesOf(text: string): (Place | "space")[] {
       .map((each) => (isOfSpace && each.includes("--space ") ? "space" : place));
   });
   return [...new Set(found)];
+}
+
+const COMMAND =
+  /(?<![^\s'„(])(?:fractality [a-z-]|--[a-z]|(?:sudo|sysctl|systemctl|chmod|chown|pip)\b)/;
+
+/** Returns a text up to the sentence or clause with its first command. A path in that can have periods. */
+export function withoutCommands(text: string): string {
+  const at = text.search(COMMAND);
+  return at < 0 ? text : (/^.*(?:[.?!](?= )|(?=; ))/s.exec(text.slice(0, at))?.[0] ?? "");
 }

@@ -1,6 +1,10 @@
 // Translates a message of the daemon by its code.
 
-import type { CodedMessage } from "../api/schema.ts";
+export interface CodedMessage {
+  code: string;
+  values: Record<string, string | number | CodedMessage>;
+  text: string;
+}
 
 /** Templates by code. `{name}` stands for a value, and `{name:,}` groups its digits. */
 export type MessageTable = Readonly<Record<string, string>>;

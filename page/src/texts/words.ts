@@ -27,3 +27,5 @@ export function figuresIn(language: string): (value: number) => string {
   const figures = whenNeeded(() => new Intl.NumberFormat(language, { maximumFractionDigits: 1 }));
   return (value) => figures().format(value);
 }
+
+export type Votes = Record<"affirm" | "dissent" | "passed", number>;

@@ -16,10 +16,10 @@ type Dialog = Parameters<NoteMenuContext["show"]>[0];
 
 export function Actions(given: Omit<NoteMenuContext, "isPinned" | "hasFolders" | "show">) {
   const [dialog, setDialog] = useState<Dialog | null>(null);
-  const isPinned = usePins().some(({ key }) => key === given.node.key);
+  const isPinned = usePins(given.node.space).some(({ key }) => key === given.node.key);
   const hasSource = given.node.source !== undefined;
   const findFolders = async (signal: AbortSignal) =>
-    hasSource || (await ask("GET /v1/tree", { signal })).items.length > 0;
+    hasSource || (await ask("GET /v1/tree", { space: given.node.space, signal })).items.length > 0;
   const hasFolders = useReading(`${hasSource}`, findFolders).value ?? hasSource;
   const context = {
     ...given,
@@ -31,7 +31,7 @@ export function Actions(given: Omit<NoteMenuContext, "isPinned" | "hasFolders" |
   const commands = entries.flatMap((entry) => (isSubmenu(entry) ? entry.items : [entry]));
   const isActive = activePane.value === given.pane;
   useOpened(isActive ? given.node : null);
-  useCountedReading(given.node.key);
+  useCountedReading(given.node);
   useLayoutEffect(() => {
     if (isActive) {
       noteActions.value = commands;

@@ -3,13 +3,14 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { Neighbour } from "../api/schema.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
 import { changesEdges, useAnswer, useLast } from "../api/use_answer.ts";
 import { linkTexts } from "../links/texts.ts";
 import { words as mapWords } from "../mind_map/texts.ts";
 import { Finder } from "../shell/finder.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressTo } from "../shell/route.ts";
+import { addressIn } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
@@ -23,13 +24,13 @@ const MOST_ASKED = 1000; // the daemon answers no more
 const FIRST_SHOWN = 8;
 const MOST_CLOSE = 4;
 
-export function Around({ of: key }: { of: string }) {
+export function Around({ of: { space, key } }: { of: NodeRef }) {
   const [isWhole, setWhole] = useState(false);
   const limit = isWhole ? MOST_ASKED : FIRST_ASKED;
-  const neighbours = useNeighbours(key, limit);
+  const neighbours = useNeighbours(space, key, limit);
   const { value: close } = useAnswer(
     "GET /v1/nodes/{key}/resonant",
-    { path: { key }, query: { limit: FIRST_SHOWN + MOST_CLOSE } },
+    { space, path: { key }, query: { limit: FIRST_SHOWN + MOST_CLOSE } },
     ({ type }) => type === "embedding.progress",
   );
   if (neighbours === null) {
@@ -45,6 +46,7 @@ export function Around({ of: key }: { of: string }) {
   return (
     <>
       <Linked
+        space={space}
         from={key}
         links={thoughts}
         taken={taken}
@@ -58,8 +60,8 @@ export function Around({ of: key }: { of: string }) {
           <ul>
             {free.slice(0, MOST_CLOSE).map((node) => (
               <li key={node.key} class="thought-link">
-                <ThoughtLine node={node} />
-                {canEdit.value && <Button onClick={() => link(key, node.key)}>{texts.thought.link}</Button>}
+                <ThoughtLine space={space} node={node} />
+                {canEdit(space) && <Button onClick={() => link(space, key, node.key)}>{texts.thought.link}</Button>}
               </li>
             ))}
           </ul>
@@ -70,13 +72,14 @@ export function Around({ of: key }: { of: string }) {
 }
 
 /** Returns the most alive neighbours of a thought. While more are asked for, the first ones stay. */
-function useNeighbours(key: string, limit: number): readonly Neighbour[] | null {
+function useNeighbours(space: SpaceId, key: string, limit: number): readonly Neighbour[] | null {
   const query = { order: "energy", edges: true, limit } as const;
-  const around = useLast(useAnswer("GET /v1/nodes/{key}/neighbours", { path: { key }, query }, changesEdges(key)).value);
+  const around = useLast(useAnswer("GET /v1/nodes/{key}/neighbours", { space, path: { key }, query }, changesEdges(key)).value);
   return around?.items ?? null;
 }
 
 interface LinkedProps {
+  space: SpaceId;
   from: string;
   links: readonly Link[];
   /** Keys of the thoughts that cannot be linked again. */
@@ -88,24 +91,24 @@ interface LinkedProps {
   onWhole: () => void;
 }
 
-function Linked({ from, links, taken, isCut, isWhole, onWhole }: LinkedProps) {
+function Linked({ space, from, links, taken, isCut, isWhole, onWhole }: LinkedProps) {
   const [isAdding, setAdding] = useState(false);
   const shown = isWhole ? links : links.slice(0, FIRST_SHOWN);
   return (
-    <section aria-label={texts.thought.linked} hidden={!canEdit.value && links.length === 0}>
+    <section aria-label={texts.thought.linked} hidden={!canEdit(space) && links.length === 0}>
       <div class="thought-heading">
         <h2 class="kind">{texts.thought.linked}</h2>
-        {canEdit.value && <Button onClick={() => setAdding(!isAdding)}>{isAdding ? texts.common.cancel : texts.thought.addLink}</Button>}
+        {canEdit(space) && <Button onClick={() => setAdding(!isAdding)}>{isAdding ? texts.common.cancel : texts.thought.addLink}</Button>}
       </div>
       {links.some(({ edge, isOutgoing }) => isOutgoing && edge.type === "child") && (
         <p>
-          <a href={addressTo("mind-map", from)}>{mapWords.openMap}</a>
+          <a href={addressIn(space, "mind-map", from)}>{mapWords.openMap}</a>
         </p>
       )}
-      {isAdding && <Linking from={from} taken={taken} onEnd={() => setAdding(false)} />}
+      {isAdding && <Linking space={space} from={from} taken={taken} onEnd={() => setAdding(false)} />}
       <ul>
         {shown.map((each) => (
-          <LinkLine key={each.edge.id} link={each} />
+          <LinkLine key={each.edge.id} space={space} link={each} />
         ))}
       </ul>
       {!isWhole && (isCut || shown.length < links.length) && (
@@ -116,21 +119,22 @@ function Linked({ from, links, taken, isCut, isWhole, onWhole }: LinkedProps) {
   );
 }
 
-interface LinkingProps extends Pick<LinkedProps, "from" | "taken"> {
+interface LinkingProps extends Pick<LinkedProps, "space" | "from" | "taken"> {
   onEnd: () => void;
 }
 
 /** Links the thought that somebody finds: by one click, if they do not say more. */
-function Linking({ from, taken, onEnd }: LinkingProps) {
+function Linking({ space, from, taken, onEnd }: LinkingProps) {
   const [type, setType] = useState(RELATED);
   return (
     <div class="thought-linking">
-      <Relation type={type} onType={setType} />
+      <Relation space={space} type={type} onType={setType} />
       <Finder
+        space={space}
         name={texts.thought.find}
         canChoose={(node) => !taken.has(node.key)}
         onChoose={async (node) => {
-          await link(from, node.key, type.trim() || RELATED);
+          await link(space, from, node.key, type.trim() || RELATED);
           onEnd();
         }}
         onCancel={onEnd}
@@ -144,28 +148,28 @@ function isUnwritten({ node }: Link): boolean {
 }
 
 /** Removes an edge; if a text gave it, also its links there. Returns what to say. */
-async function unlink({ id, type, from, to }: Link["edge"]): Promise<string> {
+async function unlink(space: SpaceId, { id, type, from, to }: Link["edge"]): Promise<string> {
   if (type !== NAMED && type !== ATTACHMENT) {
-    await ask("DELETE /v1/edges/{id}", { path: { id } });
+    await ask("DELETE /v1/edges/{id}", { space, path: { id } });
     return texts.thought.unlinked;
   }
-  const { text_changed } = await ask("POST /v1/nodes/{key}/unlink", { path: { key: from }, body: { to } });
+  const { text_changed } = await ask("POST /v1/nodes/{key}/unlink", { space, path: { key: from }, body: { to } });
   return text_changed ? linkTexts.unlinkedInText : texts.thought.unlinked;
 }
 
-function LinkLine({ link: shown }: { link: Link }) {
+function LinkLine({ space, link: shown }: { space: SpaceId; link: Link }) {
   const { edge, node, isOutgoing } = shown;
   const relation = isOutgoing ? texts.thought.outgoing(edge.type) : texts.thought.incoming(edge.type);
   const remove = async () => {
     document.activeElement?.closest("section")?.querySelector("button")?.focus(); // the cross goes with its line
-    await tellUndoable(await unlink(edge));
+    await tellUndoable(space, await unlink(space, edge));
   };
   return (
     <li class="thought-link">
-      <ThoughtLine node={node}>
+      <ThoughtLine space={space} node={node}>
         <small>{isUnwritten(shown) ? linkTexts.unwritten : relation}</small>
       </ThoughtLine>
-      <span class="thought-unlink" hidden={!canEdit.value}>
+      <span class="thought-unlink" hidden={!canEdit(space)}>
         <Button onClick={remove} name={texts.thought.unlink(nameOf(node))}>
           ×
         </Button>

@@ -15,7 +15,7 @@ import { Prec } from "@codemirror/state";
 import { EditorView, type KeyBinding, keymap } from "@codemirror/view";
 import { ask } from "../api/client.ts";
 import type { LinkCompletion, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { NodeRef, SpaceId } from "../api/space.ts";
 import { isSameTitle } from "../say/marks.ts";
 import { attempt } from "../shell/notice.tsx";
 import { fileNameOf, readable, shortened } from "../shell/reading.ts";
@@ -39,23 +39,23 @@ const keys: KeyBinding[] = [
 const wrapping = EditorView.theme({ ".cm-tooltip.cm-tooltip-autocomplete > ul > li": { whiteSpace: "normal" } });
 
 /** Returns the completions for the text of a thought. */
-export function completions(key: string, isDendron: boolean) {
+export function completions(of: NodeRef, isDendron: boolean) {
   const override = [
-    (context: CompletionContext) => thoughts(context, key, isDendron),
-    (context: CompletionContext) => headingCompletions(context, key, isDendron),
-    tagNames,
+    (context: CompletionContext) => thoughts(context, of, isDendron),
+    (context: CompletionContext) => headingCompletions(context, of, isDendron),
+    (context: CompletionContext) => tagNames(context, of.space),
   ];
   return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys)), wrapping];
 }
 
-async function thoughts(context: CompletionContext, key: string, isDendron: boolean): Promise<CompletionResult | null> {
+async function thoughts(context: CompletionContext, { space, key }: NodeRef, isDendron: boolean): Promise<CompletionResult | null> {
   const written = context.matchBefore(/\[\[[^[\]\n|#]*$/);
   if (written === null || written.text.length > MOST_SOUGHT) {
     return null;
   }
   const wanted = written.text.slice(2).trim();
   const query = { q: wanted, limit: MOST };
-  const found = await ask("GET /v1/nodes/{key}/completions", { path: { key }, query }).catch(() => null);
+  const found = await ask("GET /v1/nodes/{key}/completions", { space, path: { key }, query }).catch(() => null);
   if (found === null) {
     return null; // the daemon is away, and the page says so
   }
@@ -78,7 +78,7 @@ async function thoughts(context: CompletionContext, key: string, isDendron: bool
   const isTaken = items.some((each) => each.node.type !== "placeholder" && isNamed(each));
   if (wanted !== "" && !isTaken) {
     const name = wanted.replace(NOT_IN_FILE, " ").trim() || wanted;
-    const make = () => ask("POST /v1/thoughts", { body: { text: wanted } });
+    const make = () => ask("POST /v1/thoughts", { space, body: { text: wanted } });
     options.push(option(texts.thought.newNamed(wanted), linkTo(name, wanted), make));
   }
   // Enter takes the first option, which must not give the members a private name that nobody typed.
@@ -89,7 +89,7 @@ async function thoughts(context: CompletionContext, key: string, isDendron: bool
   return { from: written.from, filter: false, options };
 }
 
-async function tagNames(context: CompletionContext): Promise<CompletionResult | null> {
+async function tagNames(context: CompletionContext, space: SpaceId): Promise<CompletionResult | null> {
   const written = context.matchBefore(/(?<![\p{L}\p{N}_&/])#[\p{L}_][\p{L}\p{N}_/-]*$/u);
   if (written === null || context.matchBefore(/\[\[[^[\]\n]*$/)) {
     return null; // in a link it begins a heading
@@ -98,7 +98,7 @@ async function tagNames(context: CompletionContext): Promise<CompletionResult | 
   const tags = await readVaultNodes({ prefix: TAG + wanted, limit: MOST });
   const namesOf = (nodes: NodeDocument[]) => nodes.map((node) => node.key.slice(TAG.length));
   // In a shared text, the tags that its members do not know come last.
-  const names = new Set([...namesOf(tags.filter(({ space }) => spaceId === null || space === spaceId)), wanted, ...namesOf(tags)]);
+  const names = new Set([...namesOf(tags.filter((tag) => space === null || tag.space === space)), wanted, ...namesOf(tags)]);
   return {
     from: written.from,
     filter: false,

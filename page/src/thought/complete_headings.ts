@@ -2,9 +2,9 @@
 
 import type { CompletionContext, CompletionResult } from "@codemirror/autocomplete";
 import { ask } from "../api/client.ts";
+import { isSameNode, located, type NodeRef } from "../api/space.ts";
 import { bare, headingLinks, headingsIn } from "../editor/headings.ts";
 import { parser } from "../editor/markdown_language.ts";
-import { located } from "../spaces/references.ts";
 import { meantBy } from "./linking.ts";
 
 const LINK = /\[\[(?:[^[\]\n|#]*\|)?([^[\]\n|#]*)#([^[\]\n|^]*)$/;
@@ -12,7 +12,7 @@ const LINK = /\[\[(?:[^[\]\n|#]*\|)?([^[\]\n|#]*)#([^[\]\n|^]*)$/;
 /** `isDendron`: there the note comes after the bar. Elsewhere the words of the link do. */
 export async function headingCompletions(
   context: CompletionContext,
-  key: string,
+  of: NodeRef,
   isDendron: boolean,
 ): Promise<CompletionResult | null> {
   const written = context.matchBefore(LINK);
@@ -20,7 +20,7 @@ export async function headingCompletions(
   if (written === null || (written.text.includes("|") && !isDendron)) {
     return null;
   }
-  const text = await textOf(name, key, context).catch(() => ""); // the page says if the daemon is away
+  const text = await textOf(name, of, context).catch(() => ""); // the page says if the daemon is away
   const all = headingLinks(headingsIn(parser.parse(text), (from, to) => text.slice(from, to)));
   const from = context.pos - typed.length;
   const result = (sought: string): CompletionResult => ({
@@ -49,10 +49,10 @@ export async function headingCompletions(
   return result(typed);
 }
 
-async function textOf(name: string, from: string, { state }: CompletionContext): Promise<string> {
-  const key = await meantBy(name, from);
-  if (key === from) {
+async function textOf(name: string, from: NodeRef, { state }: CompletionContext): Promise<string> {
+  const meant = await meantBy(name, from);
+  if (isSameNode(from, meant)) {
     return state.sliceDoc();
   }
-  return key === null ? "" : ask("GET /v1/nodes/{key}/body", located(key));
+  return meant === null ? "" : ask("GET /v1/nodes/{key}/body", located(meant));
 }

@@ -1,21 +1,27 @@
 // Deletes and erases a note together with the topics of its mind map.
 
 import { ask } from "../api/client.ts";
+import type { NodeRef } from "../api/space.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { confirmIfPosted } from "../posting/asking.ts";
-import { go, leaveNote } from "../shell/route.ts";
+import { goIn, leaveNote } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
 
-export function deleteNote(key: string): Promise<void> {
-  return confirmIfPosted([key], async () => {
-    await ask("POST /v1/tree/delete", { body: { keys: [key] } });
-    leaveNote(key);
-    await tellUndoable(texts.several.deleted(1), () => go("thought", key));
+export function deleteNote({ space, key }: NodeRef): Promise<void> {
+  return confirmIfPosted(space, [key], async () => {
+    await ask("POST /v1/tree/delete", { space, body: { keys: [key] } });
+    leaveNote({ space, key });
+    await tellUndoable(space, texts.several.deleted(1), () => goIn(space, "thought", key));
   });
 }
 
-export async function askToErase(key: string): Promise<void> {
-  const { keys } = await ask("GET /v1/mind-maps/{key}/topics", { path: { key } });
-  erasing.value = { what: "thoughts", keys: [key, ...keys], afterwards: () => leaveNote(key) };
+export async function askToErase({ space, key }: NodeRef): Promise<void> {
+  const { keys } = await ask("GET /v1/mind-maps/{key}/topics", { space, path: { key } });
+  erasing.value = {
+    space,
+    what: "thoughts",
+    keys: [key, ...keys],
+    afterwards: () => leaveNote({ space, key }),
+  };
 }

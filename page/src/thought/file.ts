@@ -4,12 +4,10 @@ import { signal } from "@preact/signals";
 import { abilities } from "../api/abilities.ts";
 import { Problem, addressOf, ask, send } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
-import type { NodeDocument } from "../api/schema.ts";
-import { spaceId, signalInSpace } from "../api/space.ts";
+import type { SpaceId, VaultNode } from "../api/space.ts";
 import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
-import type { VaultNode } from "../spaces/references.ts";
 import { texts } from "../texts/texts.ts";
 import { SVG, addressOfSvg } from "../viewers/svg.ts";
 
@@ -26,18 +24,17 @@ export interface FileOfNode {
   hash: string;
   size: number;
   type: string;
-  /** Set if another space than that of the tab may have it. */
-  space?: string | null;
+  space: SpaceId;
 }
 
-/** The keys of the pictures that the open text shows; names for pasted ones. They need not be shown twice. */
+/** The references of the pictures that the open text shows; names for pasted ones. They need not be shown twice. */
 export const shownInText = signal<ReadonlySet<string>>(new Set());
 
 /** The picture that somebody sees in large, or null. */
-export const large = signalInSpace<NodeDocument | null>(null);
+export const large = signal<VaultNode | null>(null);
 
 /** Returns the file that a text calls by its key, its label, or the end of its path. */
-export function fileCalled<T extends Pick<NodeDocument, "key" | "label">>(name: string, files: readonly T[]): T | undefined {
+export function fileCalled<T extends Pick<VaultNode, "key" | "label">>(name: string, files: readonly T[]): T | undefined {
   const path = name.replace(/^(?:\.{0,2}\/)+/, "").toLowerCase();
   const fits = ({ key, label }: T) => `/${key.toLowerCase()}`.endsWith(`/${path}`) || label.toLowerCase() === path;
   return files.find(({ key }) => key === name) ?? files.find(fits);
@@ -47,7 +44,7 @@ export function fileCalled<T extends Pick<NodeDocument, "key" | "label">>(name: 
 export function fileOf({ type, metadata, space }: Pick<VaultNode, "type" | "metadata" | "space">): FileOfNode | null {
   const { file } = metadata as { file?: Partial<FileOfNode> };
   const { hash, size, type: kind = "" } = file ?? {};
-  return type === "file" && typeof hash === "string" && typeof size === "number" ? { hash, size, type: kind, ...(space !== undefined && { space }) } : null;
+  return type === "file" && typeof hash === "string" && typeof size === "number" ? { hash, size, type: kind, space } : null;
 }
 
 /** Says how the page shows a file: only what runs nothing is shown. */
@@ -59,20 +56,20 @@ export function waysToShow(type: string): "picture" | "sound" | "film" | "name" 
 }
 
 /** Says which viewer shows the file of a node. A canvas has no media type. */
-export function viewerFor(node: Pick<NodeDocument, "type" | "metadata" | "label">): "pdf" | "canvas" | null {
+export function viewerFor(node: Pick<VaultNode, "type" | "metadata" | "label" | "space">): "pdf" | "canvas" | null {
   const file = fileOf(node);
   return file && (file.type === "application/pdf" ? "pdf" : /\.canvas$/i.test(node.label) ? "canvas" : null);
 }
 
 /** Stores a file, and links it to a thought, unless it has it already. */
-export async function attach({ key, label }: Pick<NodeDocument, "key" | "label">, file: File): Promise<void> {
+export async function attach({ space, key, label }: VaultNode, file: File): Promise<void> {
   const name = file.name || file.type;
   let status = 0;
   await save({ title: label, text: name, file }, async () => {
-    ({ status } = await send("POST /v1/nodes/{key}/files", { path: { key }, query: { name }, body: file }));
+    ({ status } = await send("POST /v1/nodes/{key}/files", { space, path: { key }, query: { name }, body: file }));
   });
   if (status === CREATED) {
-    await tellUndoable(texts.files.added(name));
+    await tellUndoable(space, texts.files.added(name));
   } else if (status !== 0) {
     tell(status === ACCEPTED ? texts.files.added(name) : texts.files.isThere(name));
   }
@@ -86,7 +83,7 @@ export async function addressOfFile(file: FileOfNode): Promise<string> {
     return URL.createObjectURL(new Blob([await contentOf(file, new AbortController().signal)], { type }));
   }
   const path = `/v1/files/${file.hash}`;
-  const { space = spaceId } = file;
+  const { space } = file;
   const { ticket } = await ask("POST /v1/tickets", { body: { path }, space });
   return addressOf(path, {}, { ticket }, space);
 }
@@ -100,7 +97,7 @@ export async function addressOfPicture(content: Blob): Promise<string> {
   return content.type === SVG ? addressOfSvg(content) : URL.createObjectURL(content);
 }
 
-export async function contentOf({ hash, size, type, space = spaceId }: FileOfNode, signal: AbortSignal): Promise<Blob> {
+export async function contentOf({ hash, size, type, space }: FileOfNode, signal: AbortSignal): Promise<Blob> {
   if (phone && size > MOST_ON_PHONE) {
     throw new Problem(phone.words.tooLarge, 413);
   }

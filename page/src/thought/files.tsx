@@ -1,13 +1,13 @@
 // The files of a thought: pictures are shown, sounds and films played, others saved.
 
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
-import type { NodeDocument } from "../api/schema.ts";
+import { type NodeRef, referenceTo, type VaultNode, type SpaceId } from "../api/space.ts";
 import { changesEdges, useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { InPane, activePane, paneOf } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import {
@@ -28,40 +28,40 @@ const FIRST_SHOWN = 30;
 const MOST_SHOWN = 1000; // the daemon answers no more
 
 /** Opens the browser's dialog for files to attach to an open note. */
-export function chooseFiles(key: string): void {
-  document.querySelector<HTMLInputElement>(`input[data-attaches-to="${CSS.escape(key)}"]`)?.click();
+export function chooseFiles(of: NodeRef): void {
+  document.querySelector<HTMLInputElement>(`input[data-attaches-to="${CSS.escape(referenceTo(of))}"]`)?.click();
 }
 
-export function Files({ node }: { node: NodeDocument }) {
-  const { key } = node;
+export function Files({ node }: { node: VaultNode }) {
+  const { space, key } = node;
   const [isWhole, setWhole] = useState(false);
   const limit = isWhole ? MOST_SHOWN : FIRST_SHOWN + 1; // one more tells whether there are more
   const query = { type: ATTACHMENT, direction: "out", limit } as const;
-  const linked = useLast(useAnswer("GET /v1/nodes/{key}/neighbours", { path: { key }, query }, changesEdges(key)).value);
+  const linked = useLast(useAnswer("GET /v1/nodes/{key}/neighbours", { space, path: { key }, query }, changesEdges(key)).value);
   const chooser = useRef<HTMLInputElement>(null);
   const add = async (files: Iterable<File>) => {
     await Promise.all([...files].map((file) => attach(node, file)));
-    countEdit(key);
+    countEdit(node);
   };
-  useGivenFiles(add);
+  useGivenFiles(space, add);
   useEffect(
     () => () => {
       shownInText.value = new Set();
     },
     [],
   );
-  const attached = (linked?.items ?? []).map((each) => each.node);
+  const attached = (linked?.items ?? []).map((each) => ({ ...each.node, space }));
   const found = [node, ...(isWhole ? attached : attached.slice(0, FIRST_SHOWN))];
   return (
     <section aria-label={texts.files.title} hidden={!found.some(fileOf)}>
       <div class="thought-heading">
         <h2 class="kind">{texts.files.title}</h2>
-        {canEdit.value && !fileOf(node) && <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>}
+        {canEdit(space) && !fileOf(node) && <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>}
       </div>
       <input
         ref={chooser}
         type="file"
-        data-attaches-to={key}
+        data-attaches-to={referenceTo(node)}
         multiple
         hidden
         aria-label={texts.files.add}
@@ -82,7 +82,7 @@ export function Files({ node }: { node: NodeDocument }) {
 }
 
 /** Adds files that are dropped or pasted beside the text. Those in the text are the editor's. */
-function useGivenFiles(add: (files: File[]) => Promise<void>): void {
+function useGivenFiles(space: SpaceId, add: (files: File[]) => Promise<void>): void {
   const newest = useRef(add);
   newest.current = add;
   const pane = useContext(InPane);
@@ -92,7 +92,7 @@ function useGivenFiles(add: (files: File[]) => Promise<void>): void {
       const meant = event.type === "drop" ? paneOf(event.target as Element) : activePane.value;
       if (files.length > 0 && !event.defaultPrevented && meant === pane) {
         event.preventDefault();
-        void attempt(() => canEdit.value && newest.current(files));
+        void attempt(() => canEdit(space) && newest.current(files));
       }
     };
     const paste = (event: ClipboardEvent) => take(event, event.clipboardData);
@@ -109,7 +109,7 @@ function useGivenFiles(add: (files: File[]) => Promise<void>): void {
   }, []);
 }
 
-function OneFile({ node, file, isOwn }: { node: NodeDocument; file: FileOfNode; isOwn: boolean }) {
+function OneFile({ node, file, isOwn }: { node: VaultNode; file: FileOfNode; isOwn: boolean }) {
   const way = waysToShow(file.type);
   const save = async () => {
     const link = document.createElement("a");
@@ -119,14 +119,14 @@ function OneFile({ node, file, isOwn }: { node: NodeDocument; file: FileOfNode; 
   };
   return (
     <li>
-      {way === "picture" && !shownInText.value.has(node.key) && !shownInText.value.has(node.label) && (
+      {way === "picture" && !shownInText.value.has(referenceTo(node)) && !shownInText.value.has(node.label) && (
         <button type="button" class="thought-picture" onClick={() => (large.value = node)}>
           <Picture file={file} name={node.label} />
         </button>
       )}
       {(way === "sound" || way === "film") && <Played file={file} as={way} />}
       <span class="thought-file">
-        {isOwn ? <span dir="auto">{node.label}</span> : <a href={addressTo("thought", node.key)}>{node.label}</a>}
+        {isOwn ? <span dir="auto">{node.label}</span> : <a href={addressIn(node.space, "thought", node.key)}>{node.label}</a>}
         <small>{sizeText(file.size)}</small>
         <Button kind="text" onClick={save} name={texts.files.saveNamed(node.label)}>
           {texts.files.save}

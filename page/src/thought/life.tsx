@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import type { DaemonEvent } from "../api/event_stream.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode, NodeRef } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
@@ -15,15 +15,15 @@ import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 const STEP = 11; // from bar to bar, in pixels
 const HEIGHT = 24;
 
-export function Life({ node }: { node: NodeDocument }) {
-  const { key, energy } = node;
+export function Life({ node }: { node: VaultNode }) {
+  const { space, energy } = node;
   return (
     <section aria-label={texts.panel.energy}>
       <div class="thought-life">
         <Ember atp={energy.atp} />
         <span class="life-energy">{texts.thought.energy(figure(energy.atp))}</span>
-        <Weeks of={key} />
-        {canEdit.value && <Button onClick={() => pulse(key)}>{texts.thought.pulse}</Button>}
+        <Weeks of={node} />
+        {canEdit(space) && <Button onClick={() => pulse(node)}>{texts.thought.pulse}</Button>}
       </div>
       <p class="life-hint">{texts.thought.whatIsEnergy}</p>
     </section>
@@ -31,7 +31,7 @@ export function Life({ node }: { node: NodeDocument }) {
 }
 
 /** Lets the tab, the tree and the palette know what is open. */
-export function useOpened(node: NodeDocument | null): void {
+export function useOpened(node: VaultNode | null): void {
   const own = useRef(node);
   const leave = () => void (opened.peek() === own.current && (opened.value = null)); // the other pane may have taken over
   useEffect(() => {
@@ -42,11 +42,11 @@ export function useOpened(node: NodeDocument | null): void {
 }
 
 /** A bar for each week; a dot for a week without a pulse. */
-function Weeks({ of: key }: { of: string }) {
+function Weeks({ of: { space, key } }: { of: NodeRef }) {
   const now = Date.now();
   const query = { bucket: "day", since: beginOfWeeks(now) } as const;
   const isPulse = (event: DaemonEvent) => event.type === "pulse" && event.key === key;
-  const { value: history } = useAnswer("GET /v1/nodes/{key}/stream", { path: { key }, query }, isPulse);
+  const { value: history } = useAnswer("GET /v1/nodes/{key}/stream", { space, path: { key }, query }, isPulse);
   if (history === null) {
     return null;
   }

@@ -2,13 +2,12 @@
 
 import { useEffect } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { ThoughtChoice } from "../shell/finder.tsx";
 import { findThoughts } from "../shell/finding.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { readersOfNew } from "../spaces/new_notes.ts";
+import { readersOfNew } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { makeNamed, unclear } from "./linking.ts";
 
@@ -24,17 +23,17 @@ function close(): void {
 }
 
 function Question({ name, from, onChosen }: NonNullable<typeof unclear.value>) {
-  const { value: found, problem } = useReading(name, (signal) => findThoughts(name, MOST + 1, signal));
-  const nodes = found?.filter(({ key, type, body }) => key !== from && type !== "tag" && (type !== "placeholder" || body)).slice(0, MOST) ?? [];
+  const { value: found, problem } = useReading(name, (signal) => findThoughts(from.space, name, MOST + 1, signal));
+  const nodes = found?.filter(({ key, type, body }) => key !== from.key && type !== "tag" && (type !== "placeholder" || body)).slice(0, MOST) ?? [];
   useEffect(() => close, []); // also when somebody goes elsewhere
   const end = (node: NodeDocument, isNew = false) => {
     close();
-    onChosen(node, isNew);
+    onChosen({ ...node, space: from.space }, isNew);
   };
   return (
     <Dialog title={texts.thought.whichOne(name)} onClose={close}>
       <ErrorLine problem={problem} />
-      {spaceId !== null && <p class="soft">{readersOfNew(spaceId)}</p>}
+      {from.space !== null && <p class="soft">{readersOfNew(from.space)}</p>}
       {nodes.length > 0 && <p class="soft">{texts.thought.updatesLink}</p>}
       <ThoughtChoice nodes={nodes} onChoose={(node) => end(node)} />
       <div class="dialog-ways">

@@ -3,7 +3,8 @@
 import type { VNode } from "preact";
 import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
-import type { CircleDocument, NodeDocument } from "../api/schema.ts";
+import type { CircleDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
 import { Tell } from "../circles/tell.tsx";
@@ -14,7 +15,7 @@ import { words as mindMapWords } from "../mind_map/texts.ts";
 import { askToPost } from "../posting/asking.ts";
 import type { MenuEntry, MenuItem, Submenu } from "../shell/menu.tsx";
 import { canSplit, type Pane } from "../shell/panes.ts";
-import { go, openBeside } from "../shell/route.ts";
+import { goIn, openNote } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { moveCommands } from "../spaces/move.tsx";
 import { texts } from "../texts/texts.ts";
@@ -28,7 +29,7 @@ import { showTab } from "./panel_state.ts";
 import { words } from "./texts.ts";
 
 export interface NoteMenuContext {
-  node: NodeDocument;
+  node: VaultNode;
   pane: Pane;
   isPinned: boolean;
   /** Whether there is a folder into which the note could be moved. */
@@ -41,9 +42,9 @@ export interface NoteMenuContext {
 /** It has at most twelve entries. Put a new action into one of its submenus. */
 export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
   const { node, pane, isPinned, hasFolders } = context;
-  const { key } = node;
+  const { space, key } = node;
   const { palette, panel, sheet, writing } = texts;
-  const [mayEdit, isMain, hasText] = [canEdit.value, pane === "main", fileOf(node) === null];
+  const [mayEdit, isMain, hasText] = [canEdit(space), pane === "main", fileOf(node) === null];
   const within = isMain ? "main > :not(.second-pane)" : ".second-pane";
   const isOnlyName = ["placeholder", "tag"].includes(node.type) && !node.body;
   const editing = hasText ? usable(editingCommands(context)) : [];
@@ -53,14 +54,17 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
   const isOnline = isReachable.value;
   const mayArrange = mayEdit && isOnline;
   const eraseVersions = () => {
-    erasing.value = { what: "versions", keys: [key] };
+    erasing.value = { space, what: "versions", keys: [key] };
   };
   return [
-    isMain && canSplit.value && { name: sheet.openBeside, run: () => openBeside(key) },
+    isMain && canSplit.value && { name: sheet.openBeside, run: () => openNote(node, "", "second") },
     submenu(words.menus.view, [
-      hasText && { name: mindMapWords.openMap, run: () => go("mind-map", key) },
-      isOnline && { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
-      { name: panel.showInGraph, run: () => go("graph", key) },
+      hasText && { name: mindMapWords.openMap, run: () => goIn(space, "mind-map", key) },
+      isOnline && {
+        name: mindMapWords.openNeighbourhood,
+        run: () => goIn(space, "neighbourhood", key),
+      },
+      { name: panel.showInGraph, run: () => goIn(space, "graph", key) },
       isMain && isOnline && { name: texts.past.title, run: () => showTab("history") },
       ...folding,
     ]),
@@ -71,7 +75,7 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
     },
     mayArrange && {
       name: isPinned ? palette.does.unpin : palette.does.pin,
-      run: () => setPinned(key, !isPinned),
+      run: () => setPinned(node, !isPinned),
     },
     mayArrange && hasFolders && !isOnlyName && { name: arrange.move, run: () => askToMove([node]) },
     ...(isOnline && !isOnlyName ? moveCommands(node) : []),
@@ -82,11 +86,11 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
     submenu(words.menus.export, outputCommands(node)),
     isOnline && submenu(texts.circles.name, circleCommands(context)),
     "separator",
-    mayArrange && { name: texts.several.delete, run: () => deleteNote(key) },
+    mayArrange && { name: texts.several.delete, run: () => deleteNote(node) },
     mayArrange &&
       abilities.canAdminister &&
       submenu(words.menus.erase, [
-        { name: erasingWords.buttons.thoughts, run: () => askToErase(key) },
+        { name: erasingWords.buttons.thoughts, run: () => askToErase(node) },
         { name: erasingWords.buttons.versions, run: eraseVersions },
       ]),
   ];

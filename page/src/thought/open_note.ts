@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import type { OpenEditor } from "../editor/editor.ts";
 import type { Printer } from "../editor/rendering/printing.ts";
 import { download } from "../shell/download.ts";
@@ -12,7 +12,7 @@ import type { MenuEntry } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { allStored } from "../shell/saving.tsx";
-import { words } from "./texts.ts";
+import { texts } from "../texts/texts.ts";
 
 const MOST_LETTERS = 60; // of the name of a file
 
@@ -23,12 +23,12 @@ export const noteActions = signal<readonly MenuEntry[]>([]);
 const printer = signal<Printer | null>(null);
 
 /** Lets the browser print this note, as long as it is open. */
-export function usePrinter(editor: OpenEditor | null, node: NodeDocument | null): void {
+export function usePrinter(editor: OpenEditor | null, node: VaultNode | null): void {
   const newest = useRef(node);
   newest.current = node ?? newest.current;
   useLayoutEffect(() => {
     const ending = new AbortController();
-    const own = editor?.printer(() => newest.current as NodeDocument, ending.signal) ?? null;
+    const own = editor?.printer(() => newest.current as VaultNode, ending.signal) ?? null;
     printer.value = own ?? printer.peek();
     return () => {
       ending.abort();
@@ -38,25 +38,29 @@ export function usePrinter(editor: OpenEditor | null, node: NodeDocument | null)
 }
 
 /** Returns the commands that print or save the open note. */
-export function outputCommands(node: NodeDocument) {
+export function outputCommands(node: VaultNode) {
   const ready = printer.value;
   return [
-    { name: words.print, isDisabled: ready === null, run: () => ready?.print() },
-    { name: words.saveMarkdown, run: () => saveMarkdown(node) },
-    { name: words.saveHtml, isDisabled: ready === null, run: () => ready && saveHtml(node, ready) },
+    { name: texts.note.print, isDisabled: ready === null, run: () => ready?.print() },
+    { name: texts.note.saveMarkdown, run: () => saveMarkdown(node) },
+    {
+      name: texts.note.saveHtml,
+      isDisabled: ready === null,
+      run: () => ready && saveHtml(node, ready),
+    },
   ];
 }
 
-export async function saveMarkdown({ key }: NodeDocument): Promise<void> {
+export async function saveMarkdown({ space, key }: VaultNode): Promise<void> {
   if (await allStored()) {
-    const { name, text } = await ask("GET /v1/nodes/{key}/markdown", { path: { key } });
+    const { name, text } = await ask("GET /v1/nodes/{key}/markdown", { space, path: { key } });
     download(new Blob([text], { type: "text/markdown" }), name);
   } else {
-    tell(words.notStored);
+    tell(texts.note.notStored);
   }
 }
 
-async function saveHtml(node: NodeDocument, ready: Printer): Promise<void> {
+async function saveHtml(node: VaultNode, ready: Printer): Promise<void> {
   const { htmlFileOf } = await loadPart(() => import("./html_file.ts"));
   const title = nameOf(node);
   const name = [...title].slice(0, MOST_LETTERS).join("").trim();

@@ -2,8 +2,8 @@
 
 import { useEffect, useId, useLayoutEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
+import type { CircleDocument, DeviceDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
 import type { OpenEditor } from "../editor/editor.ts";
@@ -28,7 +28,7 @@ const NoteMatches = onDemand(
 );
 
 interface PanelProps {
-  node: NodeDocument;
+  node: VaultNode;
   editor: OpenEditor | null;
   devices: readonly DeviceDocument[];
   circles: readonly CircleDocument[];
@@ -65,7 +65,7 @@ export function Panel({ node, editor, devices, circles }: PanelProps) {
       </div>
       <div key={node.key} id={id} role="tabpanel" aria-labelledby={`${id}-${tab.value}`}>
         {tab.value === "outline" && editor && <Outline editor={editor} />}
-        {tab.value === "backlinks" && <Backlinks of={node.key} />}
+        {tab.value === "backlinks" && <Backlinks of={node} />}
         {tab.value === "related" && <Related node={node} circles={circles} />}
         {tab.value === "history" && <Past node={node} devices={devices} />}
       </div>
@@ -83,10 +83,10 @@ function Related({ node, circles }: Pick<PanelProps, "node" | "circles">) {
   const [isAsking, setAsking] = useState(false);
   return (
     <>
-      <Around of={node.key} />
+      <Around of={node} />
       <Echoes node={node} circles={circles} />
       <Life node={node} />
-      {abilities.canAdminister && spaceId === null && (
+      {abilities.canAdminister && node.space === null && (
         <section aria-label={words.collectiveMap}>
           <h2 class="kind">{words.collectiveMap}</h2>
           <p class="life-hint">{words.aboutCollectiveMap}</p>

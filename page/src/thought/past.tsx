@@ -2,13 +2,14 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { ChangeDocument, DeviceDocument, DiffPart, NodeDocument } from "../api/schema.ts";
+import type { ChangeDocument, DeviceDocument, DiffPart } from "../api/schema.ts";
+import type { NodeRef, SpaceId, VaultNode } from "../api/space.ts";
 import { changesEdges, erases, useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
-import { canEdit, space } from "../spaces/current.ts";
+import { canEdit, spaceWith } from "../spaces/current.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 
 const FIRST_ASKED = 50;
@@ -16,17 +17,17 @@ const MOST_ASKED = 1000; // the daemon answers no more
 const words = texts.panel;
 
 export function Past({
-  node: { key },
+  node: { space, key },
   devices,
 }: {
-  node: NodeDocument;
+  node: VaultNode;
   devices: readonly DeviceDocument[];
 }) {
   const [chosen, setChosen] = useState<number | null>(null);
   const [limit, setLimit] = useState(FIRST_ASKED);
   const { value, problem } = useAnswer(
     "GET /v1/nodes/{key}/history",
-    { path: { key }, query: { limit, derived: false } },
+    { space, path: { key }, query: { limit, derived: false } },
     (event) => event.key === key || changesEdges(key)(event) || erases(event),
   );
   const history = useLast(value);
@@ -49,7 +50,7 @@ export function Past({
                 </small>
               )}
               <small>
-                {[ago(change.time), change.member ?? whereOf(change.device, devices)]
+                {[ago(change.time), change.member ?? whereOf(space, change.device, devices)]
                   .filter(Boolean)
                   .join(", ")}
               </small>
@@ -63,7 +64,7 @@ export function Past({
       {value?.next && limit === MOST_ASKED && <p class="faint">{words.newestOnly(limit)}</p>}
       {changes[at] && (
         <Version
-          of={key}
+          of={{ space, key }}
           change={changes[at]}
           next={changes[at - 1]?.id ?? null}
           onClose={() => setChosen(null)}
@@ -78,7 +79,7 @@ function isFirst({ changed }: ChangeDocument): boolean {
 }
 
 interface VersionProps {
-  of: string;
+  of: NodeRef;
   /** The change that made this version. */
   change: ChangeDocument;
   /** The change that replaced it, by which the daemon names it; null for the current one. */
@@ -86,11 +87,11 @@ interface VersionProps {
   onClose: () => void;
 }
 
-function Version({ of: key, change, next, onClose }: VersionProps) {
+function Version({ of: { space, key }, change, next, onClose }: VersionProps) {
   const query = { old: isFirst(change) ? next : change.id, new: next };
   const { value: diff, problem } = useAnswer(
     "GET /v1/nodes/{key}/diff",
-    { path: { key }, query },
+    { space, path: { key }, query },
     erases,
   );
   const box = useRef<HTMLElement>(null);
@@ -100,10 +101,11 @@ function Version({ of: key, change, next, onClose }: VersionProps) {
   );
   const restore = async () => {
     await ask("POST /v1/nodes/{key}/history/{change}/restore", {
+      space,
       path: { key, change: String(next) },
     });
     onClose();
-    await tellUndoable(texts.past.restored);
+    await tellUndoable(space, texts.past.restored);
   };
   const title =
     next === null ? words.currentVersion : `${dayName(change.time)}, ${clock(change.time)}`;
@@ -125,7 +127,7 @@ function Version({ of: key, change, next, onClose }: VersionProps) {
       </article>
       <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.close}</Button>
-        {canEdit.value && next !== null && !change.changed.includes("deleted") && (
+        {canEdit(space) && next !== null && !change.changed.includes("deleted") && (
           <Button kind="main" onClick={restore}>
             {texts.past.restore}
           </Button>
@@ -143,7 +145,13 @@ function marked(parts: readonly DiffPart[]) {
 }
 
 /** Returns the name of the device that made a change, or an empty text for this one. In a shared space: of its member. */
-export function whereOf(device: string | null, devices: readonly DeviceDocument[]): string {
-  const member = space.value?.members.find((each) => each.devices.some(({ id }) => id === device));
+export function whereOf(
+  space: SpaceId,
+  device: string | null,
+  devices: readonly DeviceDocument[],
+): string {
+  const member = spaceWith(space)?.members.find((each) =>
+    each.devices.some(({ id }) => id === device),
+  );
   return member?.name ?? devices.find(({ id, is_this }) => id === device && !is_this)?.name ?? "";
 }

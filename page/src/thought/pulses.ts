@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import { ask, isReachable } from "../api/client.ts";
-import { nameInSpace, spaceId } from "../api/space.ts";
+import { type NodeRef, referenceTo } from "../api/space.ts";
 
 const SITTING_MS = 3_600_000; // within this time, reading counts once, and so does editing
 const READING_MS = 2000; // a note that is left sooner was only passed
@@ -19,29 +19,29 @@ isReachable.subscribe((isBack) => {
   }
 });
 
-export function pulse(key: string, energy = 1, space = spaceId): Promise<unknown> {
+export function pulse({ space, key }: NodeRef, energy = 1): Promise<unknown> {
   return ask("POST /v1/nodes/{key}/pulse", { path: { key }, body: { energy }, space });
 }
 
-export function countEdit(key: string): void {
-  count("edit", key);
+export function countEdit(note: NodeRef): void {
+  count("edit", note);
 }
 
 /** Pulses are synced, so in a shared space they would tell the members which notes one reads. */
-export function useCountedReading(key: string): void {
+export function useCountedReading(note: NodeRef): void {
   useEffect(() => {
-    const timer = setTimeout(() => spaceId === null && count("reading", key), READING_MS);
+    const timer = setTimeout(() => note.space === null && count("reading", note), READING_MS);
     return () => clearTimeout(timer);
-  }, [key]);
+  }, [note.key]);
 }
 
-function count(use: keyof typeof ENERGY, key: string): void {
-  const [name, space] = [nameInSpace(`${use} ${key}`), spaceId];
+function count(use: keyof typeof ENERGY, note: NodeRef): void {
+  const name = `${use} ${referenceTo(note)}`;
   if (Date.now() - (counted.get(name) ?? 0) < SITTING_MS) {
     return;
   }
   counted.set(name, Date.now());
-  const send = () => pulse(key, ENERGY[use], space).catch(() => counted.delete(name));
+  const send = () => pulse(note, ENERGY[use]).catch(() => counted.delete(name));
   if (isReachable.peek()) {
     void send();
   } else {

@@ -1,6 +1,7 @@
 // Says how a thought belongs to the one that it is linked with: as others do, or in a new way.
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { texts } from "../texts/texts.ts";
 import { ATTACHMENT } from "./file.ts";
@@ -14,9 +15,9 @@ interface RelationProps {
   onType: (type: string) => void;
 }
 
-export function Relation({ type, onType }: RelationProps) {
+export function Relation({ space, type, onType }: RelationProps & { space: SpaceId }) {
   const [isNew, setNew] = useState(false);
-  const used = useAnswer("GET /v1/land/names", {}).value?.edge_types ?? [];
+  const used = useAnswer("GET /v1/land/names", { space }).value?.edge_types ?? [];
   const types = new Set([RELATED, ...used.filter((each) => each !== ATTACHMENT), type]);
   const choose = (chosen: string) => {
     onType(chosen);

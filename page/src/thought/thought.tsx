@@ -3,10 +3,9 @@
 import { useContext, useEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
-import type { DaemonEvent } from "../api/event_stream.ts";
-import type { DeviceDocument, NodeDocument } from "../api/schema.ts";
-import { spaceId } from "../api/space.ts";
-import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import type { DeviceDocument } from "../api/schema.ts";
+import type { VaultNode } from "../api/space.ts";
+import { useAnswer, useNode } from "../api/use_answer.ts";
 import { ConflictBanner } from "../conflicts/banner.tsx";
 import type { OpenEditor } from "../editor/editor.ts";
 import { useNoteInstead } from "../links/placeholders.ts";
@@ -14,10 +13,9 @@ import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
 import { ViewSwitch, useMapInstead } from "../mind_map/view_switch.tsx";
 import { PostedMark } from "../posting/posted_note.tsx";
-import type { ScreenProps } from "../screens.ts";
 import { InPane, activePane } from "../shell/panes.ts";
 import { fileNameOf } from "../shell/reading.ts";
-import { addressTo } from "../shell/route.ts";
+import { addressTo, type ScreenProps } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
 import { takeWrittenAhead } from "../shell/written_ahead.ts";
 import { ago, texts } from "../texts/texts.ts";
@@ -29,24 +27,21 @@ import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
-import { canEdit, sharedFolders } from "../spaces/current.ts";
+import { canEdit, pathInVault } from "../spaces/current.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
 import { countEdit } from "./pulses.ts";
 
-export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
-  const path = { key };
-  const changes = changesNodes(key);
-  const concerns = (event: DaemonEvent) => changes(event) || event.type.startsWith("sync.");
-  const { value: node, problem } = useAnswer("GET /v1/nodes/{key}", { path }, concerns);
-  const devices = useAnswer("GET /v1/devices", {}).value?.items ?? [];
-  const circles = (useAnswer("GET /v1/circles", {}).value?.items ?? []).filter(({ state }) => state === "active");
+export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
+  const { value: node, problem } = useNode({ space, key }, ({ type }) => type.startsWith("sync."));
+  const devices = useAnswer("GET /v1/devices", { space }).value?.items ?? [];
+  const circles = (useAnswer("GET /v1/circles", {}).value?.items ?? []).filter(({ state }) => state === "active" && space === null);
   const [rename, question] = useRenaming();
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const pane = useContext(InPane);
   const [isMain, isActive] = [pane === "main", pane === activePane.value];
   usePrinter(isActive ? editor : null, node);
   const standsForNote = useNoteInstead(node);
-  if (useMapInstead(key, isMain ? at : "#", node) || standsForNote) {
+  if (useMapInstead({ space, key }, isMain ? at : "#", node) || standsForNote) {
     return null;
   }
   if (node === null || problem?.status === 404) {
@@ -55,23 +50,23 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   }
   return (
     <Sheet
-      kind={node.source ? foldersOf(node.source).join(" / ") : texts.thought.kind(node.type, networkOf(node))}
+      kind={node.source ? pathInVault(space, `${node.source.name}/${node.source.item}`).split("/").slice(0, -1).join(" / ") : texts.thought.kind(node.type, networkOf(node))}
       title={fileNameOf(node) ?? (node.label || texts.common.unnamed)}
       subject={key}
       version={node.version}
-      onRename={canEdit.value ? (label) => rename(node, label).then(() => countEdit(key)) : undefined}
+      onRename={canEdit(space) ? (label) => rename(node, label).then(() => countEdit(node)) : undefined}
       panel={isMain && panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={circles} />}
       tools={
         <>
-          {isMain && node.type !== "file" && <ViewSwitch of={key} isMap={false} />}
+          {isMain && node.type !== "file" && <ViewSwitch of={node} isMap={false} />}
           {isMain && <PanelSwitch />}
           <Actions key={key} node={node} circles={circles} pane={pane} />
         </>
       }
-      foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
+      foot={abilities.outbox?.isOnlyHere(node) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
       {circles.map((circle) => <PostedMark key={`${circle.id} ${key}`} of={key} circle={circle} />)}
-      <ConflictBanner of={key} />
+      <ConflictBanner of={node} />
       <Text key={key} node={node} onEditor={setEditor} />
       <Files key={`files of ${key}`} node={node} />
       {panel.covers.value && <FromCircles node={node} circles={circles} />}
@@ -80,12 +75,6 @@ export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
       {isActive && <Large />}
     </Sheet>
   );
-}
-
-/** Returns the folders that a file is in, from the top of its vault. */
-function foldersOf({ name, item }: NonNullable<NodeDocument["source"]>): string[] {
-  const shared = sharedFolders.value.find(({ space, source }) => space === spaceId && source === name);
-  return `${shared?.path ?? name}/${item}`.split("/").slice(0, -1);
 }
 
 /** Stands in place of a thought that the daemon does not show. */
@@ -103,10 +92,10 @@ function Gone({ problem: { status, message } }: { problem: Problem }) {
   );
 }
 
-function safetyOf({ sync, updated_at, changed_by }: NodeDocument, devices: readonly DeviceDocument[]): string {
+function safetyOf({ space, sync, updated_at, changed_by }: VaultNode, devices: readonly DeviceDocument[]): string {
   const { onlyHere, hereAndRelay, safeOn } = texts.thought;
-  const { changed } = spaceId === null ? texts.thought : spaceWords;
+  const { changed } = space === null ? texts.thought : spaceWords;
   const count = sync.safe_on - (sync.at_relays ?? 0);
   const alone = sync.at_relays ? hereAndRelay : onlyHere;
-  return `${count > 1 ? safeOn(count) : alone} ${changed(ago(updated_at), whereOf(changed_by, devices))}`;
+  return `${count > 1 ? safeOn(count) : alone} ${changed(ago(updated_at), whereOf(space, changed_by, devices))}`;
 }

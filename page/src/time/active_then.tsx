@@ -1,6 +1,7 @@
 // The notes that had the most energy on the day that the slider has chosen.
 
 import { ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { MINOR_TYPES } from "../land/columns.ts";
 import { ErrorLine, ThoughtLine } from "../shell/pieces.tsx";
@@ -9,12 +10,12 @@ import { momentName } from "./moment.ts";
 
 const MOST = 9;
 
-export function ActiveThen({ at }: { at: string }) {
+export function ActiveThen({ space, at }: { space: SpaceId; at: string }) {
   const { value: nodes, problem } = useReading(at, async (signal) => {
-    const energies = await ask("GET /v1/energy", { query: { at, limit: MOST }, signal });
+    const energies = await ask("GET /v1/energy", { space, query: { at, limit: MOST }, signal });
     const atps = new Map(energies.items.map(({ number, atp }) => [number, atp]));
     const body = { numbers: [...atps.keys()] };
-    return (await ask("POST /v1/nodes/read", { body, signal })).items
+    return (await ask("POST /v1/nodes/read", { space, body, signal })).items
       .filter(({ type }) => !MINOR_TYPES.includes(type))
       .map((node) => ({ ...node, energy: { atp: atps.get(node.number) ?? 0 } }));
   });
@@ -26,7 +27,7 @@ export function ActiveThen({ at }: { at: string }) {
       <ul>
         {nodes?.map((node) => (
           <li key={node.key}>
-            <ThoughtLine node={node} />
+            <ThoughtLine space={space} node={node} />
           </li>
         ))}
       </ul>

@@ -2,6 +2,7 @@
 
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { ConsensusMovement, PatternDocument } from "../api/schema.ts";
+import type { SpaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { ErrorLine, ThoughtLine } from "../shell/pieces.tsx";
@@ -13,9 +14,9 @@ const MOST = 5; // of each kind: those that are least by chance
 const MOST_ASKED = 100;
 
 /** With `hasPulses` somebody came back to thoughts, so that it says something if none of them moves. */
-export function Patterns({ hasPulses }: { hasPulses: boolean }) {
+export function Patterns({ space, hasPulses }: { space: SpaceId; hasPulses: boolean }) {
   const concerns = (event: DaemonEvent) => changesNodes()(event) || changesCircles(event);
-  const { value, problem } = useAnswer("GET /v1/patterns", { query: { limit: MOST_ASKED } }, concerns);
+  const { value, problem } = useAnswer("GET /v1/patterns", { space, query: { limit: MOST_ASKED } }, concerns);
   const items = value?.items ?? [];
   return (
     <aside class="patterns">
@@ -29,7 +30,7 @@ export function Patterns({ hasPulses }: { hasPulses: boolean }) {
               <ul>
                 {found.map((each) => (
                   <li key={each.node.key}>
-                    <ThoughtLine node={each.node}>
+                    <ThoughtLine space={space} node={each.node}>
                       <small>{said(each)}</small>
                     </ThoughtLine>
                   </li>

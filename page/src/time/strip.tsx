@@ -1,8 +1,9 @@
 // The strip below the land: how much was alive on each day, and a handle to go there.
 
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { addressIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { DAYS, countsByRegion, firstDay } from "./days.ts";
 import { moment } from "./moment.ts";
@@ -10,10 +11,10 @@ import { Months, Slider } from "./slider.tsx";
 
 const LEAST = 0.06; // the height of a day without a pulse
 
-export function Strip() {
+export function Strip({ space }: { space: SpaceId }) {
   const first = firstDay(Date.now());
   const query = { since: new Date(first).toISOString() };
-  const { value } = useAnswer("GET /v1/activity", { query }, ({ type }) => type === "pulse");
+  const { value } = useAnswer("GET /v1/activity", { space, query }, ({ type }) => type === "pulse");
   const counts = countsByRegion(value?.items ?? [], first).get(0);
   if (counts === undefined) {
     return null; // a land without a past needs no way there
@@ -22,7 +23,7 @@ export function Strip() {
   return (
     <section class="strip" aria-label={texts.time.name}>
       {moment.value === null ? (
-        <a class="kind" href={addressTo("time")}>
+        <a class="kind" href={addressIn(space, "time")}>
           {texts.time.weeks}
         </a>
       ) : (

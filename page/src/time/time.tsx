@@ -1,9 +1,10 @@
 // Twelve weeks: what somebody came back to, and what rises and falls.
 
+import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { RecentTabs } from "../home/tabs.tsx";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
+import { type ScreenProps, addressIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { ActiveThen } from "./active_then.tsx";
 import { countsByRegion, firstDay } from "./days.ts";
@@ -13,21 +14,21 @@ import { type Region, Ridges } from "./ridges.tsx";
 
 const WEEK = 7;
 
-export function Time() {
+export function Time({ space }: ScreenProps) {
   return (
     <div class="home-screen">
       <Headline>{texts.home.recent}</Headline>
-      <RecentTabs current="timeline" />
-      <Timeline />
+      <RecentTabs space={space} current="timeline" />
+      <Timeline space={space} />
     </div>
   );
 }
 
-function Timeline() {
+function Timeline({ space }: { space: SpaceId }) {
   const first = firstDay(Date.now());
   const query = { by: "region", since: new Date(first).toISOString() } as const;
-  const activity = useAnswer("GET /v1/activity", { query }, ({ type }) => type === "pulse" || type === "land.changed");
-  const names = useAnswer("GET /v1/land/names", {}, ({ type }) => type === "land.changed");
+  const activity = useAnswer("GET /v1/activity", { space, query }, ({ type }) => type === "pulse" || type === "land.changed");
+  const names = useAnswer("GET /v1/land/names", { space }, ({ type }) => type === "land.changed");
   if (activity.value === null || names.value === null) {
     return <ErrorLine problem={activity.problem ?? names.problem} />;
   }
@@ -45,15 +46,15 @@ function Timeline() {
         <section>
           <Ridges regions={regions} first={first} />
           {moment.value !== null && (
-            <a class="time-land" href={addressTo("graph")}>
+            <a class="time-land" href={addressIn(space, "graph")}>
               {texts.time.seeLand}
             </a>
           )}
         </section>
       )}
-      {moment.value !== null && <ActiveThen at={new Date(moment.value).toISOString()} />}
-      <Patterns hasPulses={regions.length > 0} />
-      <FromScript>{"fractality pulse KEY\nfractality log"}</FromScript>
+      {moment.value !== null && <ActiveThen space={space} at={new Date(moment.value).toISOString()} />}
+      <Patterns space={space} hasPulses={regions.length > 0} />
+      <FromScript space={space}>{"fractality pulse KEY\nfractality log"}</FromScript>
     </div>
   );
 }

@@ -4,17 +4,15 @@ import { computed, useComputed } from "@preact/signals";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { TreeEntry, TreeEntries } from "../api/schema.ts";
-import { spaceId, shownSpace } from "../api/space.ts";
+import type { SpaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
-import { wantedSpace } from "../shell/panes.ts";
+import { shows, visits } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { behind, addressIn } from "../shell/route.ts";
-import { canEdit, isWritable, sharedFolders, spaceWith } from "../spaces/current.ts";
-import { useOtherSpaces } from "../spaces/refreshing.ts";
-import { inVault, vaultSpaces } from "../spaces/whole_vault.ts";
+import { addressIn } from "../shell/route.ts";
+import { canEdit, sharedFolders, vaultSpaces } from "../spaces/current.ts";
+import { inVault } from "../spaces/whole_vault.ts";
 import { figure } from "../texts/texts.ts";
-import { dropsFor } from "./dragging.ts";
 import { dropFolder, focusedNext, open, selected, wayTo } from "./state.ts";
 import { arrange, words } from "./texts.ts";
 import { type VaultEntry, atTopOfSpace, inPersonalFolder, withMergedTags } from "./vault.ts";
@@ -25,7 +23,7 @@ const FIRST = 200;
 const MOST_AT_ONCE = 1000;
 
 /** Returns what is right below a place, and a function that reads more of it, or null. */
-export function useBranches(tree: Kind, below: string, space = shownSpace.value): [readonly VaultEntry[], (() => void) | null] {
+export function useBranches(tree: Kind, below: string, space: SpaceId): [readonly VaultEntry[], (() => void) | null] {
   const [count, setCount] = useState(FIRST);
   const readIn = async (space: string | null, signal: AbortSignal) => {
     let all: TreeEntries = { items: [], next: null };
@@ -38,8 +36,7 @@ export function useBranches(tree: Kind, below: string, space = shownSpace.value)
   };
   const from = tree === "tag" ? vaultSpaces.value : [space];
   const read = (signal: AbortSignal) => (tree === "tag" ? inVault((each) => readIn(each, signal)) : readIn(space, signal));
-  const { value, refresh } = useReading(`${from} ${tree} ${below}`, read, ({ type }) => from.includes(spaceId) && (/^(?:node|edge)\./.test(type) || (tree === "folder" && type === "land.changed")));
-  useOtherSpaces(refresh, from.some((each) => each !== shownSpace.value));
+  const { value, refresh } = useReading(`${from} ${tree} ${below}`, read, ({ type, space: its = null }) => from.includes(its) && (/^(?:node|edge)\./.test(type) || (tree === "folder" && type === "land.changed")));
   const more = () => {
     setCount(2 * count);
     refresh();
@@ -82,26 +79,24 @@ export function Level({ tree, way, branches: [branches, more] }: LevelProps) {
 
 function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultEntry }) {
   const { key, count, space, isShared } = branch;
-  // Only what the space of the tab has can be arranged in it.
-  const isOwn = space === shownSpace.value && !branch.isImplied;
-  const target = isShared && !isOwn ? spaceWith(space) : undefined;
+  const mayArrange = canEdit(space) && !branch.isImplied;
   const name = nameOf({ label: branch.name });
   const isOpen = open.value.has(way);
   const toggle = () => (open.value = isOpen ? new Set([...open.value].filter((each) => each !== way)) : new Set([...open.value, way]));
   // A folder and a tag only hold others; a parent is a thought that one reads, too.
   const isHolder = key === null || (tree === "tag" && key.startsWith("tag:") && count > 0);
-  const path = tree === "folder" && isOwn ? branch.below : undefined;
-  const { row, isSelected, takesDrop } = useArranged(path);
+  const path = tree === "folder" && mayArrange ? branch.below : undefined;
+  const { row, isSelected, takesDrop } = useArranged(path && wayTo(path, space));
   const state = isSelected ? arrange.isSelected : undefined;
   return (
     <li class={takesDrop ? "tree-drop" : undefined}>
       <div
         ref={row}
-        class={isSelected ? "tree-row tree-selected" : isOwn || tree === "tag" ? "tree-row" : "tree-row tree-foreign"}
+        class={isSelected ? "tree-row tree-selected" : "tree-row"}
+        data-space={space ?? undefined}
         data-path={path}
-        data-key={tree === "tag" || !isOwn ? undefined : (key ?? undefined)}
+        data-key={tree === "tag" || !mayArrange ? undefined : (key ?? undefined)}
         draggable={path?.includes("/")}
-        {...(target && isWritable(target) && dropsFor(target))}
       >
         {(isHolder || count > 0) && (
           <button type="button" aria-expanded={isOpen} aria-label={isHolder ? undefined : words.below(name)} aria-description={state} onClick={toggle}>
@@ -112,7 +107,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
         )}
         {!isHolder && <Leaf of={key} space={space} name={name} state={state} />}
       </div>
-      {tree !== "tag" && isOwn && canEdit.value && (
+      {tree !== "tag" && mayArrange && (
         // The keyboard has the menu key and Shift+F10.
         <button type="button" class="menu-button tree-more" tabIndex={-1} aria-haspopup="menu" aria-label={arrange.menu} aria-description={name}>
           <svg class="menu-dots" viewBox="0 0 16 16" aria-hidden="true">
@@ -120,28 +115,21 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
           </svg>
         </button>
       )}
-      {target && (
-        <a class="menu-button tree-more" href={addressIn(space, "home")} title={words.enter} aria-label={words.enter} aria-description={name}>
-          <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-            <path d="M3 8h10M9 4l4 4-4 4" fill="none" stroke="currentColor" />
-          </svg>
-        </a>
-      )}
       {isOpen && <Below tree={tree} way={way} below={branch.below} space={space} />}
     </li>
   );
 }
 
 /** Returns the state of a row of the folders. It is drawn anew only if its own changes. */
-function useArranged(path: string | undefined) {
+function useArranged(way: string | undefined) {
   const row = useRef<HTMLDivElement>(null);
   const [isSelected, takesDrop, isNext] = useMemo(
     () => [
-      computed(() => path !== undefined && selected.value.has(path)),
-      computed(() => dropFolder.value === path),
-      computed(() => focusedNext.value === path),
+      computed(() => way !== undefined && selected.value.has(way)),
+      computed(() => dropFolder.value === way),
+      computed(() => focusedNext.value === way),
     ],
-    [path],
+    [way],
   ).map(({ value }) => value);
   useEffect(() => {
     if (isNext) {
@@ -160,7 +148,7 @@ function Below({ tree, way, below, space }: { tree: Kind; way: string; below: st
 }
 
 export function Leaf({ of: key, space, name, state }: { of: string; space: string | null; name: string; state?: string | undefined }) {
-  const isOpen = useComputed(() => wantedSpace.value === space && behind.value?.[1] === key && ["thought", "mind-map"].includes(behind.value[0])).value;
+  const isOpen = useComputed(() => shows(visits.main.value, { space, key })).value;
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => void (isOpen && link.current?.scrollIntoView({ block: "nearest" })), [isOpen]);
   return (

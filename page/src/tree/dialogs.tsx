@@ -1,16 +1,17 @@
 // The dialogs that move, rename, delete and make notes and folders.
 
 import { useLayoutEffect } from "preact/hooks";
-import { spaceId } from "../api/space.ts";
-import { PlaceFolder } from "../notes/place_folder.tsx";
+import type { SpaceId } from "../api/space.ts";
 import { PostNotes } from "../posting/post_notes.tsx";
 import { words as posting } from "../posting/texts.ts";
 import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Question } from "../shell/dialogs.tsx";
-import { readersOfNew } from "../spaces/new_notes.ts";
+import { canEdit, pathInVault, vaultSpaces } from "../spaces/current.ts";
 import { MoveFiles, ShareFolder } from "../spaces/share.tsx";
+import { ShareFiles } from "../spaces/share_files.tsx";
+import { readersOfNew } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
-import { type Arranged, type Arranging, arranging } from "./arranging.ts";
+import { type Arranged, type Arranging, arranging, spaceOfRows } from "./arranging.ts";
 import { FolderPicker } from "./folder_picker.tsx";
 import { makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
 import { close, NameForm } from "./name_form.tsx";
@@ -28,8 +29,8 @@ export function ArrangingDialog() {
   if (asked.what === "delete") {
     return <Delete {...asked} />;
   }
-  if (asked.what === "place") {
-    return <PlaceFolder source={asked.source} onClose={close} />;
+  if (asked.what === "files") {
+    return <ShareFiles {...asked} onClose={close} />;
   }
   if (asked.what === "post") {
     return <PostNotes {...asked} onClose={close} />;
@@ -38,23 +39,32 @@ export function ArrangingDialog() {
     return <ShareFolder path={asked.path} onClose={close} />;
   }
   if (asked.what === "space") {
-    return <MoveFiles paths={asked.paths} to={asked.to} onClose={close} />;
+    return <MoveFiles {...asked} onClose={close} />;
   }
   if (asked.what === "rename") {
     return <Rename item={asked.item} />;
   }
   const { what, folder } = asked;
   if (folder === null) {
-    const goOn = (chosen: string | null) => {
-      arranging.value = { what, folder: chosen };
+    const goOn = (path: string | null, space: SpaceId) => {
+      arranging.value = { what, folder: { space, key: null, path: path ?? "" } };
     };
-    return <FolderPicker title={arrange.where[what]} onChoose={goOn} onClose={close} />;
+    return (
+      <FolderPicker
+        spaces={vaultSpaces.value.filter(canEdit)}
+        title={arrange.where[what]}
+        onChoose={goOn}
+        onClose={close}
+      />
+    );
   }
-  const readers = what === "note" && readersOfNew(spaceId);
+  const readers = what === "note" && readersOfNew(folder.space);
   return (
     <NameForm
       title={arrange.make[what]}
-      hint={[arrange.inFolder(folder), readers].filter(Boolean).join(". ")}
+      hint={[arrange.inFolder(pathInVault(folder.space, folder.path)), readers]
+        .filter(Boolean)
+        .join(". ")}
       action={arrange.create}
       onName={(name) => (what === "note" ? makeNote : makeFolder)(folder, name)}
     />
@@ -73,6 +83,7 @@ function Move({ items, afterwards }: Extract<Arranging, { what: "move" }>) {
   return (
     <FolderPicker
       title={name === "" ? arrange.moveSome(items.length) : arrange.moveOne(name)}
+      spaces={[spaceOfRows(items)]}
       within={paths.map(sourceOf).find(Boolean)}
       canChoose={(folder) => canMove(paths, folder)}
       onChoose={move}

@@ -1,16 +1,18 @@
-// Drags rows of the folders into another folder, or onto another space.
+// Drags rows of the folders into another folder. One of another space gets them only after a question.
 
+import type { SpaceId } from "../api/space.ts";
 import { attempt } from "../shell/notice.tsx";
-import type { Space } from "../spaces/current.ts";
-import { type Arranged, arranging } from "./arranging.ts";
+import { canEdit } from "../spaces/current.ts";
+import { type Arranged, arranging, spaceOfRows } from "./arranging.ts";
 import { moveInto } from "./moves.ts";
-import { canMove, parentOf } from "./paths.ts";
-import { concerned, isMovable, itemOf, rowAt } from "./selecting.ts";
-import { dropFolder, reveal } from "./state.ts";
+import { canMove } from "./paths.ts";
+import { concerned, folderAt, isMovable, itemOf, rowAt } from "./selecting.ts";
+import { dropFolder, reveal, wayOf } from "./state.ts";
 
 const OPEN_MS = 800; // a folder opens if something is held over it for so long
 
 let dragged: readonly Arranged[] = [];
+let target: Arranged | null = null;
 let opening: ReturnType<typeof setTimeout> | undefined;
 
 export function beginDrag(event: DragEvent): void {
@@ -26,9 +28,11 @@ export function beginDrag(event: DragEvent): void {
 export function dragOver(event: DragEvent): void {
   const row = rowAt(event.target);
   const item = row?.dataset.path ? itemOf(row) : null;
-  const folder = item && (item.key === null ? item.path : parentOf(item.path));
+  const folder = item && folderAt(item);
   const paths = dragged.map(({ path }) => path);
-  aimAt(folder !== null && canMove(paths, folder) ? folder : null);
+  aimAt(
+    folder !== null && (crossesInto(folder.space) || canMove(paths, folder.path)) ? folder : null,
+  );
   if (dropFolder.value !== null && event.dataTransfer !== null) {
     event.preventDefault();
     event.dataTransfer.dropEffect = "move";
@@ -42,21 +46,25 @@ export function dragLeave({ currentTarget, relatedTarget }: DragEvent): void {
 }
 
 export function drop(event: DragEvent): void {
-  const [items, folder] = [dragged, dropFolder.value];
+  const [items, folder] = [dragged, target];
   endDrag();
   if (folder !== null) {
     event.preventDefault();
-    void attempt(() => moveInto(items, folder));
+    if (folder.space === spaceOfRows(items)) {
+      void attempt(() => moveInto(items, folder.path));
+    } else {
+      arranging.value = { what: "space", items, folder };
+    }
   }
 }
 
 /** Returns the handlers of an element that takes rows for a space. */
-export function dropsFor(to: Space) {
-  const accept = (event: DragEvent) => dragged.length > 0 && event.preventDefault();
+export function dropsFor(space: SpaceId) {
+  const accept = (event: DragEvent) => crossesInto(space) && event.preventDefault();
   const onDrop = (event: DragEvent) => {
-    if (dragged.length > 0) {
+    if (crossesInto(space)) {
       event.preventDefault();
-      arranging.value = { what: "space", paths: dragged.map(({ path }) => path), to };
+      arranging.value = { what: "space", items: dragged, folder: { space, key: null, path: "" } };
       endDrag();
     }
   };
@@ -68,10 +76,19 @@ export function endDrag(): void {
   aimAt(null);
 }
 
-function aimAt(folder: string | null): void {
-  if (folder !== dropFolder.value) {
-    dropFolder.value = folder;
+function crossesInto(space: SpaceId): boolean {
+  return canEdit(space) && dragged.some((each) => each.space !== space);
+}
+
+function aimAt(folder: Arranged | null): void {
+  target = folder;
+  const way = folder && wayOf(folder);
+  if (way !== dropFolder.value) {
+    dropFolder.value = way;
     clearTimeout(opening);
-    opening = folder === null ? undefined : setTimeout(() => reveal(`${folder}/`), OPEN_MS);
+    opening =
+      folder === null
+        ? undefined
+        : setTimeout(() => reveal(`${folder.path}/`, folder.space), OPEN_MS);
   }
 }

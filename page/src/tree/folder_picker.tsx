@@ -1,14 +1,18 @@
 // Lets somebody choose a folder of their notes by typing a part of its path.
 
 import { useEffect, useId, useRef, useState } from "preact/hooks";
-import { useAnswer } from "../api/use_answer.ts";
+import { ask } from "../api/client.ts";
+import type { SpaceId } from "../api/space.ts";
+import { useReading } from "../api/use_answer.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
-import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { Button, ErrorLine, SharedSign } from "../shell/pieces.tsx";
+import { pathInVault } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
-import { matching, newFolder } from "./paths.ts";
+import { isWithin, matching, newFolder } from "./paths.ts";
 import { arrange } from "./texts.ts";
 
 const MOST_SHOWN = 200;
@@ -19,6 +23,8 @@ export interface FolderOption {
 }
 
 interface FolderPickerProps {
+  /** Those whose folders are offered. A new folder goes where its parent is. */
+  spaces: readonly SpaceId[];
   title: string;
   /** Offered above the folders, while nothing is typed. */
   others?: readonly FolderOption[];
@@ -26,11 +32,12 @@ interface FolderPickerProps {
   within?: string | undefined;
   canChoose?: (folder: string) => boolean;
   /** If the daemon refuses, the dialog stays, and a notice says why. */
-  onChoose: (folder: string | null) => unknown;
+  onChoose: (folder: string | null, space: SpaceId) => unknown;
   onClose: () => void;
 }
 
 export function FolderPicker({
+  spaces,
   title,
   others = [],
   within,
@@ -39,10 +46,14 @@ export function FolderPicker({
   onClose,
 }: FolderPickerProps) {
   const id = useId();
-  const { value, problem, refresh } = useAnswer("GET /v1/tree/folders", {});
+  const { value, problem, refresh } = useReading(spaces.join(), (signal) =>
+    readFolders(spaces, signal),
+  );
   const [text, setText] = useState("");
   const [at, setAt] = useState(0);
-  const folders = (value?.items ?? []).filter((path) => !within || path.split("/")[0] === within);
+  const folders = [...(value?.keys() ?? [])].filter(
+    (path) => !within || path.split("/")[0] === within,
+  );
   const made = newFolder(folders, text);
   const options: FolderOption[] = [
     ...(text === "" ? others : []),
@@ -52,7 +63,13 @@ export function FolderPicker({
     ...(made !== null && canChoose(made) ? [{ name: arrange.intoNew(made), folder: made }] : []),
   ];
   const picked = useRef<string | null>(null);
-  const [, send] = useAttempt(() => onChoose(picked.current));
+  const [, send] = useAttempt(() => {
+    const path = picked.current;
+    const known = [...(value ?? [])].findLast(([each]) => path !== null && isWithin(path, each));
+    return known
+      ? onChoose(known[1].path + path?.slice(known[0].length), known[1].space)
+      : onChoose(path, spaces[0] ?? null);
+  });
   const choose = (option: FolderOption | undefined) => {
     if (option !== undefined) {
       picked.current = option.folder;
@@ -106,6 +123,7 @@ export function FolderPicker({
               onClick={() => choose(option)}
             >
               {option.name}
+              <SharedSign node={value?.get(option.name) ?? { space: null }} />
             </div>
           ))}
         </div>
@@ -119,4 +137,17 @@ export function FolderPicker({
       </div>
     </Dialog>
   );
+}
+
+/** Returns the folders of some spaces, parents first. Those of several are named as in the vault. */
+async function readFolders(spaces: readonly SpaceId[], signal: AbortSignal) {
+  const lists = spaces.map(async (space) => {
+    const { items } = await ask("GET /v1/tree/folders", { space, signal });
+    const shown = (path: string) =>
+      space === null || pathInVault(space, path) !== path
+        ? pathInVault(space, path)
+        : `${spaceName(space)}: ${path}`;
+    return items.map((path) => [spaces.length > 1 ? shown(path) : path, { space, path }] as const);
+  });
+  return new Map((await Promise.all(lists)).flat());
 }

@@ -1,30 +1,29 @@
 // Lets somebody arrange the tree of folders: its menus, keys, selection and drags.
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { shownSpace, spaceId } from "../api/space.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { canSplit, wantsBeside } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
-import { openBeside } from "../shell/route.ts";
+import { openNote } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { beginDrag, dragLeave, dragOver, drop, endDrag } from "./dragging.ts";
 import { askToDelete, shownName } from "./moves.ts";
-import { parentOf } from "./paths.ts";
 import {
   add,
   beginAt,
   concerned,
+  folderAt,
   isMovable,
   itemOf,
   rowAt,
   selectUpTo,
   toggle,
 } from "./selecting.ts";
-import { selected, unselect } from "./state.ts";
+import { selected, unselect, wayOf } from "./state.ts";
 import { arrange } from "./texts.ts";
 
 const LONG_PRESS_MS = 500;
@@ -50,7 +49,6 @@ export function Arrangeable({ children }: { children: ComponentChildren }) {
     setMenu({ row, at });
   };
   useEffect(() => unselect, []);
-  useLayoutEffect(() => setMenu(null), [shownSpace.value]);
 
   // Safari on iOS has no event for a long press.
   const onPointerDown = ({ target, pointerType, clientX: x, clientY: y }: PointerEvent) => {
@@ -165,7 +163,7 @@ export function Selection() {
       <Button kind="text" onClick={() => ask({ what: "move", items })}>
         {arrange.move}
       </Button>
-      {spaceId === null && (
+      {items[0]?.space === null && (
         <Button kind="text" onClick={() => askToPost(items)}>
           {arrange.post}
         </Button>
@@ -212,7 +210,7 @@ function commandOf(
 function extend(row: HTMLElement, step: number): void {
   const rows = [...document.querySelectorAll<HTMLElement>(".tree-row[data-path]")];
   const next = rows[rows.indexOf(row) + step] ?? row;
-  if (!selected.value.has(itemOf(row).path)) {
+  if (!selected.value.has(wayOf(itemOf(row)))) {
     beginAt(itemOf(row));
   }
   selectUpTo(itemOf(next));
@@ -224,18 +222,21 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
   const items: Arranged[] = concerned(item);
   const move = { name: arrange.move, run: () => ask({ what: "move", items }) };
   const deletion = { name: texts.several.delete, run: () => askToDelete(items) };
-  const { key } = item;
+  const { space, key } = item;
   const beside = key !== null &&
     items.length === 1 &&
-    canSplit.value && { name: texts.sheet.openBeside, run: () => openBeside(key) };
+    canSplit.value && {
+      name: texts.sheet.openBeside,
+      run: () => openNote({ space, key }, "", "second"),
+    };
   if (item.path === "") {
     return [beside, move, deletion];
   }
-  const folder = item.key === null ? item.path : parentOf(item.path);
+  const folder = folderAt(item);
   const isOne = items.length === 1;
   const canChange = isMovable(item);
   const canShare =
-    isOne && canChange && item.key === null && spaceId === null && abilities.canAdminister;
+    isOne && canChange && item.key === null && space === null && abilities.canAdminister;
   return [
     beside,
     isOne && { name: arrange.newNote, run: () => ask({ what: "note", folder }) },
@@ -252,7 +253,7 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
       name: arrange.share,
       run: () => ask({ what: "share", path: item.path }),
     },
-    spaceId === null &&
+    space === null &&
       (item.key === null || !isOne) && {
         name: arrange.post,
         kind: "others",
@@ -260,7 +261,7 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
       },
     canChange && {
       name: arrange.select,
-      isChecked: selected.value.has(item.path),
+      isChecked: selected.value.has(wayOf(item)),
       run: () => toggle(item),
     },
     "separator",

@@ -1,26 +1,46 @@
 // Asks for the name of a note or folder.
 
 import { useState } from "preact/hooks";
+import type { SpaceId } from "../api/space.ts";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
-import { readersOfNew, spaceOfNew } from "../spaces/new_notes.ts";
+import { SpaceChoice } from "../spaces/choice.tsx";
+import { canEdit, sharedFolders, vaultSpaces } from "../spaces/current.ts";
+import { readersOfNew } from "../spaces/texts.ts";
 import { arranging } from "./arranging.ts";
-import { makeUsualNote } from "./moves.ts";
+import { makeNote, makeUsualNote } from "./moves.ts";
+import { lastPart } from "./paths.ts";
 import { arrange } from "./texts.ts";
+import { sharedFolderOf } from "./vault.ts";
 
 export function close(): void {
   arranging.value = null;
 }
 
 /** It is loaded with the app, because people type the name at once. */
-export function NewNote() {
+export function NewNote(first: { space: SpaceId }) {
+  const [name, setName] = useState("");
+  const [space, setSpace] = useState(first.space);
+  const writable = sharedFolders.value.filter((each) => canEdit(each.space));
+  const folder = space === null ? sharedFolderOf(name.trim(), writable) : undefined;
   return (
-    <NameForm
+    <Form
       title={arrange.make.note}
-      hint={readersOfNew(spaceOfNew.value)}
-      action={arrange.create}
-      onName={makeUsualNote}
-    />
+      action={folder ? arrange.createShared : arrange.create}
+      canSend={name.trim() !== ""}
+      onSend={() => (folder ? makeNote(folder, lastPart(name), name) : makeUsualNote(space, name))}
+      onClose={close}
+    >
+      <Field
+        name={arrange.name}
+        hint={readersOfNew(folder?.space ?? space)}
+        value={name}
+        onText={setName}
+      />
+      {!folder && (
+        <SpaceChoice among={vaultSpaces.value.filter(canEdit)} chosen={space} onChoose={setSpace} />
+      )}
+    </Form>
   );
 }
 

@@ -1,11 +1,12 @@
 // Selects rows of the folders, by mouse, keyboard or finger.
 
 import type { Arranged } from "./arranging.ts";
-import { selected } from "./state.ts";
+import { parentOf } from "./paths.ts";
+import { selected, wayOf } from "./state.ts";
 
 const ROW = ".tree-row[data-path]";
 
-/** The path at which a range begins. */
+/** The way to the row at which a range begins. */
 let anchor: string | null = null;
 
 /** Returns the row of a note or folder that an element is in, or whose menu it opens. */
@@ -15,7 +16,7 @@ export function rowAt(target: EventTarget | null): HTMLElement | null {
 }
 
 export function itemOf({ dataset }: HTMLElement): Arranged {
-  return { key: dataset.key ?? null, path: dataset.path ?? "" };
+  return { space: dataset.space ?? null, key: dataset.key ?? null, path: dataset.path ?? "" };
 }
 
 /** A notes folder itself stays where it is. */
@@ -25,18 +26,19 @@ export function isMovable({ path }: Arranged): boolean {
 
 /** Returns what an action on a row concerns: all selected rows, if it is one of them. */
 export function concerned(item: Arranged): Arranged[] {
-  return selected.value.has(item.path) ? [...selected.value.values()] : [item];
+  return selected.value.has(wayOf(item)) ? [...selected.value.values()] : [item];
 }
 
 /** Lets the next range begin at a row. */
-export function beginAt({ path }: Arranged): void {
-  anchor = path;
+export function beginAt(item: Arranged): void {
+  anchor = wayOf(item);
 }
 
+/** A row of another space begins a new selection. */
 export function toggle(item: Arranged): void {
-  const after = new Map(selected.value);
-  if (!after.delete(item.path) && isMovable(item)) {
-    after.set(item.path, item);
+  const after = new Map([...selected.value].filter(([, { space }]) => space === item.space));
+  if (!after.delete(wayOf(item)) && isMovable(item)) {
+    after.set(wayOf(item), item);
   }
   selected.value = after;
   beginAt(item);
@@ -45,19 +47,26 @@ export function toggle(item: Arranged): void {
 /** Toggles a row. A first one is added to the open note, if that was clicked last. */
 export function add(item: Arranged): void {
   const row = document.querySelector<HTMLElement>(`${ROW}:has([aria-current])`);
-  if (row && selected.value.size === 0 && itemOf(row).path === anchor && anchor !== item.path) {
+  if (row && selected.value.size === 0 && wayOf(itemOf(row)) === anchor && anchor !== wayOf(item)) {
     toggle(itemOf(row));
   }
   toggle(item);
 }
 
-/** Selects the shown rows from the last chosen one to this one, and no others. */
+/** Selects the shown rows of its space from the last chosen one to this one, and no others. */
 export function selectUpTo(item: Arranged): void {
-  const items = [...document.querySelectorAll<HTMLElement>(ROW)].map(itemOf);
-  if (!items.some(({ path }) => path === anchor)) {
+  const items = [...document.querySelectorAll<HTMLElement>(ROW)]
+    .map(itemOf)
+    .filter(({ space }) => space === item.space);
+  if (!items.some((each) => wayOf(each) === anchor)) {
     beginAt(item);
   }
-  const ends = [anchor, item.path].map((end) => items.findIndex(({ path }) => path === end));
+  const ends = [anchor, wayOf(item)].map((end) => items.findIndex((each) => wayOf(each) === end));
   const range = items.slice(Math.min(...ends), Math.max(...ends) + 1).filter(isMovable);
-  selected.value = new Map(range.map((each) => [each.path, each]));
+  selected.value = new Map(range.map((each) => [wayOf(each), each]));
+}
+
+/** Returns a folder itself, or the folder of a file. */
+export function folderAt(item: Arranged): Arranged {
+  return item.key === null ? item : { ...item, key: null, path: parentOf(item.path) };
 }

@@ -1,17 +1,16 @@
 // The notes that have a tag, and its nested tags.
 
-import { spaceId } from "../api/space.ts";
 import { askToPost } from "../posting/asking.ts";
-import type { ScreenProps } from "../screens.ts";
 import { Button } from "../shell/pieces.tsx";
+import type { ScreenProps } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
 import { Level, useBranches } from "./branches.tsx";
 import { arrange, words } from "./texts.ts";
 
 /** Its name is the tag, without `#`. */
 export function Tagged({ names: [tag = ""] }: ScreenProps) {
-  const branches = useBranches("tag", `tag:${tag}`);
-  const tools = spaceId === null && (
+  const branches = useBranches("tag", `tag:${tag}`, null);
+  const tools = (
     <Button kind="text" onClick={() => askToPost({ notes: { tag } })}>
       {arrange.post}
     </Button>

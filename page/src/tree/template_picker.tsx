@@ -2,7 +2,7 @@
 
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import { located, type NodeRef, type VaultNode } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { editorFor } from "../editor/open_editors.ts";
 import { isComposing } from "../shell/composing.ts";
@@ -10,31 +10,36 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { spaceOfNew } from "../spaces/new_notes.ts";
+import { isInVault } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { whereabouts } from "./whereabouts.ts";
 
 const words = texts.writing;
 
 export interface TemplatePickerProps {
-  node: NodeDocument;
+  node: VaultNode;
   onClose: () => void;
 }
 
+/** A shared folder uses the templates of its vault. */
+const spaceOfTemplates = ({ space }: NodeRef) => (isInVault(space) ? null : space);
+
 /** Gives a note the properties of a template, and returns the text for it. */
-async function applied(key: string, note: NodeDocument): Promise<string> {
+async function applied(key: string, note: VaultNode): Promise<string> {
   const title = note.source?.item.replace(/^.*\/|\.md$/gi, "") ?? note.label;
   const body = await ask("POST /v1/templates/{key}", {
     path: { key },
     body: { title, ...whereabouts() },
-    space: spaceOfNew.value,
+    space: spaceOfTemplates(note),
   });
-  return (await ask("POST /v1/nodes/{key}/front-matter", { path: { key: note.key }, body })).text;
+  return (await ask("POST /v1/nodes/{key}/front-matter", { ...located(note), body })).text;
 }
 
 export function TemplatePicker({ node, onClose }: TemplatePickerProps) {
   const id = useId();
-  const { value, problem, refresh } = useAnswer("GET /v1/templates", { space: spaceOfNew.value });
+  const { value, problem, refresh } = useAnswer("GET /v1/templates", {
+    space: spaceOfTemplates(node),
+  });
   const [text, setText] = useState("");
   const [at, setAt] = useState(0);
   const wanted = text.toLowerCase().split(/\s+/);
@@ -45,7 +50,7 @@ export function TemplatePicker({ node, onClose }: TemplatePickerProps) {
   const [, send] = useAttempt(async () => {
     const written = await applied(picked.current, node);
     onClose();
-    setTimeout(() => editorFor(node.key)?.insert(written)); // when the dialog has given the focus back
+    setTimeout(() => editorFor(node)?.insert(written)); // when the dialog has given the focus back
   });
   const choose = (key: string | undefined) => {
     if (key !== undefined) {

@@ -2,17 +2,16 @@
 
 import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { shownSpace } from "../api/space.ts";
 import { opened, wantsFocus } from "../shell/beside.ts";
 import { FoldButton } from "../shell/fold.tsx";
-import { Later } from "../shell/later.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { remembered } from "../shell/remembered.ts";
-import { addressTo } from "../shell/route.ts";
-import { canEdit, hasShared, sharedFolders } from "../spaces/current.ts";
-import { spaceOfNew } from "../spaces/new_notes.ts";
+import { addressIn, addressTo } from "../shell/route.ts";
+import { isInVault, pathInVault, vaultSpaces } from "../spaces/current.ts";
+import { spaceName } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { Leaf, Level, useBranches } from "./branches.tsx";
+import { dropsFor } from "./dragging.ts";
 import { Arrangeable, Selection } from "./folders.tsx";
 import { useVaultPins } from "./pins.ts";
 import { reveal } from "./state.ts";
@@ -23,6 +22,7 @@ const openPath = computed(() => {
   const source = opened.value?.source;
   return source && `${source.name}/${source.item}`;
 });
+const openSpace = computed(() => opened.value?.space ?? null);
 
 export function Tree() {
   useEffect(() => {
@@ -34,9 +34,6 @@ export function Tree() {
   return (
     <nav class="tree" aria-label={texts.shell.tree} onKeyDown={followArrows}>
       <div class="tree-content">
-        {hasShared.value && (
-          <Later load={async () => (await import("../spaces/roots.tsx")).Roots} />
-        )}
         <Pinned />
         <section aria-label={words.files}>
           <div class="tree-heading">
@@ -45,13 +42,10 @@ export function Tree() {
               {texts.sidebar.allNotes}
             </a>
           </div>
-          {canEdit.value ? (
-            <Arrangeable>
-              <Files />
-            </Arrangeable>
-          ) : (
+          <Arrangeable>
             <Files />
-          )}
+            {vaultSpaces.value.map((space) => space && <OutsideVault key={space} space={space} />)}
+          </Arrangeable>
         </section>
       </div>
       <section class="tree-tags" aria-label={words.tag}>
@@ -90,40 +84,42 @@ function Pinned() {
 
 /** The notes folders, and below them the notes and mind maps that have no file. */
 function Files() {
-  const folders = useBranches("folder", "", spaceOfNew.value);
+  const folders = useBranches("folder", "", null);
   const only = folders[0].length === 1 ? folders[0][0] : undefined;
   useEffect(() => void (only && reveal(`${only.below}/`, only.space)), [only?.below, only?.space]);
-  const own = sharedFolders.value.filter(({ space }) => space === shownSpace.value);
+  const [path, space] = [openPath.value, openSpace.value];
   useEffect(() => {
-    for (const { path, source } of own) {
-      reveal(path, null);
-      reveal(`${source}/`);
+    if (path) {
+      reveal(pathInVault(space, path), null);
+      reveal(path, space);
     }
-  }, [JSON.stringify(own)]);
-  useEffect(() => openPath.subscribe((path) => path && reveal(path)), []);
+  }, [path, space]);
   return (
     <>
       <Level tree="folder" way="folder" branches={folders} />
-      <Level tree="unfiled" way="unfiled" branches={useBranches("unfiled", "", spaceOfNew.value)} />
-      {own.length > 0 && <OutsideVault />}
+      <Level tree="unfiled" way="unfiled" branches={useBranches("unfiled", "", null)} />
     </>
   );
 }
 
-/** The notes of the open shared space that are in none of its folders in the vault. */
-function OutsideVault() {
-  const [folders, unfiled] = [useBranches("folder", ""), useBranches("unfiled", "")];
-  return folders[0].length + unfiled[0].length === 0 ? null : (
+/** The notes of a shared space that are in none of its folders in the vault. */
+function OutsideVault({ space }: { space: string }) {
+  const [folders, unfiled] = [useBranches("folder", "", space), useBranches("unfiled", "", space)];
+  return isInVault(space) && folders[0].length + unfiled[0].length === 0 ? null : (
     <>
-      <h3 class="kind kind-others">{words.shared}</h3>
+      <h3 class="kind kind-others tree-heading tree-space">
+        <a href={addressIn(space, "home")} dir="auto" {...dropsFor(space)}>
+          {spaceName(space)}
+        </a>
+      </h3>
       <Level tree="folder" way="folder" branches={folders} />
-      <Level tree="unfiled" way="unfiled" branches={unfiled} />
+      <Level tree="unfiled" way={`unfiled ${space}`} branches={unfiled} />
     </>
   );
 }
 
 function Tags() {
-  return <Level tree="tag" way="tag" branches={useBranches("tag", "")} />;
+  return <Level tree="tag" way="tag" branches={useBranches("tag", "", null)} />;
 }
 
 /** Up and down go from row to row; right opens a branch, left closes it or goes to the one above. */

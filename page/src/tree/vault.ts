@@ -1,7 +1,8 @@
 // Puts the folders of shared spaces at their places in the tree of a vault.
 
 import type { SharedVaultFolder, TreeEntry } from "../api/schema.ts";
-import { isWithin, lastPart, sourceOf } from "./paths.ts";
+import type { Arranged } from "./arranging.ts";
+import { isWithin, lastPart, parentOf, sourceOf } from "./paths.ts";
 
 export interface VaultEntry extends TreeEntry {
   /** The space that has what is below it; null for the personal one. */
@@ -34,6 +35,19 @@ export function inPersonalFolder(
     }
   }
   return found;
+}
+
+/** Returns the folder of a note's path in the vault, such as `Camping/Soup`, if that is shared. */
+export function sharedFolderOf(
+  typed: string,
+  shared: readonly SharedVaultFolder[],
+): Arranged | undefined {
+  return shared.flatMap(({ space, source, path }) => {
+    const whole = `${sourceOf(path)}/${parentOf(typed)}`;
+    return isWithin(whole, path)
+      ? { space, key: null, path: source + whole.slice(path.length) }
+      : [];
+  })[0];
 }
 
 /** Returns the top of a shared space's tree: its folders that have no place in a vault. */

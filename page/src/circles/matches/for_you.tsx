@@ -7,7 +7,7 @@ import { useAnswer, useLast } from "../../api/use_answer.ts";
 import { askToPost } from "../../posting/asking.ts";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { nameOf } from "../../shell/reading.ts";
-import { addressTo } from "../../shell/route.ts";
+import { addressIn } from "../../shell/route.ts";
 import { messageOf } from "../../texts/messages.ts";
 import { texts } from "../../texts/texts.ts";
 import { NewPosts } from "../reading/new_posts.tsx";
@@ -114,7 +114,7 @@ function MatchedNote({ note, children }: MatchedNoteProps) {
     <article class="topic-entry">
       <div class="topic-head">
         <h3 dir="auto">
-          <a href={addressTo("thought", note.key)}>{nameOf(note)}</a>
+          <a href={addressIn(null, "thought", note.key)}>{nameOf(note)}</a>
         </h3>
         {children && <div class="topic-own">{children}</div>}
       </div>

@@ -12,7 +12,7 @@ export function FoundPosts({ text, isAll }: { text: string; isAll: boolean }) {
   const limit = isAll ? LIMITS.all : LIMITS.few;
   const find = async (typed: string, signal: AbortSignal) => {
     const query = { q: [...typed].slice(0, LONGEST_QUERY).join(""), limit };
-    return (await ask("GET /v1/search/posts", { query, signal })).items;
+    return (await ask("GET /v1/search/posts", { space: null, query, signal })).items;
   };
   const posts = useFinding(text, find, `${limit}`) ?? [];
   return posts.length === 0 ? null : (

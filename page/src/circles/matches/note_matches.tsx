@@ -20,7 +20,11 @@ interface NoteMatchesProps {
 export function NoteMatches({ node: { key, label }, circles }: NoteMatchesProps) {
   const concerns = (event: DaemonEvent) =>
     changesTopics(event) && (!event.type.startsWith("node.") || event.key === key);
-  const { value } = useAnswer("GET /v1/nodes/{key}/matches", { path: { key } }, concerns);
+  const { value } = useAnswer(
+    "GET /v1/nodes/{key}/matches",
+    { space: null, path: { key } },
+    concerns,
+  );
   const origin = circles.find(({ id }) => id === value?.saved_from);
   if (origin !== undefined) {
     return <LaterPosts of={key} circle={origin} />;

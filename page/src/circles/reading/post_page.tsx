@@ -4,9 +4,8 @@ import { useEffect } from "preact/hooks";
 import { ask, Problem } from "../../api/client.ts";
 import { shownText } from "../../api/published_text.ts";
 import { useReading } from "../../api/use_answer.ts";
-import type { ScreenProps } from "../../screens.ts";
 import { Button, ErrorLine, Headline } from "../../shell/pieces.tsx";
-import { addressTo, go } from "../../shell/route.ts";
+import { addressTo, goIn, type ScreenProps } from "../../shell/route.ts";
 import { changesCircles } from "../changes.ts";
 import { Byline, markAsSeen } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
@@ -28,7 +27,7 @@ export function PostPage({ names: [id = ""] }: ScreenProps) {
   }
   const save = async () => {
     const path = { id: post.circle, post: id };
-    go("thought", (await ask("POST /v1/circles/{id}/posts/{post}/note", { path })).key);
+    goIn(null, "thought", (await ask("POST /v1/circles/{id}/posts/{post}/note", { path })).key);
   };
   return (
     <article key={id} class="post-page">

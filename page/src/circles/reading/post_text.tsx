@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { attempt } from "../../shell/notice.tsx";
 import { onDemand } from "../../shell/on_demand.tsx";
 import { addStyles } from "../../shell/styles.ts";
-import { words } from "../topics/texts.ts";
+import { texts } from "../../texts/texts.ts";
 import styles from "./reading.css" with { type: "text" };
 
 addStyles(styles);
@@ -83,7 +83,11 @@ export function PostText({ text, isLazy = false, loadWhole, onToggle }: PostText
           aria-expanded={expanded !== null}
           onClick={() => attempt(toggle)}
         >
-          {expanded ? words.readLess : loadWhole ? words.readWhole : words.readMore}
+          {expanded
+            ? texts.topics.readLess
+            : loadWhole
+              ? texts.topics.readWhole
+              : texts.topics.readMore}
         </button>
       )}
     </>

@@ -2,7 +2,7 @@
 
 import type { CircleTopicDocument } from "../../api/schema.ts";
 import { nameOf } from "../../shell/reading.ts";
-import { addressTo } from "../../shell/route.ts";
+import { addressIn } from "../../shell/route.ts";
 import { SaveAsNote } from "./saving.tsx";
 import { words } from "./texts.ts";
 
@@ -14,7 +14,7 @@ export function OwnNotes({ circle, topic }: { circle: string; topic: CircleTopic
         <p>
           {words.yourNotes(notes.length)}{" "}
           {notes.map((note) => (
-            <a key={note.key} href={addressTo("thought", note.key)} dir="auto">
+            <a key={note.key} href={addressIn(null, "thought", note.key)} dir="auto">
               {nameOf(note)}
             </a>
           ))}

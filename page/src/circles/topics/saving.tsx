@@ -4,7 +4,7 @@ import { ask } from "../../api/client.ts";
 import type { SavedNoteDocument } from "../../api/schema.ts";
 import { tell } from "../../shell/notice.tsx";
 import { Button } from "../../shell/pieces.tsx";
-import { addressTo, go } from "../../shell/route.ts";
+import { addressIn, goIn } from "../../shell/route.ts";
 import { words } from "./texts.ts";
 
 interface SavingProps {
@@ -17,14 +17,14 @@ interface SavingProps {
 export function SaveAsNote({ circle, topic, saved }: SavingProps) {
   if (saved === null) {
     return (
-      <Button onClick={async () => go("thought", (await save(circle, topic)).key)}>
+      <Button onClick={async () => goIn(null, "thought", (await save(circle, topic)).key)}>
         {topic === null ? words.saveMap : words.save}
       </Button>
     );
   }
   return (
     <>
-      <a href={addressTo("thought", saved.key)}>
+      <a href={addressIn(null, "thought", saved.key)}>
         {topic === null ? words.openSavedMap : words.openSaved}
       </a>
       <AddLaterPosts circle={circle} topic={topic} saved={saved} />

@@ -3,53 +3,58 @@
 import type { Text } from "@codemirror/state";
 import { ask, Problem } from "../../api/client.ts";
 import { atEvents } from "../../api/events.ts";
-import { onSpaceChange } from "../../api/space.ts";
+import { isSameNode, type NodeRef, referenceTo, type SpaceId } from "../../api/space.ts";
 import { UndoHistory } from "./undo_history.ts";
 
 const MOST_NOTES = 20;
 
-/** Those of closed notes; the last one was closed last. */
-const kept = new Map<string, UndoHistory>();
-/** Those of open notes, each with its key. */
-const lent = new Map<UndoHistory, string>();
+/** Those of closed notes, by their references; the last one was closed last. */
+const kept = new Map<string, { note: NodeRef; history: UndoHistory }>();
+/** Those of open notes. */
+const lent = new Map<UndoHistory, NodeRef>();
+/** Each space's number that changes with each erasure, as far as this tab has followed them. */
+const erasureTags = new Map<SpaceId, Promise<number | null>>();
 
-/** The daemon's number that changes with each erasure, as far as this tab has followed them. */
-let erasureTag: Promise<number | null> | undefined;
-
-// Another space can have a note with the same key, and an undo would put this text into it.
-onSpaceChange(() => {
-  forget(() => true);
-  erasureTag = undefined;
-});
-
-atEvents(({ key, type }) => {
-  if (type.endsWith(".erased")) {
-    forget((each) => each === key);
-    erasureTag = erasureTag?.then(readErasureTag);
-  } else if (type === "lost") {
-    // A hidden or disconnected tab misses events, and cannot tell which note was erased.
-    erasureTag = erasureTag?.then(async (before) => {
-      const now = await readErasureTag();
-      if (now !== null && before !== null && now !== before) {
-        forget(() => true);
-      }
-      return now ?? before;
-    });
+atEvents((event) => {
+  for (const [space, tag] of erasureTags) {
+    if (event.type.endsWith(".erased") && space === (event.space ?? null)) {
+      forget((note) => isSameNode(note, event));
+      erasureTags.set(
+        space,
+        tag.then(() => readErasureTag(space)),
+      );
+    } else if (event.type === "lost") {
+      erasureTags.set(space, catchUp(space, tag));
+    }
   }
 });
 
+/** A disconnected tab misses events, and cannot tell which note was erased. */
+async function catchUp(space: SpaceId, tag: Promise<number | null>): Promise<number | null> {
+  const [before, now] = [await tag, await readErasureTag(space)];
+  if (now !== null && before !== null && now !== before) {
+    forget((note) => note.space === space);
+  }
+  return now ?? before;
+}
+
 /** Lends a note's history to one view, until `signal` ends. A second view of it begins its own. */
-export function borrowHistory(key: string, text: Text, signal: AbortSignal): UndoHistory {
-  const history = kept.get(key) ?? new UndoHistory(text);
-  erasureTag ??= readErasureTag();
-  kept.delete(key);
-  lent.set(history, key);
+export function borrowHistory(
+  { space, key }: NodeRef,
+  text: Text,
+  signal: AbortSignal,
+): UndoHistory {
+  const [note, reference] = [{ space, key }, referenceTo({ space, key })];
+  const history = kept.get(reference)?.history ?? new UndoHistory(text);
+  erasureTags.set(space, erasureTags.get(space) ?? readErasureTag(space));
+  kept.delete(reference);
+  lent.set(history, note);
   history.catchUp(text);
   signal.addEventListener("abort", () => {
     lent.delete(history);
     if (history.done.length + history.undone.length > 0) {
-      kept.delete(key);
-      kept.set(key, history);
+      kept.delete(reference);
+      kept.set(reference, { note, history });
     }
     for (const oldest of [...kept.keys()].slice(0, -MOST_NOTES)) {
       kept.delete(oldest);
@@ -58,21 +63,21 @@ export function borrowHistory(key: string, text: Text, signal: AbortSignal): Und
   return history;
 }
 
-function forget(isErased: (key: string) => boolean): void {
-  for (const key of [...kept.keys()].filter(isErased)) {
-    kept.delete(key);
+function forget(isErased: (note: NodeRef) => boolean): void {
+  for (const [reference] of [...kept].filter(([, { note }]) => isErased(note))) {
+    kept.delete(reference);
   }
-  for (const [history, key] of lent) {
-    if (isErased(key)) {
+  for (const [history, note] of lent) {
+    if (isErased(note)) {
       history.done.length = history.undone.length = 0;
     }
   }
 }
 
 /** Returns null while the daemon is away. */
-async function readErasureTag(): Promise<number | null> {
+async function readErasureTag(space: SpaceId): Promise<number | null> {
   try {
-    return (await ask("GET /v1/phones/erasures", {})).tag;
+    return (await ask("GET /v1/phones/erasures", { space })).tag;
   } catch (error) {
     if (error instanceof Problem) {
       return null;

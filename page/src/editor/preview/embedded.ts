@@ -4,13 +4,12 @@ import { type Extension, Facet } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import { ask } from "../../api/client.ts";
 import { afterEvents } from "../../api/events.ts";
-import type { NodeDocument } from "../../api/schema.ts";
-import { changesEdges } from "../../api/use_answer.ts";
+import { type NodeRef, type VaultNode, referenceTo, located } from "../../api/space.ts";
+import { changesEdges, readNode } from "../../api/use_answer.ts";
 import { nameOf } from "../../shell/reading.ts";
 import { decoded } from "../../shell/route.ts";
-import { sharedFolders, spaceWith } from "../../spaces/current.ts";
-import { type VaultNode, isElsewhere, located, referenceTo } from "../../spaces/references.ts";
-import { nameOfSpace } from "../../spaces/texts.ts";
+import { sharedFolders } from "../../spaces/current.ts";
+import { spaceName } from "../../spaces/texts.ts";
 import { ATTACHMENT, addressOfFile, addressOfPicture, fileCalled, fileOf, large, pictureOf, shownInText, viewerFor, waysToShow } from "../../thought/file.ts";
 import { meantBy } from "../../thought/linking.ts";
 import { element, withAttributes } from "../../viewers/elements.ts";
@@ -73,7 +72,7 @@ export class Embedded extends AbortableWidget {
   }
 
   async #content(view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
-    const { key } = view.state.facet(note);
+    const from = view.state.facet(note);
     const inText = dataPicture(this.target);
     if (inText !== null) {
       return element("span", "picture", await this.#image(words.picture, await addressOfPicture(inText)));
@@ -81,9 +80,9 @@ export class Embedded extends AbortableWidget {
     const [name, at] = partsOf(this.target);
     const pasted = onTheirWay.get(name);
     if (pasted !== undefined) {
-      return this.#picture(name, await addressOfPicture(pasted), key, signal);
+      return this.#picture(name, await addressOfPicture(pasted), from, signal);
     }
-    const node = await nodeCalled(name, key, signal);
+    const node = await nodeCalled(name, from, signal);
     const file = node && fileOf(node);
     if (node === null || file === null) {
       return node?.body ? this.#note(node, at, view, signal) : null;
@@ -93,7 +92,7 @@ export class Embedded extends AbortableWidget {
     }
     const way = waysToShow(file.type);
     if (way === "picture") {
-      return this.#picture(node.label, await pictureOf(file, signal), key, signal, node);
+      return this.#picture(node.label, await pictureOf(file, signal), from, signal, node);
     }
     const played = way === "name" ? null : element(way === "sound" ? "audio" : "video");
     return played && Object.assign(played, { src: await addressOfFile(file), controls: true, preload: "metadata" });
@@ -105,7 +104,7 @@ export class Embedded extends AbortableWidget {
     return image;
   }
 
-  async #picture(alt: string, src: string, from: string, signal: AbortSignal, known?: NodeDocument): Promise<HTMLElement> {
+  async #picture(alt: string, src: string, from: NodeRef, signal: AbortSignal, known?: VaultNode): Promise<HTMLElement> {
     const image = await this.#image(alt, src);
     shownInText.value = new Set([...shownInText.value, known ? referenceTo(known) : alt]);
     const button = Object.assign(element("button", "picture", image), { type: "button" });
@@ -117,7 +116,7 @@ export class Embedded extends AbortableWidget {
 
   async #note(node: VaultNode, at: string, view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
     const outer = view.state.facet(note);
-    const before = outer.within.length === 0 ? [outer.key] : outer.within;
+    const before = outer.within.length === 0 ? [referenceTo(outer)] : outer.within;
     const reference = referenceTo(node);
     if (before.includes(reference + at) || before.length > DEEPEST) {
       return null;
@@ -129,8 +128,7 @@ export class Embedded extends AbortableWidget {
     }
     const heading = withAttributes(element("div", "embedded-name", this.#link(nameOf(node))), { dir: "auto" });
     // Other people can read this text than the one around it.
-    const other = isElsewhere(reference) && spaceWith(located(reference).space);
-    heading.append(other ? ` · ${nameOfSpace(other)}` : "");
+    heading.append(node.space === outer.space ? "" : ` · ${spaceName(node.space)}`);
     const parent = element("div", "embedded-note", heading);
     const look = view.state.facet(embeddedLook).map((each) => each());
     const nesting = { node, within: [...before, reference + at], look, root: view.root as ShadowRoot, signal };
@@ -141,12 +139,12 @@ export class Embedded extends AbortableWidget {
 
 /** Returns the text of a note, or that of a place in it; null if it has no such place. */
 export async function embeddedText(node: VaultNode, at: string, signal: AbortSignal): Promise<string | null> {
-  const text = await ask("GET /v1/nodes/{key}/body", { ...located(referenceTo(node)), signal });
+  const text = await ask("GET /v1/nodes/{key}/body", { ...located(node), signal });
   const part = at === "" ? { from: 0, end: text.length } : placeIn(text, at);
   return part && text.slice(part.from, part.end).trim();
 }
 
-export async function nodeCalled(name: string, from: string, signal: AbortSignal): Promise<VaultNode | null> {
+export async function nodeCalled(name: string, from: NodeRef, signal: AbortSignal): Promise<VaultNode | null> {
   const writer = located(from);
   const query = { type: ATTACHMENT, direction: "out", limit: MOST_FILES } as const;
   const { items } = await ask("GET /v1/nodes/{key}/neighbours", { ...writer, query, signal });
@@ -157,9 +155,5 @@ export async function nodeCalled(name: string, from: string, signal: AbortSignal
   }
   // In a vault, a nearer file of another space may have the name.
   const meant = await meantBy(name, from).catch((error: unknown) => (own ? null : Promise.reject(error)));
-  const target = meant === null ? null : located(meant);
-  if (target === null || (own !== null && target.space === own.space)) {
-    return own;
-  }
-  return { ...(await ask("GET /v1/nodes/{key}", { ...target, signal })), space: target.space };
+  return meant === null || meant.space === own?.space ? own : readNode(meant, signal);
 }

@@ -3,12 +3,11 @@
 import { forceParsing } from "@codemirror/language";
 import { EditorView, ViewPlugin, keymap } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { type NodeRef, isSameNode } from "../../api/space.ts";
 import { attempt, tell } from "../../shell/notice.tsx";
-import { type Pane, paneOf, visits, wantsBeside } from "../../shell/panes.ts";
-import { decoded, go, goIn, goInstead } from "../../shell/route.ts";
+import { type Pane, paneOf, visits, wantsBeside, shows } from "../../shell/panes.ts";
+import { decoded, go, goInstead, openNote } from "../../shell/route.ts";
 import { canEdit } from "../../spaces/current.ts";
-import { openElsewhere } from "../../spaces/opening.ts";
-import { isElsewhere } from "../../spaces/references.ts";
 import { linkName, meantBy, unclear } from "../../thought/linking.ts";
 import { withKey } from "../markdown_language.ts";
 import { treeAtSelection } from "../parsed.ts";
@@ -32,7 +31,8 @@ export function showPlace(view: EditorView, at: string): void {
     return;
   }
   if (at.startsWith(FOLLOW)) {
-    goInstead("thought", view.state.facet(note).key); // else Back would follow it again
+    const { space, key } = view.state.facet(note);
+    goInstead(space, "thought", key); // else Back would follow it again
     void attempt(() => follow(view, { target: at.slice(1), isWeb: false }));
     return;
   }
@@ -65,19 +65,18 @@ interface LinkHost {
 }
 
 function follow(view: EditorView, link: Pick<TextLink, "target" | "isWeb">, pane = paneOf(view.dom)): Promise<void> {
-  const { key, within } = view.state.facet(note);
-  const [screen, open] = visits[pane].value?.place ?? [];
+  const [from, visit] = [view.state.facet(note), visits[pane].value];
   // In a note's own page, a jump is a step that Back takes back.
-  const isPage = screen === "thought" && open === key;
-  return followLink(link, key, {
+  const isPage = visit?.place[0] === "thought" && shows(visit, from);
+  return followLink(link, from, {
     pane,
-    showPlace: within.length === 0 && !isPage && pane === paneOf(view.dom) ? (at) => showPlace(view, at) : null,
+    showPlace: from.within.length === 0 && !isPage && pane === paneOf(view.dom) ? (at) => showPlace(view, at) : null,
     rewrite: (changesIn) => view.dispatch({ changes: changesIn(view.state.sliceDoc()) }),
   });
 }
 
 /** Follows a link in the note `from`. */
-export async function followLink({ target, isWeb }: Pick<TextLink, "target" | "isWeb">, from: string, host: LinkHost): Promise<void> {
+export async function followLink({ target, isWeb }: Pick<TextLink, "target" | "isWeb">, from: NodeRef, host: LinkHost): Promise<void> {
   if (isWeb) {
     open(target, "_blank", "noopener,noreferrer");
     return;
@@ -88,15 +87,12 @@ export async function followLink({ target, isWeb }: Pick<TextLink, "target" | "i
     go("tag", tag);
     return;
   }
-  const key = name === "" ? from : await meantBy(name, from);
-  const arrive = (to: string, place = at) => goIn(host.pane ?? "main", "thought", to, ...(place === "" ? [] : [place]));
-  if (key === from && at !== "" && host.showPlace !== null) {
+  const found = await meantBy(name, from);
+  if (isSameNode(from, found) && at !== "" && host.showPlace !== null) {
     host.showPlace(at);
-  } else if (key !== null && isElsewhere(key)) {
-    await openElsewhere(key, at);
-  } else if (key !== null) {
-    arrive(key);
-  } else if (!canEdit.value || isElsewhere(from)) {
+  } else if (found !== null) {
+    openNote(found, at, host.pane);
+  } else if (!canEdit(from.space)) {
     tell(words.unwritten);
   } else {
     const sought = name.slice(name.indexOf("|") + 1);
@@ -105,11 +101,11 @@ export async function followLink({ target, isWeb }: Pick<TextLink, "target" | "i
       from,
       onChosen(node, isNew) {
         void attempt(async () => {
-          if ((await meantBy(name, from)) !== node.key) {
+          if (!isSameNode(node, await meantBy(name, from))) {
             const meant = await linkName(node, from);
             host.rewrite((text) => withKey(text, name, meant));
           }
-          arrive(node.key, isNew ? "!" : at);
+          openNote(node, isNew ? "!" : at, host.pane);
         });
       },
     };
@@ -139,7 +135,7 @@ const listeners = ViewPlugin.define((view) => {
     event.preventDefault();
     if (wantsTab && !wantsBeside(event)) {
       // Browsers do not follow links in a text that can be edited.
-      open(view.plugin(missingLinks)?.addressOf(link, view.state.facet(note).key), "_blank", "noopener,noreferrer");
+      open(view.plugin(missingLinks)?.addressOf(link, view.state.facet(note)), "_blank", "noopener,noreferrer");
     } else {
       void attempt(() => follow(view, { target: dataset["target"] ?? "", isWeb: "web" in dataset }, wantsBeside(event) ? "second" : undefined));
     }

@@ -1,8 +1,7 @@
 // The addresses of the links in a text, for the browser's tabs and its context menu.
 
-import { pageOf } from "../../api/space.ts";
-import { addressTo } from "../../shell/address.ts";
-import { isElsewhere, located } from "../../spaces/references.ts";
+import type { NodeRef } from "../../api/space.ts";
+import { addressIn, addressTo } from "../../shell/route.ts";
 import type { Target } from "./addresses.ts";
 import { partsOf } from "./targets.ts";
 
@@ -16,8 +15,8 @@ export const FOLLOW = ">";
  */
 export function addressOfLink(
   { target, isWeb }: Target,
-  from: string,
-  meant?: string | null,
+  from: NodeRef,
+  meant?: NodeRef | null,
 ): string {
   if (isWeb) {
     return target;
@@ -35,8 +34,6 @@ export function tagOf(name: string): string | undefined {
   return /^tag:([^|]+)/.exec(name)?.[1];
 }
 
-function addressOfNote(reference: string, at: string): string {
-  const { path, space } = located(reference);
-  const address = addressTo("thought", path.key, ...(at === "" ? [] : [at]));
-  return isElsewhere(reference) ? pageOf(space) + address : address;
+function addressOfNote({ space, key }: NodeRef, at: string): string {
+  return addressIn(space, "thought", key, ...(at === "" ? [] : [at]));
 }

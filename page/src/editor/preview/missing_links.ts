@@ -7,7 +7,7 @@ import { EditorView, ViewPlugin } from "@codemirror/view";
 import { Problem } from "../../api/client.ts";
 import { afterEvents } from "../../api/events.ts";
 import { paced } from "../../api/pace.ts";
-import { sharedFolders } from "../../spaces/current.ts";
+import { isSameNode, type NodeRef } from "../../api/space.ts";
 import { meantBy } from "../../thought/linking.ts";
 import { adopt } from "../look.ts";
 import { addressOfLink } from "./link_addresses.ts";
@@ -26,7 +26,7 @@ class MissingLinks {
   readonly #sheet = new CSSStyleSheet();
   readonly #missing = new Set<string>();
   /** The note that each target means. */
-  readonly #meant = new Map<string, string | null>();
+  readonly #meant = new Map<string, NodeRef | null>();
   /** The addresses of the targets, which take a hash to make. */
   readonly #addresses = new Map<string, string>();
   /** The targets whose answers still hold. */
@@ -49,11 +49,9 @@ class MissingLinks {
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #addressInUse = () => this.#address(`${ANCHORS}:is(:hover, :focus)`);
   readonly #stopEvents: () => void;
-  /** No event tells of the notes in other spaces. */
-  readonly #onFocus = () => sharedFolders.value.length > 0 && this.#checkAgain();
 
   constructor(private readonly view: EditorView) {
-    const { key } = view.state.facet(note);
+    const own = view.state.facet(note);
     const watched = {
       subtree: true,
       childList: true,
@@ -61,10 +59,9 @@ class MissingLinks {
     };
     this.#observer.observe(view.contentDOM, watched);
     this.#stopEvents = afterEvents(
-      (event) => event.type.startsWith("node.") && event.key !== key,
+      (event) => event.type.startsWith("node.") && !isSameNode(own, event),
       () => this.#checkAgain(),
     );
-    addEventListener("focus", this.#onFocus);
     view.contentDOM.addEventListener("pointerover", this.#addressInUse);
     queueMicrotask(() => this.#address());
   }
@@ -75,7 +72,6 @@ class MissingLinks {
     clearTimeout(this.#timer);
     contentDOM.removeEventListener("pointerover", this.#addressInUse);
     this.#stopEvents();
-    removeEventListener("focus", this.#onFocus);
     this.#pace.end();
     root.adoptedStyleSheets = root.adoptedStyleSheets.filter((each) => each !== this.#sheet);
   }
@@ -84,14 +80,14 @@ class MissingLinks {
   #address(selector = ANCHORS): void {
     const { dom, state, compositionStarted } = this.view;
     for (const link of compositionStarted ? [] : dom.querySelectorAll<HTMLElement>(selector)) {
-      const address = link.role === "link" ? this.addressOf(link, state.facet(note).key) : null;
+      const address = link.role === "link" ? this.addressOf(link, state.facet(note)) : null;
       if (link.getAttribute("href") !== address && link.closest(".cm-editor") === dom) {
         address === null ? link.removeAttribute("href") : link.setAttribute("href", address);
       }
     }
   }
 
-  addressOf({ dataset }: HTMLElement, from: string): string {
+  addressOf({ dataset }: HTMLElement, from: NodeRef): string {
     const target = dataset.target ?? "";
     const address =
       this.#addresses.get(target) ??
@@ -113,14 +109,21 @@ class MissingLinks {
       const isOwn = link.isConnected && link.closest(".cm-editor") === dom;
       if (isOwn && !this.#checked.has(target) && !target.startsWith("tag:")) {
         this.#checked.add(target);
-        const key = await meantBy(partsOf(target)[0], state.facet(note).key).catch(unknown);
-        if (key !== undefined && key !== this.#meant.get(target)) {
-          this.#meant.set(target, key);
+        const meant = await meantBy(partsOf(target)[0], state.facet(note)).catch(unknown);
+        if (
+          meant !== undefined &&
+          JSON.stringify(meant) !== JSON.stringify(this.#meant.get(target))
+        ) {
+          this.#meant.set(target, meant);
           this.#addresses.delete(target);
           this.#address();
         }
-        if (key !== undefined && dom.isConnected && (key === null) !== this.#missing.has(target)) {
-          this.#missing[key === null ? "add" : "delete"](target);
+        if (
+          meant !== undefined &&
+          dom.isConnected &&
+          (meant === null) !== this.#missing.has(target)
+        ) {
+          this.#missing[meant === null ? "add" : "delete"](target);
           this.#paint();
         }
       }

@@ -2,9 +2,8 @@
 
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
-import type { NodeDocument } from "../../api/schema.ts";
+import type { VaultNode } from "../../api/space.ts";
 import { nameOf } from "../../shell/reading.ts";
-import { referenceTo } from "../../spaces/references.ts";
 import { contentOf, type FileOfNode, viewerFor } from "../../thought/file.ts";
 import { canvasViewer } from "../../viewers/canvas_viewer.ts";
 import { failure } from "../../viewers/elements.ts";
@@ -16,7 +15,7 @@ import { words } from "../texts.ts";
 import { note } from "./state.ts";
 
 export interface Nesting {
-  node: NodeDocument;
+  node: VaultNode;
   /** What is embedded on the way here, each as `KEY#place`; the last one is `node`. */
   within: readonly string[];
   /** How a text is shown. */
@@ -28,7 +27,8 @@ export interface Nesting {
 export function nestedText(text: string, { node, within, look, root, signal }: Nesting): Node {
   const extensions = [
     note.of({
-      key: referenceTo(node),
+      space: node.space,
+      key: node.key,
       title: () => nameOf(node),
       within,
       isDendron: isDendron(node),

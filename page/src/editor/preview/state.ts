@@ -3,11 +3,10 @@
 import { searchPanelOpen } from "@codemirror/search";
 import { type EditorState, Facet, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin } from "@codemirror/view";
+import type { NodeRef } from "../../api/space.ts";
 import type { Span } from "../places.ts";
 
-export interface ShownNote {
-  /** That of an embedded note is a reference: it may be in another space. */
-  key: string;
+export interface ShownNote extends NodeRef {
   /** Returns its title. A first heading that says the same is not shown again. */
   title: () => string;
   /** What is embedded on the way to this text, each as `KEY#place`. */

@@ -1,8 +1,7 @@
 // A whole note as one element: title, properties, text and what it embeds.
 
-import type { NodeDocument } from "../../api/schema.ts";
+import { type NodeRef, referenceTo, type VaultNode } from "../../api/space.ts";
 import { nameOf } from "../../shell/reading.ts";
-import { referenceTo } from "../../spaces/references.ts";
 import { element, withAttributes } from "../../viewers/elements.ts";
 import { isDendron } from "../dendron.ts";
 import type { Embed } from "../preview/addresses.ts";
@@ -12,7 +11,7 @@ import type { Embeds } from "./embeds.ts";
 import { type Part, partsOfText } from "./parts.ts";
 
 interface Context {
-  key: string;
+  from: NodeRef;
   /** What is embedded on the way to this text, each as `KEY#place`. */
   within: readonly string[];
   embeds: Embeds;
@@ -21,7 +20,7 @@ interface Context {
 const AUTO = { dir: "auto" };
 
 /** What `embeds` lacks is shown by its name, and a formula as its source. */
-export function articleOf(node: NodeDocument, text: string, embeds: Embeds): HTMLElement {
+export function articleOf(node: VaultNode, text: string, embeds: Embeds): HTMLElement {
   const properties = propertiesOf(node).flatMap(([name, value]) => [
     element("dt", "", element("bdi", "", name)),
     element("dd", "", element("bdi", "", writtenOf(value))),
@@ -31,11 +30,11 @@ export function articleOf(node: NodeDocument, text: string, embeds: Embeds): HTM
     "note",
     withAttributes(element("h1", "title", nameOf(node)), AUTO),
     properties.length > 0 ? element("dl", "", ...properties) : "",
-    textOf(node, text, { key: node.key, within: [node.key], embeds }),
+    textOf(node, text, { from: node, within: [referenceTo(node)], embeds }),
   );
 }
 
-function textOf(node: NodeDocument, text: string, context: Context): Node {
+function textOf(node: VaultNode, text: string, context: Context): Node {
   return filled(new DocumentFragment(), partsOfText(text, nameOf(node), isDendron(node)), context);
 }
 
@@ -77,7 +76,7 @@ function holdsNote(part: Part, context: Context): boolean {
     return false;
   }
   return "embed" in part
-    ? "node" in (context.embeds.get(context.key, part.embed.target) ?? {})
+    ? "node" in (context.embeds.get(context.from, part.embed.target) ?? {})
     : "tag" in part && part.children.some((child) => holdsNote(child, context));
 }
 
@@ -102,8 +101,8 @@ export function formulaOf(written: string, formulas: Embeds["formulas"]): Node {
   }
 }
 
-function embedded({ target, width }: Embed, { key, within, embeds }: Context): Node {
-  const found = embeds.get(key, target);
+function embedded({ target, width }: Embed, { from, within, embeds }: Context): Node {
+  const found = embeds.get(from, target);
   if (found !== null && "image" in found) {
     return Object.assign(found.image.cloneNode(), width === null ? {} : { width });
   }
@@ -115,8 +114,6 @@ function embedded({ target, width }: Embed, { key, within, embeds }: Context): N
     "div",
     "embedded-note",
     withAttributes(element("div", "embedded-name", nameOf(node)), AUTO),
-    draw((text) =>
-      textOf(node, text, { key: referenceTo(node), within: [...within, place], embeds }),
-    ),
+    draw((text) => textOf(node, text, { from: node, within: [...within, place], embeds })),
   );
 }

@@ -3,9 +3,8 @@
 import { Text } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
 import { Problem } from "../../api/client.ts";
-import type { NodeDocument } from "../../api/schema.ts";
+import { type NodeRef, referenceTo, type VaultNode } from "../../api/space.ts";
 import { loadPart } from "../../shell/loading.ts";
-import { referenceTo } from "../../spaces/references.ts";
 import { addressOfPicture, contentOf, fileOf, viewerFor, waysToShow } from "../../thought/file.ts";
 import { printedCanvas } from "../../viewers/canvas_viewer.ts";
 import { drawDiagram } from "../../viewers/diagrams.ts";
@@ -29,7 +28,7 @@ export interface EmbeddedPicture {
 
 /** A note, or a canvas with a text for each card. */
 export interface EmbeddedNote {
-  node: NodeDocument;
+  node: VaultNode;
   /** `KEY#place` */
   place: string;
   texts: string[];
@@ -41,7 +40,7 @@ export class Embeds {
   html: Awaited<ReturnType<typeof loadHtml>> | null = null;
   /** By their sources. Null if one cannot be drawn. */
   readonly diagrams = new Map<string, HTMLImageElement | null>();
-  /** By the key of the note and the target. Null if there is nothing to show. */
+  /** By the reference of the note and the target. Null if there is nothing to show. */
   readonly #found = new Map<string, EmbeddedPicture | EmbeddedNote | null>();
   readonly #outdated = new Set<string>();
   readonly #contents = new Map<string, Blob>();
@@ -50,8 +49,8 @@ export class Embeds {
   /** Pictures are released when `signal` ends. */
   constructor(private readonly signal: AbortSignal) {}
 
-  get(from: string, target: string): EmbeddedPicture | EmbeddedNote | null {
-    return this.#found.get(`${from}\n${target}`) ?? null;
+  get(from: NodeRef, target: string): EmbeddedPicture | EmbeddedNote | null {
+    return this.#found.get(`${referenceTo(from)}\n${target}`) ?? null;
   }
 
   /** Returns the file of a picture by the address of its element. */
@@ -77,7 +76,7 @@ export class Embeds {
   }
 
   /** Fetches what is missing, and pictures until they hold `mostBytes`. Throws a `Problem`. */
-  async load(from: string, tree: Tree, doc: Text, mostBytes: number, depth = 1): Promise<void> {
+  async load(from: NodeRef, tree: Tree, doc: Text, mostBytes: number, depth = 1): Promise<void> {
     const { targets, languages, html, diagrams, hasFormula } = needsOf(tree, doc);
     await Promise.all([...languages].map(loadLanguage));
     if (hasFormula) {
@@ -100,7 +99,7 @@ export class Embeds {
     });
     await Promise.all(drawing);
     for (const target of targets) {
-      const name = `${from}\n${target}`;
+      const name = `${referenceTo(from)}\n${target}`;
       if (this.#bytes < mostBytes && (this.#outdated.delete(name) || !this.#found.has(name))) {
         this.#found.set(name, await this.#fetch(from, target).catch(whenMissing));
       }
@@ -108,13 +107,13 @@ export class Embeds {
       if (found && "texts" in found && depth <= DEEPEST) {
         for (const text of found.texts) {
           const inner = Text.of(text.split("\n"));
-          await this.load(referenceTo(found.node), parser.parse(text), inner, mostBytes, depth + 1);
+          await this.load(found.node, parser.parse(text), inner, mostBytes, depth + 1);
         }
       }
     }
   }
 
-  async #fetch(from: string, target: string): Promise<EmbeddedPicture | EmbeddedNote | null> {
+  async #fetch(from: NodeRef, target: string): Promise<EmbeddedPicture | EmbeddedNote | null> {
     const { signal } = this;
     const [name, at] = partsOf(target);
     const pasted = dataPicture(target) ?? onTheirWay.get(name);
@@ -161,11 +160,7 @@ export class Embeds {
   }
 }
 
-async function embeddedCanvas(
-  node: NodeDocument,
-  at: string,
-  content: Blob,
-): Promise<EmbeddedNote> {
+async function embeddedCanvas(node: VaultNode, at: string, content: Blob): Promise<EmbeddedNote> {
   const canvas = parseCanvas(await content.text());
   const texts = canvas.cards.map(({ text }) => text);
   return {

@@ -8,7 +8,7 @@ import { abilities } from "../../api/abilities.ts";
 import { Problem } from "../../api/client.ts";
 import type { DaemonEvent } from "../../api/event_stream.ts";
 import { afterEvents, atEvents } from "../../api/events.ts";
-import type { NodeDocument } from "../../api/schema.ts";
+import type { VaultNode } from "../../api/space.ts";
 import { changesEdges, erases } from "../../api/use_answer.ts";
 import { viewerFor } from "../../thought/file.ts";
 import { element } from "../../viewers/elements.ts";
@@ -43,11 +43,7 @@ export interface Rendered {
 }
 
 /** Makes the browser print this note in place of the page, until `signal` ends. */
-export function printerOf(
-  view: EditorView,
-  node: () => NodeDocument,
-  signal: AbortSignal,
-): Printer {
+export function printerOf(view: EditorView, node: () => VaultNode, signal: AbortSignal): Printer {
   const embeds = new Embeds(signal);
   const host = element("div", "printed");
   const root = host.attachShadow({ mode: "open" });
@@ -72,7 +68,7 @@ export function printerOf(
   const loadAll = () => {
     const doc = Text.of(text().split("\n"));
     embeds.forgetTexts();
-    return embeds.load(node().key, parser.parse(doc.toString()), doc, Number.POSITIVE_INFINITY);
+    return embeds.load(node(), parser.parse(doc.toString()), doc, Number.POSITIVE_INFINITY);
   };
   return {
     async print() {
@@ -91,13 +87,7 @@ export function printerOf(
   };
 }
 
-function loadAhead(
-  view: EditorView,
-  embeds: Embeds,
-  node: NodeDocument,
-  signal: AbortSignal,
-): void {
-  const { key } = node;
+function loadAhead(view: EditorView, embeds: Embeds, node: VaultNode, signal: AbortSignal): void {
   const own = viewerFor(node) ? OWN_FILE : "";
   let load = () => Promise.resolve();
   let last = load();
@@ -108,14 +98,14 @@ function loadAhead(
     view,
     (tree, { doc }) => {
       load = async () => {
-        await embeds.load(key, parser.parse(own), Text.of(own.split("\n")), MOST_AHEAD);
-        await embeds.load(key, tree, doc, MOST_AHEAD);
+        await embeds.load(node, parser.parse(own), Text.of(own.split("\n")), MOST_AHEAD);
+        await embeds.load(node, tree, doc, MOST_AHEAD);
       };
       queue();
     },
     { pauseMs: PAUSE_MS, signal },
   );
-  const concerns = (event: DaemonEvent) => changesEdges(key)(event) || erases(event);
+  const concerns = (event: DaemonEvent) => changesEdges(node.key)(event) || erases(event);
   const stop = afterEvents(concerns, () => {
     embeds.expireTexts();
     queue();

@@ -10,7 +10,7 @@ import { insertTable } from "./table_commands.ts";
 
 export const menuCommands = ViewPlugin.define((view) => {
   const commands: EditorCommands = {
-    key: view.state.facet(note).key,
+    note: view.state.facet(note),
     element: view.dom,
     foldAll: () => foldAll(view),
     unfoldAll: () => unfoldAll(view),

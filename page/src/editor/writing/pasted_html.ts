@@ -52,7 +52,12 @@ async function converted(html: string, cell: boolean) {
   }
   try {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const answer = await ask("POST /v1/html-to-markdown", { query: { cell }, body, signal });
+    const answer = await ask("POST /v1/html-to-markdown", {
+      space: null,
+      query: { cell },
+      body,
+      signal,
+    });
     await busyUntil(loadMessages());
     const remarks = entriesOf(answer, "remarks").map(([, text]) => text);
     return { markdown: answer.markdown, remarks: remarks.join(" ") };

@@ -4,6 +4,7 @@ import { pasteURLAsLink } from "@codemirror/lang-markdown";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { send } from "../../api/client.ts";
+import type { NodeRef } from "../../api/space.ts";
 import { tell } from "../../shell/notice.tsx";
 import { save } from "../../shell/saving.tsx";
 import { waysToShow } from "../../thought/file.ts";
@@ -30,7 +31,7 @@ function nameFor({ name }: File): string {
 }
 
 /** Attaches files to a note in the background. Returns the Markdown that embeds them. */
-export function storeFiles(key: string, title: () => string, files: readonly File[]): string {
+export function storeFiles({ space, key }: NodeRef, title: () => string, files: readonly File[]): string {
   const named = files.map((file) => new File([file], nameFor(file), { type: file.type }));
   for (const file of named) {
     const { name } = file;
@@ -38,7 +39,7 @@ export function storeFiles(key: string, title: () => string, files: readonly Fil
       onTheirWay.set(name, file);
     }
     void save({ title: title(), text: name, file }, async () => {
-      await send("POST /v1/nodes/{key}/files", { path: { key }, query: { name }, body: file });
+      await send("POST /v1/nodes/{key}/files", { space, path: { key }, query: { name }, body: file });
       onTheirWay.delete(name);
     });
   }
@@ -46,9 +47,9 @@ export function storeFiles(key: string, title: () => string, files: readonly Fil
 }
 
 function insertFiles(view: EditorView, files: readonly File[]): void {
-  const { key, title } = view.state.facet(note);
+  const shown = view.state.facet(note);
   // The caret goes into the next line, so that the picture is seen, and not its name.
-  const text = storeFiles(key, title, files) + (around(view.state, /^Table$/) ? " " : "\n");
+  const text = storeFiles(shown, shown.title, files) + (around(view.state, /^Table$/) ? " " : "\n");
   view.dispatch(view.state.replaceSelection(text), { userEvent: "input.paste", scrollIntoView: true });
 }
 

@@ -3,6 +3,7 @@
 import type { Text } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 import { signal } from "@preact/signals";
+import type { NodeRef } from "../../api/space.ts";
 import { characterOf } from "../../editor/entities.ts";
 import { adopt } from "../../editor/look.ts";
 import { parser } from "../../editor/markdown_language.ts";
@@ -36,7 +37,7 @@ export class Labels {
   #loading: Promise<unknown> = Promise.resolve();
 
   constructor(
-    private readonly key: string,
+    private readonly note: NodeRef,
     private readonly isDendron: boolean,
     until: AbortSignal,
   ) {
@@ -79,7 +80,7 @@ export class Labels {
     if ((lacksFont || /\$|!\[|<img/.test(label)) && !this.#requested.has(label)) {
       this.#request(label, async () => {
         await (lacksFont && document.fonts.load(ITALIC));
-        await this.#embeds.load(this.key, tree, doc, PICTURE.mostBytes, Number.POSITIVE_INFINITY);
+        await this.#embeds.load(this.note, tree, doc, PICTURE.mostBytes, Number.POSITIVE_INFINITY);
       });
     }
     return tick === undefined ? parts : [{ isDone: tick !== " ", width: 21, height: 15 }, ...parts];
@@ -146,7 +147,7 @@ export class Labels {
   }
 
   #picture({ target, width: wanted }: Embed): Inset | null {
-    const found = this.#embeds.get(this.key, target);
+    const found = this.#embeds.get(this.note, target);
     if (found === null || !("image" in found)) {
       return null;
     }

@@ -5,7 +5,7 @@ import { batch, computed, signal } from "@preact/signals";
 import { abilities } from "../../api/abilities.ts";
 import { ask, isReachable, Problem } from "../../api/client.ts";
 import { atEvents } from "../../api/events.ts";
-import type { NodeDocument } from "../../api/schema.ts";
+import { isSameNode, located, type SpaceId, type VaultNode } from "../../api/space.ts";
 import { isDendron } from "../../editor/dendron.ts";
 import { borrowHistory } from "../../editor/history/kept_histories.ts";
 import type { Step as TextStep, UndoHistory } from "../../editor/history/undo_history.ts";
@@ -54,6 +54,7 @@ export class NoteMap implements EditableMap {
   readonly #typedTitle = signal<string | null>(null);
   readonly #ending = new AbortController();
   #connection = new AbortController();
+  readonly space: SpaceId;
   readonly labels: Labels;
   readonly lineBreak = "<br>";
   readonly takesFiles = true;
@@ -63,8 +64,9 @@ export class NoteMap implements EditableMap {
     return structure ? treeOfNote(structure, this.#typedTitle.value, this.labels) : null;
   });
 
-  constructor(private node: NodeDocument) {
-    this.labels = new Labels(node.key, isDendron(node), this.#ending.signal);
+  constructor(private node: VaultNode) {
+    this.space = node.space;
+    this.labels = new Labels(node, isDendron(node), this.#ending.signal);
   }
 
   /** Only while there is a tree. */
@@ -88,7 +90,7 @@ export class NoteMap implements EditableMap {
   follow(): () => void {
     // The steps hold what was deleted from the text.
     const end = atEvents(
-      ({ key, type }) => key === this.node.key && type.endsWith(".erased") && this.open(),
+      (event) => isSameNode(this.node, event) && event.type.endsWith(".erased") && this.open(),
     );
     void this.open();
     return () => {
@@ -116,6 +118,7 @@ export class NoteMap implements EditableMap {
       }
     };
     const opening = {
+      space: this.space,
       key,
       title: () => this.node.label,
       isDendron: isDendron(this.node),
@@ -128,7 +131,7 @@ export class NoteMap implements EditableMap {
         : openText(opening));
       if (live !== null && !signal.aborted) {
         const note = new NoteText(live.text, emptyStructure(key, this.node.label));
-        const history = borrowHistory(key, docOf(live.text.toString()), signal);
+        const history = borrowHistory(opening, docOf(live.text.toString()), signal);
         note.followOthers((splices) => {
           if (!signal.aborted) {
             history.follow(ChangeSet.of(splices, history.text.length, "\n"));
@@ -148,7 +151,7 @@ export class NoteMap implements EditableMap {
     }
   }
 
-  setNode(node: NodeDocument): void {
+  setNode(node: VaultNode): void {
     if (node.label !== this.node.label) {
       this.#typedTitle.value = null;
       this.#note.peek()?.read(node.label);
@@ -203,7 +206,7 @@ export class NoteMap implements EditableMap {
   }
 
   async attaching(note: Named, at: Position): Promise<Addition> {
-    const name = await linkName(note, this.node.key);
+    const name = await linkName(note, this.node);
     const shown = nameOf(note).replace(/[[\]|\s]+/g, " ");
     const label = name === shown ? `[[${name}]]` : `[[${name}|${shown}]]`;
     return { op: "add", key: freshKey(), label, ...at };
@@ -266,10 +269,10 @@ export class NoteMap implements EditableMap {
     let isStored = false;
     this.#typedTitle.value = label;
     const store = async () => {
-      await (outbox && (!isReachable.value || outbox.isOnlyHere(node.key))
+      await (outbox && (!isReachable.value || outbox.isOnlyHere(node))
         ? outbox.change(node, { label })
         : ask("POST /v1/nodes/{key}/relabel", {
-            path: { key: node.key },
+            ...located(node),
             body: { label, links: true },
           }));
       isStored = true;

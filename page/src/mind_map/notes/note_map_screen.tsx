@@ -46,7 +46,7 @@ interface LoadedProps extends MapProps {
 }
 
 function Loaded({ node, otherKind, map, editing, tree }: LoadedProps) {
-  const view = useRememberedView(tree);
+  const view = useRememberedView(node.space, tree);
   const others = usePresence(map.live, map.structure, view);
   usePastedFiles(map, view);
   const find = useFind(view, () => {
@@ -76,7 +76,7 @@ function Loaded({ node, otherKind, map, editing, tree }: LoadedProps) {
         find.action,
         { name: words.exportAs("Markdown"), run: () => saveMarkdown(node) },
         otherKind,
-        canEdit.value && { name: arrange.move, run: () => askToMove([node]) },
+        canEdit(node.space) && { name: arrange.move, run: () => askToMove([node]) },
       ]}
       onTopicClick={(key, event) => void attempt(() => onTopicClick(map, view, key, event))}
     >

@@ -20,7 +20,7 @@ export function usePastedFiles(map: NoteMap, view: View): void {
     const onPaste = (event: ClipboardEvent) => {
       const files = filesIn(event);
       const field = (event.target as Element).closest?.<HTMLTextAreaElement>(".mind-map-field");
-      if (files.length > 0 && canEdit.value && (field || hasTreeFocus())) {
+      if (files.length > 0 && canEdit(view.space) && (field || hasTreeFocus())) {
         event.preventDefault();
         void attempt(() => paste(map, latest.current, files, field));
       }
@@ -37,7 +37,7 @@ async function paste(map: NoteMap, view: View, files: File[], field: HTMLTextAre
     return;
   }
   const { structure } = map;
-  const embeds = storeFiles(tree.root, () => structure.title, files);
+  const embeds = storeFiles({ space: map.space, key: tree.root }, () => structure.title, files);
   const entry = entryOf(structure, view.selected.key);
   if (field?.isConnected && view.selected.key !== tree.root) {
     const space = /\S$/.test(field.value.slice(0, field.selectionEnd)) ? " " : "";

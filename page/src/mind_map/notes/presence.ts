@@ -10,9 +10,10 @@ import {
 } from "yjs";
 import { abilities } from "../../api/abilities.ts";
 import { ask } from "../../api/client.ts";
+import type { SpaceId } from "../../api/space.ts";
 import { useReading } from "../../api/use_answer.ts";
 import type { LiveText } from "../../editor/live_text.ts";
-import { space } from "../../spaces/current.ts";
+import { spaceWith } from "../../spaces/current.ts";
 import { words } from "../texts.ts";
 import { ancestorsOf } from "../tree.ts";
 import type { View } from "../view.ts";
@@ -26,9 +27,9 @@ const MOST_LETTERS = 24;
 export function usePresence(
   { text, awareness }: LiveText,
   structure: Structure,
-  { selected, rows, tree }: View,
+  { space, selected, rows, tree }: View,
 ): ReadonlyMap<string, string> {
-  const name = useOwnName();
+  const name = useOwnName(space);
   useEffect(() => awareness.setLocalStateField("user", { name }), [awareness, name]);
   useEffect(() => {
     const entry = entryOf(structure, selected.key); // a new topic is not in the text yet
@@ -64,11 +65,11 @@ export function usePresence(
 }
 
 /** The person's name in a shared space, else that of the device. */
-function useOwnName(): string {
+function useOwnName(space: SpaceId): string {
   const { value } = useReading("devices", async (signal) =>
-    abilities.outbox ? null : ask("GET /v1/devices", { signal }),
+    abilities.outbox ? null : ask("GET /v1/devices", { space, signal }),
   );
-  return space.value?.me ?? value?.items.find((device) => device.is_this)?.name ?? "";
+  return spaceWith(space)?.me ?? value?.items.find((device) => device.is_this)?.name ?? "";
 }
 
 function entryAt({ entries, root }: Structure, at: number): Entry {

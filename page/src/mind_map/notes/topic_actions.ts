@@ -3,7 +3,7 @@
 import { ask } from "../../api/client.ts";
 import { followLink } from "../../editor/preview/following.ts";
 import { tell } from "../../shell/notice.tsx";
-import { go } from "../../shell/route.ts";
+import { goIn } from "../../shell/route.ts";
 import { canEdit } from "../../spaces/current.ts";
 import type { ActionEntry } from "../actions.ts";
 import { beside } from "../edits.ts";
@@ -25,7 +25,7 @@ const NOT_IN_NAME = /[\\/:*?"<>|#^[\]\s]+/g;
 
 export function topicActions(map: NoteMap, view: View): ActionEntry[] {
   const { selected } = view;
-  const mayEdit = canEdit.value && selected.parent !== null;
+  const mayEdit = canEdit(map.space) && selected.parent !== null;
   const link = selected.markup?.parts.find(
     (part): part is Run => "link" in part && Boolean(part.link),
   )?.link;
@@ -46,7 +46,7 @@ export function topicActions(map: NoteMap, view: View): ActionEntry[] {
 export async function onTopicClick(map: NoteMap, view: View, key: string, event: MouseEvent) {
   const clicked = event.target as Element;
   const { target, web } = clicked.closest<HTMLElement>("[data-target]")?.dataset ?? {};
-  if (clicked.closest("[data-task]") && canEdit.value) {
+  if (clicked.closest("[data-task]") && canEdit(map.space)) {
     toggleTask(map, topicOf(view.tree, key));
   } else if (target !== undefined && key === view.selected.key && event.detail === 1) {
     await follow(map, view, { target, isWeb: web !== undefined });
@@ -59,23 +59,27 @@ function toggleTask(map: NoteMap, { key, label }: Topic): void {
 }
 
 function follow(map: NoteMap, { tree, select }: View, link: NonNullable<Run["link"]>) {
-  return followLink(link, tree.root, {
-    showPlace(at) {
-      const entry = finderIn(map.structure)(at.slice(1));
-      entry ? select(entry.key) : go("thought", tree.root, at);
+  return followLink(
+    link,
+    { space: map.space, key: tree.root },
+    {
+      showPlace(at) {
+        const entry = finderIn(map.structure)(at.slice(1));
+        entry ? select(entry.key) : goIn(map.space, "thought", tree.root, at);
+      },
+      rewrite(changesIn) {
+        const edits = map.structure.entries.flatMap(({ key, label }) => {
+          const words = wordsOf(label);
+          const now = changesIn(words).reduceRight(
+            (text, { from, to, insert }) => text.slice(0, from) + insert + text.slice(to),
+            words,
+          );
+          return now === words ? [] : { op: "rename" as const, key, label: now };
+        });
+        map.change(edits);
+      },
     },
-    rewrite(changesIn) {
-      const edits = map.structure.entries.flatMap(({ key, label }) => {
-        const words = wordsOf(label);
-        const now = changesIn(words).reduceRight(
-          (text, { from, to, insert }) => text.slice(0, from) + insert + text.slice(to),
-          words,
-        );
-        return now === words ? [] : { op: "rename" as const, key, label: now };
-      });
-      map.change(edits);
-    },
-  });
+  );
 }
 
 /** Moves the text and the subtopics of a topic to a new note, and leaves a link. */
@@ -98,13 +102,16 @@ async function extract(map: NoteMap, { tree, selected, select }: View): Promise<
   parts.push(definitionsFor(parts.join("\n"), map.structure).join("\n"));
   const body = parts.flatMap((each) => (each ? `${each}\n` : [])).join("\n");
   const thought = { text: name.trim() || words.topic, body, place: { beside: tree.root } };
-  const { node } = await ask("POST /v1/thoughts", { body: thought });
+  const { node } = await ask("POST /v1/thoughts", { space: map.space, body: thought });
   const link = await map.attaching(node, beside(tree, key, "after"));
   const isUnchanged = map.tree.peek() && read()?.join("\n") === [label, ...lines].join("\n");
   const added = { ...link, label: link.label + label.slice(wordsOf(label).length) };
   if (isUnchanged && map.change([added, { op: "delete", key, from: link.parent }])) {
     select(link.key);
-    tell(words.extracted(node.label), { name: words.openNote, run: () => go("thought", node.key) });
+    tell(words.extracted(node.label), {
+      name: words.openNote,
+      run: () => goIn(map.space, "thought", node.key),
+    });
   } else {
     tell(words.onlyCopied(node.label));
   }

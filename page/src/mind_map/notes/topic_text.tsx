@@ -4,7 +4,7 @@ import { effect } from "@preact/signals";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Awareness } from "y-protocols/awareness";
 import { Doc, type Text } from "yjs";
-import type { NodeDocument } from "../../api/schema.ts";
+import type { VaultNode } from "../../api/space.ts";
 import { isDendron } from "../../editor/dendron.ts";
 import type { OpenEditor } from "../../editor/editor.ts";
 import { loadEditor } from "../../editor/loading.ts";
@@ -26,7 +26,7 @@ import { passagesOf, type Structure } from "./structure.ts";
 
 interface TopicTextProps {
   map: NoteMap;
-  node: NodeDocument;
+  node: VaultNode;
   of: string;
   onEditor: (editor: OpenEditor | null) => void;
 }
@@ -56,7 +56,7 @@ function PassageEditor({
     const unbind = bind(live.text, map, key, index);
     const { signal } = leaving;
     loadEditor().then(({ editorOf }) => {
-      const shown = { key: node.key, title: () => node.label, isDendron: isDendron(node), signal };
+      const shown = { ...node, title: () => node.label, isDendron: isDendron(node), signal };
       const editor = host.current && !signal.aborted ? editorOf(host.current, live, shown) : null;
       if (index === 0) {
         onEditor(editor);
