@@ -2,13 +2,13 @@
 
 import { followEvents } from "./api/events.ts";
 import { openSession } from "./api/session.ts";
-import { untilReady } from "./first_run/setup.ts";
+import { untilReady } from "./api/setup.ts";
 import { loadPart } from "./shell/loading.ts";
-import { renderApp } from "./shell/render_app.tsx";
+import { renderApp } from "./frame/render_app.tsx";
 import { followPlaces } from "./shell/route.ts";
 import { followTheme } from "./shell/theme.ts";
 import "./shell/written_ahead.ts";
-import "./style/page.css";
+import "./frame/page.css";
 import { texts } from "./texts/texts.ts";
 
 export async function main(): Promise<void> {

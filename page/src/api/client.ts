@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { abilities } from "./abilities.ts";
-import { askForPhrase } from "../first_run/phrase_request.ts";
+import { askForPhrase } from "./phrase_request.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
 import { phone } from "./companion.ts";
 import { busyUntil } from "./idle.ts";

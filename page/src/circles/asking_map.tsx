@@ -10,7 +10,7 @@ import { Button } from "../shell/pieces.tsx";
 import { tellUndoable } from "../shell/undo.ts";
 import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { Holders } from "./holders.tsx";
+import { Holders } from "../editor/holders.tsx";
 import { words } from "./map_texts.ts";
 
 interface AskingMapProps {

@@ -8,8 +8,8 @@ import { Button } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
-import { moderation } from "./moderation_texts.ts";
-import { QuestionFields } from "./question.tsx";
+import { moderation } from "../opinions/moderation_texts.ts";
+import { QuestionFields } from "../opinions/question.tsx";
 
 const PRESETS = ["strict", "broad", "multilingual"] as const;
 

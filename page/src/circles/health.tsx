@@ -5,7 +5,7 @@ import { ModelOffer } from "../shell/model_offer.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
-import { moderation } from "./moderation_texts.ts";
+import { moderation } from "../opinions/moderation_texts.ts";
 import { words as topicWords } from "./topics/texts.ts";
 
 /** Who can read the circle, whether all have the same, and whether it was checked. */

@@ -10,7 +10,7 @@ import { Button } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
-import { moderation } from "./moderation_texts.ts";
+import { moderation } from "../opinions/moderation_texts.ts";
 
 const TITLES: Record<string, string> = { accepts_map: words.isOnMap, accepts_guests: moderation.admitsGuests };
 

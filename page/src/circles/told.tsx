@@ -1,18 +1,18 @@
 // What left this person for a circle, and how to post more.
 
 import { useState } from "preact/hooks";
+import { askToPost } from "../actions/asking.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { askToPost } from "../posting/asking.ts";
+import { changesCircles } from "../opinions/changes.ts";
 import { OwnPosts } from "../posting/own_posts.tsx";
+import { Tell } from "../posting/tell.tsx";
 import { words } from "../posting/texts.ts";
 import { Finder } from "../shell/finder.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { FolderPicker } from "../tree/folder_picker.tsx";
-import { changesCircles } from "./changes.ts";
-import { Tell } from "./tell.tsx";
 
 const MOST_POSTS = 1000; // a circle keeps no more of one person
 const NO_NOTES = new Set(["file", "tag", "consensus", "collective"]);

@@ -3,11 +3,11 @@
 import { ask } from "../api/client.ts";
 import type { ConflictAuthor, ConflictDocument } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn, goInstead } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
-import { canEdit } from "../spaces/current.ts";
 import { clock, dayName, texts } from "../texts/texts.ts";
 import { Version } from "./version.tsx";
 

@@ -2,9 +2,9 @@
 
 import { ask } from "../api/client.ts";
 import { referenceTo } from "../api/space.ts";
+import { inVault, useVault } from "../api/whole_vault.ts";
 import { SharedSign } from "../shell/pieces.tsx";
 import { addressIn } from "../shell/route.ts";
-import { inVault, useVault } from "../spaces/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 
 const SHOWN = 5;

@@ -4,12 +4,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { PhoneCode } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { usePolling } from "../notes/polling.ts";
+import { usePolling } from "../api/polling.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { AddField } from "./parts.tsx";
+import { AddField } from "../shell/settings_parts.tsx";
 
 const LOOK_MS = 500;
 

@@ -3,9 +3,9 @@
 import { useId } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { AttentionDocument } from "../api/schema.ts";
+import { stopsSync } from "../api/sync_status.ts";
 import { ResumeAll } from "../notes/paused.tsx";
-import { stopsSync } from "../shell/sync_status.ts";
-import { words } from "../spaces/texts.ts";
+import { words } from "../shell/space_names.ts";
 import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { Remedies } from "./remedies.tsx";

@@ -9,7 +9,7 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { ago, texts } from "../texts/texts.ts";
 import { AddPhone, words } from "./add_phone.tsx";
-import { Entry, Part } from "./parts.tsx";
+import { Entry, Part } from "../shell/settings_parts.tsx";
 import { PhoneSpaces } from "./phone_spaces.tsx";
 
 export function Browsers() {

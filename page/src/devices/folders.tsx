@@ -8,7 +8,7 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { AddField, Entry, Part, LeftOut } from "./parts.tsx";
+import { AddField, Entry, Part, LeftOut } from "../shell/settings_parts.tsx";
 
 const REFRESH_MS = 2000;
 

@@ -2,8 +2,8 @@
 
 import { useLayoutEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { type Space, spaces } from "../api/spaces.ts";
 import { attempt } from "../shell/notice.tsx";
-import { type Space, spaces } from "../spaces/current.ts";
 import { words } from "./add_phone.tsx";
 
 interface PhoneSpacesProps {

@@ -9,7 +9,7 @@ import { Dialog, Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { Entry, Part, LeftOut } from "./parts.tsx";
+import { Entry, Part, LeftOut } from "../shell/settings_parts.tsx";
 import { AccessSummary } from "./program_access.tsx";
 import { ProgramForm, Token } from "./program_form.tsx";
 import { TokenRequestList } from "./token_requests.tsx";

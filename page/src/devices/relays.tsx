@@ -6,12 +6,12 @@ import type { DeviceDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { isAdmin } from "../spaces/current.ts";
-import { spaceName } from "../spaces/texts.ts";
-import { useVault, inVault } from "../spaces/whole_vault.ts";
+import { isAdmin } from "../api/spaces.ts";
+import { spaceName } from "../shell/space_names.ts";
+import { useVault, inVault } from "../api/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { OtherStanding } from "./device_card.tsx";
-import { AddField, Entry, Part, LeftOut } from "./parts.tsx";
+import { AddField, Entry, Part, LeftOut } from "../shell/settings_parts.tsx";
 
 export function Relays({ space, relays, onChange }: { space: SpaceId; relays: readonly DeviceDocument[]; onChange: () => void }) {
   const [leaving, setLeaving] = useState<DeviceDocument | null>(null);

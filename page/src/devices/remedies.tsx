@@ -1,15 +1,15 @@
 // The buttons of the entries in the attention list.
 
 import { useState } from "preact/hooks";
+import { Crossing } from "../actions/share.tsx";
 import { ask } from "../api/client.ts";
+import { askForPhrase } from "../api/phrase_request.ts";
 import type { AttentionDocument, FollowContent } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { askForPhrase } from "../first_run/phrase_request.ts";
 import { Form, Question } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { go, settingsOf, type VaultPlace } from "../shell/route.ts";
-import { Crossing } from "../spaces/share.tsx";
 import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 

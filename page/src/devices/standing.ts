@@ -2,7 +2,7 @@
 
 import type { DeviceDocument } from "../api/schema.ts";
 import type { Texts } from "../texts/en.ts";
-import { lackedFiles } from "./standing_files.ts";
+import { lackedFiles } from "../api/standing_files.ts";
 
 /** The news in large type, and what is to be added to it. */
 export interface News {

@@ -7,14 +7,14 @@ import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { TokenRequestDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
+import { hasShared } from "../api/spaces.ts";
 import { changesTokenRequests, useAnswer } from "../api/use_answer.ts";
+import { SpaceChoice } from "../shell/choice.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { SpaceChoice } from "../spaces/choice.tsx";
-import { hasShared } from "../spaces/current.ts";
+import { Entry } from "../shell/settings_parts.tsx";
 import { texts } from "../texts/texts.ts";
-import { Entry } from "./parts.tsx";
 import { AccessSummary, FolderScope } from "./program_access.tsx";
 
 const words = texts.access;

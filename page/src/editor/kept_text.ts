@@ -9,7 +9,7 @@ import type { Outbox } from "../api/abilities.ts";
 import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { keepRefused, release } from "../shell/saving.tsx";
-import { countEdit } from "../thought/pulses.ts";
+import { countEdit } from "../actions/pulses.ts";
 import type { LiveText, Opening } from "./live_text.ts";
 import { replaceText } from "./replace_text.ts";
 

@@ -9,7 +9,7 @@ import { Problem, ask } from "../api/client.ts";
 import { type NodeRef, located } from "../api/space.ts";
 import { proxyFault } from "../shell/notice.tsx";
 import { keep, keepRefused, release } from "../shell/saving.tsx";
-import { countEdit } from "../thought/pulses.ts";
+import { countEdit } from "../actions/pulses.ts";
 import { Receipt } from "./receipt.ts";
 import { words } from "./texts.ts";
 

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { VaultNode } from "../api/space.ts";
-import { Holders } from "../circles/holders.tsx";
+import { Holders } from "./holders.tsx";
 import { FoldButton } from "../shell/fold.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { InPane, activePane } from "../shell/panes.ts";
@@ -11,7 +11,7 @@ import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit } from "../api/spaces.ts";
 import { keptHolders, votesCounted } from "./kept_votes.ts";
 import { changeProperty } from "./property_changes.ts";
 import { Value } from "./property_fields.tsx";

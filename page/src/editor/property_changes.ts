@@ -5,9 +5,9 @@
 import { Problem, ask } from "../api/client.ts";
 import type { NamedNode } from "../api/schema.ts";
 import type { NodeRef } from "../api/space.ts";
-import { type Command, refusalIn, sendBatch, tagging } from "../lists/steps.ts";
+import { type Command, refusalIn, sendBatch, tagging } from "../actions/steps.ts";
 import { loadMessages } from "../texts/messages.ts";
-import { countEdit } from "../thought/pulses.ts";
+import { countEdit } from "../actions/pulses.ts";
 import { namesIn } from "./property_values.ts";
 
 const REFUSED = 422;

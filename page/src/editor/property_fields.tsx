@@ -2,11 +2,11 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeRef } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
 import { tell } from "../shell/notice.tsx";
 import { onDemand } from "../shell/on_demand.tsx";
-import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { type Item, itemsOf, kindOf, partsOfTime, piecesOf, timeLike } from "./property_kinds.ts";
 import type { PropertyLinkProps } from "./property_link.tsx";

@@ -1,10 +1,10 @@
 // A link in the value of a property.
 
+import { meantBy } from "../actions/linking.ts";
 import type { NodeRef } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
 import { attempt } from "../shell/notice.tsx";
 import { paneOf, wantsBeside } from "../shell/panes.ts";
-import { meantBy } from "../thought/linking.ts";
 import type { Target } from "./preview/addresses.ts";
 import { followLink } from "./preview/following.ts";
 import { addressOfLink, tagOf } from "./preview/link_addresses.ts";

@@ -1,9 +1,9 @@
 // Loads the card of pending erasures only where there are some.
 
+import { asksPerson } from "../actions/erasing.ts";
 import type { SpaceId } from "../api/space.ts";
 import { erases, useAnswer } from "../api/use_answer.ts";
 import { onDemand } from "../shell/on_demand.tsx";
-import { asksPerson } from "./erasing.ts";
 
 const Pending = onDemand(async () => (await import("./pending.tsx")).Pending);
 

@@ -1,16 +1,16 @@
 // Asks before an erasure, with a list of what goes. Afterwards it says where copies remain.
 
 import { useState } from "preact/hooks";
+import { type Erasing, erasing } from "../actions/erasing.ts";
 import { type Answer, ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
 import { erases, useAnswer, useReading } from "../api/use_answer.ts";
 import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { spaceName } from "../spaces/texts.ts";
+import { spaceName } from "../shell/space_names.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { type Erasing, erasing } from "./erasing.ts";
 import { words } from "./texts.ts";
 
 type Erased = Answer<"POST /v1/erasures">;

@@ -1,14 +1,14 @@
 // Tells of erasures by other devices, as long as this one can bring them back.
 
 import { useState } from "preact/hooks";
+import { asksPerson } from "../actions/erasing.ts";
 import { type Answer, ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, SharedSign } from "../shell/pieces.tsx";
-import { canEdit } from "../spaces/current.ts";
 import { day } from "../texts/texts.ts";
-import { asksPerson } from "./erasing.ts";
 import { words } from "./texts.ts";
 
 export interface PendingProps {

@@ -2,7 +2,7 @@
 
 import { useContext, useState } from "preact/hooks";
 import { ask, type Problem } from "../api/client.ts";
-import { StartAtLogin } from "../settings/start_at_login.tsx";
+import { setup } from "../api/setup.ts";
 import { Button, Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
@@ -10,7 +10,7 @@ import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
-import { setup } from "./setup.ts";
+import { StartAtLogin } from "./start_at_login.tsx";
 import { Unlock } from "./unlock.tsx";
 
 const FORMS = { device: WithDevice, backup: WithBackup, words: WithWords };

@@ -8,7 +8,7 @@ import { Field, Labelled, PRIVATE } from "../shell/field.tsx";
 import { Headline } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { setup } from "./setup.ts";
+import { setup } from "../api/setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
 /** What a person wants for the new device, whatever the way. */

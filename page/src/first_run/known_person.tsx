@@ -5,7 +5,7 @@ import { ask } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
 import { texts } from "../texts/texts.ts";
 import { Way, WordsField } from "./form.tsx";
-import { restored } from "./setup.ts";
+import { restored } from "../api/setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
 interface KnownProps {

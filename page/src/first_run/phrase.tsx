@@ -2,13 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { phraseRequest } from "../api/phrase_request.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell, useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { phraseRequest } from "./phrase_request.ts";
 
 const words = texts.firstRun;
 const { settings } = texts;

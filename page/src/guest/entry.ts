@@ -1,6 +1,6 @@
 // The first script of the page for guests, which a relay serves at the link of a round.
 
 import "./guest.css";
-import { startApp } from "../start.ts";
+import { startApp } from "../frame/start.ts";
 
 void startApp(async () => (await import("./main.tsx")).main);

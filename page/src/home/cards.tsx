@@ -2,13 +2,13 @@
 
 import { abilities } from "../api/abilities.ts";
 import type { SpaceId } from "../api/space.ts";
+import { vaultSpaces } from "../api/spaces.ts";
 import { ConflictsCard } from "../conflicts/card.tsx";
 import { ErasureCard } from "../erasing/card.tsx";
 import { FolderCards } from "../notes/cards.tsx";
 import { FolderOffers } from "../notes/offers.tsx";
 import { EmbeddingProgress } from "../shell/embedding_progress.tsx";
 import { ModelOffer } from "../shell/model_offer.tsx";
-import { vaultSpaces } from "../spaces/current.ts";
 
 export function Cards({ space }: { space: SpaceId }) {
   const spaces = space === null ? vaultSpaces.value : [space];

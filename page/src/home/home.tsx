@@ -1,18 +1,18 @@
 // What is shown while no note is open: the recent ones, or how to get some.
 
+import { askForNote } from "../actions/arranging.ts";
 import { abilities } from "../api/abilities.ts";
 import { referenceTo } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { changesNodes } from "../api/use_answer.ts";
+import { readVaultNodes, useVault } from "../api/whole_vault.ts";
 import { dialog } from "../shell/beside.ts";
 import { Button, ErrorLine, Headline, SharedSign, ThoughtLine } from "../shell/pieces.tsx";
 import { folderNameOf } from "../shell/reading.ts";
 import { addressIn, go, type ScreenProps, settingsOf } from "../shell/route.ts";
-import { canEdit } from "../spaces/current.ts";
-import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
+import { RecentTabs } from "../shell/tabs.tsx";
 import { ago, texts } from "../texts/texts.ts";
-import { askForNote } from "../tree/arranging.ts";
 import { Cards } from "./cards.tsx";
-import { RecentTabs } from "./tabs.tsx";
 
 const SHOWN = 12;
 const RECENT = { order: "updated", written: true, subtopics: false, limit: SHOWN + 1 } as const;

@@ -3,10 +3,10 @@
 import { ask, Problem } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
 import { changesNodes, useLast, useReading } from "../api/use_answer.ts";
-import { type Remarked, SearchRemark } from "../say/search_remark.tsx";
+import { SpaceChoice } from "../shell/choice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";
-import { SpaceChoice } from "../spaces/choice.tsx";
+import { type Remarked, SearchRemark } from "../shell/search_remark.tsx";
 import { texts } from "../texts/texts.ts";
 import { hidesLinks, showsAttachments } from "./options.ts";
 

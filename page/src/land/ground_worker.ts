@@ -1,6 +1,6 @@
 // Holds the thoughts and paints the land, beside the page so that it never stands still.
 
-import { type Columns, columnsOf, dimMinor, only, withoutFiles } from "./columns.ts";
+import { type Columns, columnsOf, dimMinor, only, withoutFiles } from "../api/columns.ts";
 import type { Answers, Options, Question } from "./ground.ts";
 import { type Energy, brightest, litBy, nearest } from "./lights.ts";
 import { linesOf, linesWithin } from "./links.ts";

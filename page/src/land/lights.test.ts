@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { columnsOf } from "./columns.ts";
+import { columnsOf } from "../api/columns.ts";
 import { brightest, nearest } from "./lights.ts";
 import { reliefOf } from "./relief.ts";
 

@@ -1,6 +1,6 @@
 // Chooses the thoughts that shine: the most alive of those that are seen.
 
-import { type Columns, LAST } from "./columns.ts";
+import { type Columns, LAST } from "../api/columns.ts";
 import type { Box } from "./view.ts";
 
 /** A thought that shines. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { only } from "./columns.ts";
+import { only } from "../api/columns.ts";
 import { linesOf, linesWithin } from "./links.ts";
 
 const columns = {

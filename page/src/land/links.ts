@@ -1,6 +1,6 @@
 // Chooses the links that are drawn.
 
-import type { Columns } from "./columns.ts";
+import type { Columns } from "../api/columns.ts";
 import type { Box } from "./view.ts";
 
 /** Returns the ends of the links in an answer of `GET /v1/land/links`, as x, y, x, y. Hidden nodes have none. */

@@ -1,6 +1,6 @@
 // Paints the land: relief, a dot for each thought, and the lights.
 
-import { type Columns, LAST } from "./columns.ts";
+import { type Columns, LAST } from "../api/columns.ts";
 import type { Light } from "./lights.ts";
 import type { Relief } from "./relief.ts";
 import { type Box, type View, onLand } from "./view.ts";

@@ -1,6 +1,6 @@
 // How high the land is: where many thoughts stand, it rises out of the sea.
 
-import type { Columns } from "./columns.ts";
+import type { Columns } from "../api/columns.ts";
 import { contoursOf, topsOf } from "./contours.ts";
 import type { Box } from "./view.ts";
 

@@ -1,6 +1,6 @@
 // Which part of the land is seen, and where on the screen it is.
 
-import { LAST } from "./columns.ts";
+import { LAST } from "../api/columns.ts";
 
 export interface Point {
   x: number;

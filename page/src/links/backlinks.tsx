@@ -6,8 +6,8 @@ import type { Backlink, SpaceBacklinks } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
 import { changesEdges, useLast, useReading } from "../api/use_answer.ts";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
-import { idOf, spaces } from "../spaces/current.ts";
-import { nameOfSpace } from "../spaces/texts.ts";
+import { idOf, spaces } from "../api/spaces.ts";
+import { nameOfSpace } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
 import { linkTexts } from "./texts.ts";
 

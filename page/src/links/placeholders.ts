@@ -1,11 +1,11 @@
 // A link to a note of another space has only a placeholder in its own. That leads to the note.
 
+import { meantBy } from "../actions/linking.ts";
 import type { VaultNode } from "../api/space.ts";
+import { sharedFolders } from "../api/spaces.ts";
 import { useReading } from "../api/use_answer.ts";
 import { useRedirect } from "../shell/redirect.ts";
 import { goInstead } from "../shell/route.ts";
-import { sharedFolders } from "../spaces/current.ts";
-import { meantBy } from "../thought/linking.ts";
 
 /** Opens the note for which a node stands; returns whether the node is not to be shown. */
 export function useNoteInstead(node: VaultNode | null): boolean {

@@ -5,19 +5,19 @@ import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import type { SpaceId, VaultNode } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { erasing } from "../erasing/erasing.ts";
+import { erasing } from "../actions/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
-import { confirmIfPosted } from "../posting/asking.ts";
+import { confirmIfPosted } from "../actions/asking.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder, ThoughtChoice } from "../shell/finder.tsx";
 import { useFinding } from "../shell/finding.ts";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { askToMove } from "../tree/arranging.ts";
+import { askToMove } from "../actions/arranging.ts";
 import { arrange } from "../tree/texts.ts";
 import { nameOfNetwork, networkCalled } from "./network.ts";
-import { type Command, carryOut, moving, tagCalled, tagging } from "./steps.ts";
+import { type Command, carryOut, moving, tagCalled, tagging } from "../actions/steps.ts";
 
 interface MarkedProps {
   space: SpaceId;

@@ -5,7 +5,7 @@ import { type Given, type Problem, ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import type { SpaceId, VaultNode } from "../api/space.ts";
 import { changesNodes } from "../api/use_answer.ts";
-import { inVault, merged, useVault } from "../spaces/whole_vault.ts";
+import { inVault, merged, useVault } from "../api/whole_vault.ts";
 
 /** So many thoughts are read at first. If there are fewer, these are all. */
 export const FIRST = 100;

@@ -4,7 +4,7 @@ import { useMemo, useRef } from "preact/hooks";
 import type { VaultNode } from "../api/space.ts";
 import { ThoughtLine, SharedSign } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit } from "../api/spaces.ts";
 import { texts } from "../texts/texts.ts";
 
 interface RowProps {

@@ -1,19 +1,19 @@
 // The trash, and one of its notes to read.
 
 import { useEffect, useRef } from "preact/hooks";
+import { erasing } from "../actions/erasing.ts";
+import { carryOut } from "../actions/steps.ts";
 import { abilities } from "../api/abilities.ts";
 import type { NodeRef, VaultNode } from "../api/space.ts";
+import { canEdit, spaceWith } from "../api/spaces.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
-import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import { loadPart } from "../shell/loading.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressIn, addressTo, go, goIn, type ScreenProps } from "../shell/route.ts";
-import { canEdit, spaceWith } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Alive } from "./alive.tsx";
-import { carryOut } from "./steps.ts";
 
 const words = texts.trash;
 

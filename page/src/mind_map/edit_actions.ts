@@ -1,8 +1,8 @@
 // The actions that change a mind map, with the keys of XMind and Freeplane.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { canEdit } from "../api/spaces.ts";
 import { attempt, tell } from "../shell/notice.tsx";
-import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import type { Action } from "./actions.ts";
 import { filesIn } from "./clipboard.ts";

@@ -1,11 +1,11 @@
 // Turns what a person does in a map into edits: typing, moving, deleting, pasting.
 
 import { computed, signal } from "@preact/signals";
+import { countEdit } from "../actions/pulses.ts";
 import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { keepRefused } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
-import { countEdit } from "../thought/pulses.ts";
 import { copyBranches, withTexts } from "./clipboard.ts";
 import type { Change, EditableMap, Named } from "./editable_map.ts";
 import { applied, beside, type Edit, lastChildOf, moveAllTo, type Position } from "./edits.ts";

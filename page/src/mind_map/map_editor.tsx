@@ -2,14 +2,14 @@
 
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { deleteNote } from "../actions/deleting.ts";
+import { moveCommands } from "../actions/move.tsx";
+import { useCountedReading } from "../actions/pulses.ts";
 import type { VaultNode } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { ConflictBanner } from "../conflicts/banner.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder } from "../shell/finder.tsx";
-import { canEdit } from "../spaces/current.ts";
-import { moveCommands } from "../spaces/move.tsx";
-import { deleteNote } from "../thought/deleting.ts";
-import { useCountedReading } from "../thought/pulses.ts";
 import type { Action, ActionEntry } from "./actions.ts";
 import { editActions, linkActions, typeOver, useClipboard } from "./edit_actions.ts";
 import type { Named } from "./editable_map.ts";

@@ -1,7 +1,7 @@
 // Makes keys for topics, and begins a mind map.
 
+import { createNote } from "../actions/arranging.ts";
 import { goIn } from "../shell/route.ts";
-import { createNote } from "../tree/arranging.ts";
 import { words } from "./texts.ts";
 
 const KEY_BYTES = 8;

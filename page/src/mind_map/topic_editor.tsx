@@ -2,9 +2,9 @@
 
 import type { VaultNode } from "../api/space.ts";
 import type { OpenEditor } from "../editor/editor.ts";
+import { Large } from "../editor/files.tsx";
+import { Meaning } from "../editor/meaning.tsx";
 import { Text } from "../editor/text.tsx";
-import { Large } from "../thought/files.tsx";
-import { Meaning } from "../thought/meaning.tsx";
 
 export interface TopicEditorProps {
   node: VaultNode;

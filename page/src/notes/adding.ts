@@ -1,8 +1,8 @@
 // Keeps the files of a folder from entering a shared space unasked.
 
+import { arranging } from "../actions/arranging.ts";
 import { ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
-import { arranging } from "../tree/arranging.ts";
 import { words } from "./texts.ts";
 
 /** Calls `add` at once, or after a question if the members of a space would get existing files. */

@@ -4,15 +4,15 @@ import { useState } from "preact/hooks";
 import { ask, send, whenBroken } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Entry, Part, LeftOut } from "../devices/parts.tsx";
+import { Entry, Part, LeftOut } from "../shell/settings_parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { words as spaceWords } from "../spaces/texts.ts";
+import { words as spaceWords } from "../shell/space_names.ts";
 import { messageOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { Browse } from "./browse.tsx";
 import { download } from "./export.tsx";
-import { usePolling } from "./polling.ts";
+import { usePolling } from "../api/polling.ts";
 import { browse, words } from "./texts.ts";
 
 export function Backup({ space }: { space: SpaceId }) {

@@ -1,9 +1,9 @@
 // Tells what a restore has left to do, and if a notes folder of any space waits for the person.
 
-import { restored } from "../first_run/setup.ts";
+import { restored } from "../api/setup.ts";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, settingsOf } from "../shell/route.ts";
-import { useAttention, stopsSync } from "../shell/sync_status.ts";
+import { useAttention, stopsSync } from "../api/sync_status.ts";
 import { texts } from "../texts/texts.ts";
 import { ResumeAll } from "./paused.tsx";
 

@@ -3,7 +3,7 @@
 import { loadPart } from "../shell/loading.ts";
 import { tellNotLoaded, attempt } from "../shell/notice.tsx";
 import { place, settingsOf, go } from "../shell/route.ts";
-import { canEdit, vaultSpaces } from "../spaces/current.ts";
+import { canEdit, vaultSpaces } from "../api/spaces.ts";
 
 /** Begins to listen; returns how to end this. */
 export function followDrops(): () => void {

@@ -3,11 +3,11 @@
 import { useState } from "preact/hooks";
 import { send, whenBroken } from "../api/client.ts";
 import { type SpaceId, nameInSpace } from "../api/space.ts";
-import { Part, LeftOut } from "../devices/parts.tsx";
+import { Part, LeftOut } from "../shell/settings_parts.tsx";
 import { download as saveFile } from "../shell/download.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { spaceName } from "../spaces/texts.ts";
+import { spaceName } from "../shell/space_names.ts";
 import { words } from "./texts.ts";
 
 const SUFFIXES = { markdown: ".tar", jsonl: ".jsonl", graphml: ".graphml" } as const;

@@ -3,7 +3,7 @@
 import { useRef } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
-import { Part } from "../devices/parts.tsx";
+import { Part } from "../shell/settings_parts.tsx";
 import { tell, attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";

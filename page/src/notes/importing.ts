@@ -5,7 +5,7 @@ import { Problem, type SourceChoice, addressOf, ask } from "../api/client.ts";
 import { session } from "../api/session.ts";
 import type { SpaceId } from "../api/space.ts";
 import { loadMessages, messageOf, problemText } from "../texts/messages.ts";
-import { arranging } from "../tree/arranging.ts";
+import { arranging } from "../actions/arranging.ts";
 import { type Parcel, folderParcel, parcelsOf } from "./parcels.ts";
 import { type Packed, tarOf } from "./tar.ts";
 import { words } from "./texts.ts";

@@ -3,12 +3,12 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { nameInSpace, type SpaceId } from "../api/space.ts";
+import { pathInVault } from "../api/spaces.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { Checkbox } from "../shell/choice.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
-import { Checkbox } from "../spaces/choice.tsx";
-import { pathInVault } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { confirmIfShared } from "./adding.ts";
 import { Browse } from "./browse.tsx";

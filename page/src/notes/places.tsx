@@ -2,13 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { usePolling } from "../api/polling.ts";
 import type { PlaceChoice, VaultPlaces } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Entry, Part } from "../devices/parts.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { Entry, Part } from "../shell/settings_parts.tsx";
 import { FolderPicker } from "../tree/folder_picker.tsx";
-import { usePolling } from "./polling.ts";
 import { places } from "./texts.ts";
 
 type Kind = PlaceChoice["kind"];

@@ -3,9 +3,9 @@
 import { useState } from "preact/hooks";
 import type { CircleDocument, StanceCount } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
-import { changesCircles } from "../circles/changes.ts";
-import { moderation } from "../circles/moderation_texts.ts";
-import { canModerate } from "../circles/question.tsx";
+import { changesCircles } from "./changes.ts";
+import { moderation } from "./moderation_texts.ts";
+import { canModerate } from "./question.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";

@@ -2,11 +2,11 @@
 
 import { ask } from "../api/client.ts";
 import type { CircleDocument } from "../api/schema.ts";
-import { moderation as words } from "../circles/moderation_texts.ts";
-import { canModerate } from "../circles/question.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
+import { moderation as words } from "./moderation_texts.ts";
+import { canModerate } from "./question.tsx";
 
 interface HideButtonProps {
   circle: CircleDocument;

@@ -2,7 +2,7 @@
 
 import { ask } from "../api/client.ts";
 import type { AskedText, CircleDocument } from "../api/schema.ts";
-import { CircleQuestion } from "../circles/question.tsx";
+import { CircleQuestion } from "./question.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Answers } from "./voting.tsx";

@@ -3,8 +3,8 @@
 import type { ComponentChildren } from "preact";
 import type { CircleDocument, ReportedFacet } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { changesCircles } from "../circles/changes.ts";
-import { moderation } from "../circles/moderation_texts.ts";
+import { changesCircles } from "./changes.ts";
+import { moderation } from "./moderation_texts.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { GuestReportView } from "./guest_report.tsx";

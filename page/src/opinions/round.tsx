@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import type { AskedText, CircleDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { changesCircles } from "../circles/changes.ts";
+import { changesCircles } from "./changes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { HideButton } from "./hiding.tsx";

@@ -3,7 +3,7 @@
 import { ask } from "../api/client.ts";
 import type { CircleDocument, GuestReport } from "../api/schema.ts";
 import { useReading } from "../api/use_answer.ts";
-import { changesCircles } from "../circles/changes.ts";
+import { changesCircles } from "./changes.ts";
 
 /** Returns null without guests, if the report is private, and while the relay is away. */
 export function useGuestReport({ id, shows_guest_votes }: CircleDocument): GuestReport | null {

@@ -1,26 +1,26 @@
 // What the palette offers: all that the sidebar, the settings and the open note do.
 
+import { arranging, askForFolder, askForNote } from "../actions/arranging.ts";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
+import { canEdit, isInVault, vaultSpaces } from "../api/spaces.ts";
+import { noteActions } from "../editor/open_note.ts";
 import { newMap } from "../mind_map/new_map.ts";
 import { type Section, sections } from "../settings/sections.ts";
 import { dialog, hasTree, hidesTitles, opened } from "../shell/beside.ts";
-import { openToday, openTodayIn, toggleTree } from "../shell/keys.ts";
 import type { MenuEntry, MenuItem } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
 import { isSplit } from "../shell/panes.ts";
 import { closeSecond, go, type VaultPlace } from "../shell/route.ts";
+import { spaceName } from "../shell/space_names.ts";
 import { chooseTheme, THEMES } from "../shell/theme.ts";
 import { undoByKey } from "../shell/undo.ts";
-import { canEdit, isInVault, vaultSpaces } from "../spaces/current.ts";
-import { spaceName } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
-import { noteActions } from "../thought/open_note.ts";
 import { showTab, TABS, togglePanel } from "../thought/panel_state.ts";
-import { arranging, askForFolder, askForNote } from "../tree/arranging.ts";
 import { arrange } from "../tree/texts.ts";
+import { openToday, openTodayIn, toggleTree } from "./keys.ts";
 import { words } from "./texts.ts";
 
 export type Command = MenuItem;

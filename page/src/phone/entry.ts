@@ -1,6 +1,6 @@
 // The first script of the phone app. It loads the texts, and then the modules that use them.
 
-import { startApp } from "../start.ts";
+import { startApp } from "../frame/start.ts";
 import { loadTexts } from "../texts/tables.ts";
 
 void startApp(async () => {

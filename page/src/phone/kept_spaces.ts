@@ -1,7 +1,7 @@
 // Keeps the list of spaces, and drops what the phone may no longer keep of them.
 
 import type { SpaceList } from "../api/schema.ts";
-import { idOf } from "../spaces/current.ts";
+import { idOf } from "../api/spaces.ts";
 import { partsOfName, storedName } from "./in_space.ts";
 import { forget, whilePaired } from "./kept.ts";
 import type { Link } from "./link.ts";

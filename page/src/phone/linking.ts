@@ -6,7 +6,7 @@ import { deliver, atEvents } from "../api/events.ts";
 import { session } from "../api/session.ts";
 import type { SpaceId } from "../api/space.ts";
 import { changesNodes, erases, ofSpace } from "../api/use_answer.ts";
-import { readSpaces, spaces, vaultSpaces } from "../spaces/current.ts";
+import { readSpaces, spaces, vaultSpaces } from "../api/spaces.ts";
 import { erase, forget, noteFresh, refresh } from "./kept.ts";
 import { Link, type Standing } from "./link.ts";
 import { allWaiting, handIn, inTurn, leaveAtRelay, retryRefused } from "./outbox.ts";

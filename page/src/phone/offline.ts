@@ -3,7 +3,7 @@
 import type { NodeDocument, ShownNode } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { hashOf } from "../shell/address.ts";
-import { ATTACHMENT } from "../thought/file.ts";
+import { ATTACHMENT } from "../editor/file.ts";
 import { called, found, hasOperators } from "./finding.ts";
 import { READ, after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
 import { waitingFor } from "./outbox.ts";

@@ -8,7 +8,7 @@ import { Problem } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
 import type { ThoughtContent } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { MOST_ON_PHONE } from "../thought/file.ts";
+import { MOST_ON_PHONE } from "../editor/file.ts";
 import { addressIn } from "./in_space.ts";
 import { noteTaken } from "./kept.ts";
 import type { Link } from "./link.ts";

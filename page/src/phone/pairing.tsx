@@ -3,7 +3,7 @@
 import type { ComponentType } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { QRCanvas, frameLoop, rearCamera } from "qr/dom.js";
-import { AddField } from "../devices/parts.tsx";
+import { AddField } from "../shell/settings_parts.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead } from "../shell/route.ts";

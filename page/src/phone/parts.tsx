@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { SpaceId } from "../api/space.ts";
-import { newThought } from "../say/new_thought.ts";
+import { newThought } from "../shell/new_thought.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";

@@ -1,13 +1,13 @@
 // Stands in place of the devices: how the phone is linked, what only it has, and what it keeps.
 
 import { useEffect, useState } from "preact/hooks";
-import { Part } from "../devices/parts.tsx";
+import { Part } from "../shell/settings_parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline } from "../shell/pieces.tsx";
 import { Attention } from "../devices/attention.tsx";
-import { useSyncStatus } from "../shell/sync_status.ts";
-import { safety } from "../shell/status_line.tsx";
-import { vaultSpaces } from "../spaces/current.ts";
+import { useSyncStatus } from "../api/sync_status.ts";
+import { safety } from "../frame/status_line.tsx";
+import { vaultSpaces } from "../api/spaces.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";

@@ -1,13 +1,13 @@
 // What waits in the outbox, for each space, and what to do if a shared space refuses it.
 
 import { useState } from "preact/hooks";
-import { Part } from "../devices/parts.tsx";
+import { hasShared, idOf, spaces, vaultSpaces } from "../api/spaces.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { hasShared, idOf, spaces, vaultSpaces } from "../spaces/current.ts";
-import { nameOfSpace } from "../spaces/texts.ts";
+import { Part } from "../shell/settings_parts.tsx";
+import { nameOfSpace } from "../shell/space_names.ts";
 import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
 import { allWaiting, capture, refusals, spaceOf, waitingFor, withdraw } from "./outbox.ts";

@@ -1,7 +1,7 @@
 // What a person has chosen in the preview of many posts, and the request that follows from it.
 
+import type { Extent } from "../actions/asking.ts";
 import type { NoteOrHeading, NotePostItem, NotePreviewItem } from "../api/schema.ts";
-import type { Extent } from "./asking.ts";
 
 export const MOST_EXCERPT_BYTES = 2000;
 

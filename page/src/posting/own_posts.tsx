@@ -1,15 +1,15 @@
 // Lists a person's posts in a circle, which are updated or withdrawn together.
 
 import { useState } from "preact/hooks";
+import { askToPost } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, ContributionDocument, NotePostDocument } from "../api/schema.ts";
-import { moderation } from "../circles/moderation_texts.ts";
+import { moderation } from "../opinions/moderation_texts.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn, addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { askToPost } from "./asking.ts";
 import { hasWords } from "./choices.ts";
 import { Changes, Filter, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";

@@ -1,17 +1,16 @@
 // Shows every text that posting many notes would send, and sends exactly the ticked ones.
 
 import { useEffect, useState } from "preact/hooks";
+import type { Extent, PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
+import { isOfOlderDaemon, requestFor } from "../api/older_daemon.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
-import { isOfOlderDaemon, requestFor } from "../circles/older_daemon.ts";
-import { Readers } from "../circles/tell.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import type { Extent, PostRequest } from "./asking.ts";
 import {
   bytesOf,
   type Choices,
@@ -27,6 +26,7 @@ import {
 } from "./choices.ts";
 import { Filter, Option } from "./post_parts.tsx";
 import { PreviewRow } from "./preview_row.tsx";
+import { Readers } from "./tell.tsx";
 import { words } from "./texts.ts";
 
 const TICKING_MS = 300; // ticks within this time are one request

@@ -1,6 +1,7 @@
 // Marks a note that is posted, and shows what members have of it.
 
 import { useRef, useState } from "preact/hooks";
+import { askToPost, type PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, NotePostDocument } from "../api/schema.ts";
@@ -9,7 +10,6 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { askToPost, type PostRequest } from "./asking.ts";
 import { Changes, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 

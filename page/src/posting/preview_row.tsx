@@ -1,14 +1,14 @@
 // One note or heading in the preview: its tick, and every text that it would send.
 
 import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { Extent } from "../actions/asking.ts";
 import { shownText } from "../api/published_text.ts";
 import type { NotePreviewItem } from "../api/schema.ts";
-import { PostText } from "../circles/reading/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
-import type { Extent } from "./asking.ts";
 import { bytesOf, canPost, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
 import { Changes, Relatives } from "./post_parts.tsx";
+import { PostText } from "./post_text.tsx";
 import { words } from "./texts.ts";
 
 interface PreviewRowProps {

@@ -1,9 +1,9 @@
 // Says that notes are posted before they are deleted or erased, and offers to withdraw the posts.
 
 import { useState } from "preact/hooks";
+import type { PostsByCircle } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
 import { shownText } from "../api/published_text.ts";
-import type { PostsByCircle } from "./asking.ts";
 import { Option } from "./post_parts.tsx";
 import { words } from "./texts.ts";
 

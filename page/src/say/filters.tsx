@@ -1,7 +1,7 @@
 // Narrows the hits by tag, folder and time.
 
 import { useRef } from "preact/hooks";
-import { readVaultNodes, useVault } from "../spaces/whole_vault.ts";
+import { readVaultNodes, useVault } from "../api/whole_vault.ts";
 import { folderOf, type VaultHit } from "./hit_list.tsx";
 import type { Filters } from "./hits.ts";
 import { finding } from "./texts.ts";

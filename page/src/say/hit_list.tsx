@@ -6,8 +6,8 @@ import { Ember } from "../shell/ember.tsx";
 import { SharedSign } from "../shell/pieces.tsx";
 import { nameOf, readable } from "../shell/reading.ts";
 import { type Place, addressIn } from "../shell/route.ts";
-import { pathInVault } from "../spaces/current.ts";
-import { partsOf } from "./marks.ts";
+import { pathInVault } from "../api/spaces.ts";
+import { partsOf } from "../shell/marks.ts";
 import { finding } from "./texts.ts";
 
 const OF_PASSAGE = 60; // characters by which its place is found

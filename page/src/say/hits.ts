@@ -6,10 +6,10 @@ import type { NamedList, NearDocument, SearchList, SearchHit } from "../api/sche
 import { type SpaceId, referenceTo } from "../api/space.ts";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
-import { sharedFolders, vaultSpaces } from "../spaces/current.ts";
-import { inVault } from "../spaces/whole_vault.ts";
+import { sharedFolders, vaultSpaces } from "../api/spaces.ts";
+import { inVault } from "../api/whole_vault.ts";
 import type { VaultHit } from "./hit_list.tsx";
-import type { Remarked } from "./search_remark.tsx";
+import type { Remarked } from "../shell/search_remark.tsx";
 import { folderInSpace, mergedHits } from "./vault_hits.ts";
 
 const FIRST = 8;

@@ -7,12 +7,12 @@ import { isComposing } from "../shell/composing.ts";
 import { shows, visits } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";
+import { SearchRemark } from "../shell/search_remark.tsx";
 import { addStyles } from "../shell/styles.ts";
 import { texts } from "../texts/texts.ts";
 import { HitList, idOfHit, placeOfHit, type VaultHit } from "./hit_list.tsx";
 import { useWorded } from "./hits.ts";
 import { type KeptSearch, keptSearch, wantsField } from "./kept_search.ts";
-import { SearchRemark } from "./search_remark.tsx";
 import styles from "./sidebar_search.css" with { type: "text" };
 import { finding } from "./texts.ts";
 

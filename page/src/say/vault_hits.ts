@@ -1,10 +1,10 @@
 // Makes one search of the searches in the spaces of a vault.
 
+import { isWithin } from "../actions/paths.ts";
 import type { SearchHit, SharedVaultFolder } from "../api/schema.ts";
+import { isSameTitle } from "../shell/marks.ts";
 import { nameOf } from "../shell/reading.ts";
-import { isWithin } from "../tree/paths.ts";
 import { hasAllWords, isUnwritten } from "./hit_list.tsx";
-import { isSameTitle } from "./marks.ts";
 
 /** Scores of two spaces cannot be compared, so equally good kinds of hits take turns. */
 export function mergedHits<Hit extends SearchHit>(lists: Hit[][], words: string): Hit[] {

@@ -1,9 +1,9 @@
 // How the app looks in this browser.
 
 import { abilities } from "../api/abilities.ts";
-import { Part } from "../devices/parts.tsx";
 import { dialog, hidesTitles } from "../shell/beside.ts";
 import { Button } from "../shell/pieces.tsx";
+import { Part } from "../shell/settings_parts.tsx";
 import { chooseTheme, THEMES, theme } from "../shell/theme.ts";
 import { texts } from "../texts/texts.ts";
 

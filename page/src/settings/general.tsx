@@ -3,12 +3,12 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Part } from "../devices/parts.tsx";
+import { StartAtLogin } from "../first_run/start_at_login.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { Part } from "../shell/settings_parts.tsx";
 import { hasUnsaved } from "../shell/unsaved.ts";
 import { texts } from "../texts/texts.ts";
-import { StartAtLogin } from "./start_at_login.tsx";
 
 const words = texts.lifecycle;
 

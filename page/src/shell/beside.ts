@@ -2,7 +2,7 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { VaultNode } from "../api/space.ts";
-import { spaceWith } from "../spaces/current.ts";
+import { spaceWith } from "../api/spaces.ts";
 import { texts } from "../texts/texts.ts";
 import { visits, activePane } from "./panes.ts";
 import { nameOf, shortened } from "./reading.ts";

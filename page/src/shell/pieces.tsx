@@ -6,7 +6,7 @@ import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { isInVault, spaceWith } from "../spaces/current.ts";
+import { isInVault, spaceWith } from "../api/spaces.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
 import { PartNotLoaded } from "./loading.ts";

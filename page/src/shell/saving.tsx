@@ -5,7 +5,7 @@
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
-import { newThought } from "../say/new_thought.ts";
+import { newThought } from "./new_thought.ts";
 import { texts } from "../texts/texts.ts";
 import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";

@@ -3,7 +3,7 @@
 import { ask } from "../api/client.ts";
 import type { UndoDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit } from "../api/spaces.ts";
 import { texts } from "../texts/texts.ts";
 import { pressUndo, tell } from "./notice.tsx";
 import { visits, activePane } from "./panes.ts";

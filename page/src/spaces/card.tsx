@@ -4,15 +4,16 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { Entry } from "../devices/parts.tsx";
+import { idOf, readSpaces, type Space } from "../api/spaces.ts";
+import { Choice } from "../shell/choice.tsx";
 import { Form, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn, go, settingsOf } from "../shell/route.ts";
+import { Entry } from "../shell/settings_parts.tsx";
+import { nameOfSpace, roleName, words } from "../shell/space_names.ts";
 import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { Choice } from "./choice.tsx";
-import { idOf, readSpaces, type Space } from "./current.ts";
 import {
   InvitationCode,
   type InvitedRole,
@@ -22,7 +23,6 @@ import {
   type SpaceInvitation,
 } from "./invite.tsx";
 import { Leave } from "./leave.tsx";
-import { nameOfSpace, roleName, words } from "./texts.ts";
 
 /** `children` are its settings, while they are open. */
 export function SpaceCard({ space, children }: { space: Space; children?: ComponentChildren }) {

@@ -3,16 +3,16 @@
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { Opened } from "../api/schema.ts";
+import { readSpaces, type Space } from "../api/spaces.ts";
 import { useMinutesUntil, useStanding } from "../devices/invitation.tsx";
+import { Choice } from "../shell/choice.tsx";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { roleName, words } from "../shell/space_names.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { Choice } from "./choice.tsx";
-import { readSpaces, type Space } from "./current.ts";
-import { roleName, words } from "./texts.ts";
 
 const ROLES = ["writer", "reader", "admin"] as const;
 export type InvitedRole = (typeof ROLES)[number];

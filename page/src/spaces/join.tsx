@@ -2,14 +2,14 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../api/client.ts";
+import { readSpaces } from "../api/spaces.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";
+import { roleName, words } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
-import { readSpaces } from "./current.ts";
-import { roleName, words } from "./texts.ts";
 
 type SpaceOffer = Answer<"POST /v1/spaces/joining">;
 

@@ -2,13 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { ask, Problem } from "../api/client.ts";
+import { readSpaces, type Space } from "../api/spaces.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { forgetVisitIn } from "../shell/route.ts";
+import { nameOfSpace, words } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
-import { readSpaces, type Space } from "./current.ts";
-import { nameOfSpace, words } from "./texts.ts";
 
 export function Leave({ space, onClose }: { space: Space; onClose: () => void }) {
   // The daemon cannot tell what a closed space would lose.

@@ -1,9 +1,9 @@
 // The line above everything: who can read what each pane shows of a shared space.
 
+import { type Space, spaceWith } from "../api/spaces.ts";
 import { isSplit, visits } from "../shell/panes.ts";
 import { addressTo, place } from "../shell/route.ts";
-import { type Space, spaceWith } from "./current.ts";
-import { nameOfSpace, readersOf, words } from "./texts.ts";
+import { nameOfSpace, readersOf, words } from "../shell/space_names.ts";
 
 const NAMED_IF_NARROW = 1;
 

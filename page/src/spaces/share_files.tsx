@@ -1,9 +1,9 @@
 // Asks before existing files enter a shared space.
 
+import type { Arranging } from "../actions/arranging.ts";
+import { spaceWith } from "../api/spaces.ts";
 import { Question } from "../shell/dialogs.tsx";
-import type { Arranging } from "../tree/arranging.ts";
-import { spaceWith } from "./current.ts";
-import { readersOf, words } from "./texts.ts";
+import { readersOf, words } from "../shell/space_names.ts";
 
 export function ShareFiles(props: Extract<Arranging, { what: "files" }> & { onClose: () => void }) {
   const space = spaceWith(props.space);

@@ -1,14 +1,14 @@
 // The screen of all spaces: their members, and how to make or join one.
 
 import { useEffect, useState } from "preact/hooks";
+import { FoundForm } from "../actions/found.tsx";
 import { abilities } from "../api/abilities.ts";
-import { usePolling } from "../notes/polling.ts";
+import { usePolling } from "../api/polling.ts";
+import { elsewhere, listProblem, readSpaces, spaces } from "../api/spaces.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { words } from "../shell/space_names.ts";
 import { OtherSpaceCard, SpaceCard } from "./card.tsx";
-import { elsewhere, listProblem, readSpaces, spaces } from "./current.ts";
-import { FoundForm } from "./found.tsx";
 import { Join } from "./join.tsx";
-import { words } from "./texts.ts";
 
 const COMMANDS = ["new", "share", "invite", "join", "role", "remove", "leave"]
   .map((name) => `fractality space ${name} …`)

@@ -1,12 +1,12 @@
 // Stands in place of the page if the address names a space that cannot be shown.
 
+import { listProblem, type Space, spaces, spaceWith } from "../api/spaces.ts";
 import { visits } from "../shell/panes.ts";
 import { Rings } from "../shell/rings.tsx";
 import { addressTo } from "../shell/route.ts";
+import { words } from "../shell/space_names.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { listProblem, type Space, spaces, spaceWith } from "./current.ts";
-import { words } from "./texts.ts";
 
 export function Unavailable() {
   const [title, why] = explanation(spaceWith(visits.main.value?.space ?? null));

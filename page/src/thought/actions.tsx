@@ -1,15 +1,15 @@
 // The menu of a note, and the dialog that one of its entries has opened.
 
 import { useLayoutEffect, useState } from "preact/hooks";
+import { useCountedReading } from "../actions/pulses.ts";
 import { ask } from "../api/client.ts";
 import { useReading } from "../api/use_answer.ts";
+import { noteActions } from "../editor/open_note.ts";
 import { isSubmenu, MenuButton } from "../shell/menu.tsx";
 import { activePane } from "../shell/panes.ts";
 import { usePins } from "../tree/pins.ts";
 import { useOpened } from "./life.tsx";
 import { type NoteMenuContext, noteMenu } from "./note_menu.tsx";
-import { noteActions } from "./open_note.ts";
-import { useCountedReading } from "./pulses.ts";
 import { words } from "./texts.ts";
 
 type Dialog = Parameters<NoteMenuContext["show"]>[0];

@@ -12,10 +12,10 @@ import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressIn } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit } from "../api/spaces.ts";
 import { texts } from "../texts/texts.ts";
-import { ATTACHMENT } from "./file.ts";
-import { NAMED, RELATED, link } from "./linking.ts";
+import { ATTACHMENT } from "../editor/file.ts";
+import { NAMED, RELATED, link } from "../actions/linking.ts";
 import { type Link, linksOf } from "./links.ts";
 import { Relation } from "./relation.tsx";
 

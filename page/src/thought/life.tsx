@@ -7,9 +7,9 @@ import { useAnswer } from "../api/use_answer.ts";
 import { opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { canEdit } from "../spaces/current.ts";
+import { canEdit } from "../api/spaces.ts";
 import { figure, texts } from "../texts/texts.ts";
-import { pulse } from "./pulses.ts";
+import { pulse } from "../actions/pulses.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
 const STEP = 11; // from bar to bar, in pixels

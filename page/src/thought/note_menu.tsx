@@ -1,30 +1,30 @@
 // The actions of a note, in the order of its menu.
 
 import type { VNode } from "preact";
+import { askToMove } from "../actions/arranging.ts";
+import { askToPost } from "../actions/asking.ts";
+import { askToErase, deleteNote } from "../actions/deleting.ts";
+import { erasing } from "../actions/erasing.ts";
+import { moveCommands } from "../actions/move.tsx";
 import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import type { CircleDocument } from "../api/schema.ts";
 import type { VaultNode } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
-import { Tell } from "../circles/tell.tsx";
-import { editingCommands } from "../editor/note_commands.tsx";
-import { erasing } from "../erasing/erasing.ts";
+import { fileOf } from "../editor/file.ts";
+import { outputCommands } from "../editor/open_note.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import { words as mindMapWords } from "../mind_map/texts.ts";
-import { askToPost } from "../posting/asking.ts";
+import { Tell } from "../posting/tell.tsx";
 import type { MenuEntry, MenuItem, Submenu } from "../shell/menu.tsx";
 import { canSplit, type Pane } from "../shell/panes.ts";
 import { goIn, openNote } from "../shell/route.ts";
-import { canEdit } from "../spaces/current.ts";
-import { moveCommands } from "../spaces/move.tsx";
 import { texts } from "../texts/texts.ts";
-import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
-import { askToErase, deleteNote } from "./deleting.ts";
-import { fileOf } from "./file.ts";
-import { outputCommands } from "./open_note.ts";
+import { editingCommands } from "./note_commands.tsx";
 import { showTab } from "./panel_state.ts";
 import { words } from "./texts.ts";
 

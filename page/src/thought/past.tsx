@@ -4,12 +4,12 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ChangeDocument, DeviceDocument, DiffPart } from "../api/schema.ts";
 import type { NodeRef, SpaceId, VaultNode } from "../api/space.ts";
+import { canEdit, spaceWith } from "../api/spaces.ts";
 import { changesEdges, erases, useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
-import { canEdit, spaceWith } from "../spaces/current.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 
 const FIRST_ASKED = 50;

@@ -4,8 +4,8 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { texts } from "../texts/texts.ts";
-import { ATTACHMENT } from "./file.ts";
-import { RELATED } from "./linking.ts";
+import { ATTACHMENT } from "../editor/file.ts";
+import { RELATED } from "../actions/linking.ts";
 
 const OTHER = "";
 

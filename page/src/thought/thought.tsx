@@ -20,16 +20,16 @@ import { Sheet } from "../shell/sheet.tsx";
 import { takeWrittenAhead } from "../shell/written_ahead.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { Actions } from "./actions.tsx";
-import { Files, Large } from "./files.tsx";
-import { Meaning } from "./meaning.tsx";
-import { usePrinter } from "./open_note.ts";
+import { Files, Large } from "../editor/files.tsx";
+import { Meaning } from "../editor/meaning.tsx";
+import { usePrinter } from "../editor/open_note.ts";
 import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
-import { canEdit, pathInVault } from "../spaces/current.ts";
-import { words as spaceWords } from "../spaces/texts.ts";
-import { countEdit } from "./pulses.ts";
+import { canEdit, pathInVault } from "../api/spaces.ts";
+import { words as spaceWords } from "../shell/space_names.ts";
+import { countEdit } from "../actions/pulses.ts";
 
 export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
   const { value: node, problem } = useNode({ space, key }, ({ type }) => type.startsWith("sync."));

@@ -1,9 +1,9 @@
 // The notes that had the most energy on the day that the slider has chosen.
 
 import { ask } from "../api/client.ts";
+import { MINOR_TYPES } from "../api/columns.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
-import { MINOR_TYPES } from "../land/columns.ts";
 import { ErrorLine, ThoughtLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { momentName } from "./moment.ts";

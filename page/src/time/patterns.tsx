@@ -4,7 +4,7 @@ import type { DaemonEvent } from "../api/event_stream.ts";
 import type { ConsensusMovement, PatternDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
-import { changesCircles } from "../circles/changes.ts";
+import { changesCircles } from "../opinions/changes.ts";
 import { ErrorLine, ThoughtLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { clock, dayName, texts } from "../texts/texts.ts";

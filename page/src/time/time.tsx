@@ -2,7 +2,7 @@
 
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { RecentTabs } from "../home/tabs.tsx";
+import { RecentTabs } from "../shell/tabs.tsx";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { type ScreenProps, addressIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";

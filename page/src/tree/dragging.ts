@@ -1,11 +1,11 @@
 // Drags rows of the folders into another folder. One of another space gets them only after a question.
 
+import { type Arranged, arranging, spaceOfRows } from "../actions/arranging.ts";
+import { canMove } from "../actions/paths.ts";
 import type { SpaceId } from "../api/space.ts";
+import { canEdit } from "../api/spaces.ts";
 import { attempt } from "../shell/notice.tsx";
-import { canEdit } from "../spaces/current.ts";
-import { type Arranged, arranging, spaceOfRows } from "./arranging.ts";
 import { moveInto } from "./moves.ts";
-import { canMove } from "./paths.ts";
 import { concerned, folderAt, isMovable, itemOf, rowAt } from "./selecting.ts";
 import { dropFolder, reveal, wayOf } from "./state.ts";
 

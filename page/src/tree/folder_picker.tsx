@@ -1,18 +1,18 @@
 // Lets somebody choose a folder of their notes by typing a part of its path.
 
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { isWithin, matching, newFolder } from "../actions/paths.ts";
 import { ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
+import { pathInVault } from "../api/spaces.ts";
 import { useReading } from "../api/use_answer.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine, SharedSign } from "../shell/pieces.tsx";
-import { pathInVault } from "../spaces/current.ts";
-import { spaceName } from "../spaces/texts.ts";
+import { spaceName } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
-import { isWithin, matching, newFolder } from "./paths.ts";
 import { arrange } from "./texts.ts";
 
 const MOST_SHOWN = 200;

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { type Arranged, type Arranging, arranging } from "../actions/arranging.ts";
 import { abilities } from "../api/abilities.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
 import { attempt } from "../shell/notice.tsx";
@@ -9,7 +10,6 @@ import { canSplit, wantsBeside } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { openNote } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { beginDrag, dragLeave, dragOver, drop, endDrag } from "./dragging.ts";
 import { askToDelete, shownName } from "./moves.ts";
 import {

@@ -1,16 +1,16 @@
 // Moves, renames, deletes and makes notes and folders, each with its undo.
 
+import { type Arranged, arranging, createNote, spaceOfRows } from "../actions/arranging.ts";
+import { findPosts } from "../actions/asking.ts";
+import { lastPart, parentOf } from "../actions/paths.ts";
 import { ask } from "../api/client.ts";
 import type { MoveContent, MoveDocument, PlaceChoice } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
-import { findPosts } from "../posting/asking.ts";
 import { opened } from "../shell/beside.ts";
 import { tell } from "../shell/notice.tsx";
 import { leaveNote, openNote } from "../shell/route.ts";
 import { writeAheadAfter } from "../shell/written_ahead.ts";
 import { texts } from "../texts/texts.ts";
-import { type Arranged, arranging, createNote, spaceOfRows } from "./arranging.ts";
-import { lastPart, parentOf } from "./paths.ts";
 import { focusedNext, reveal, unselect, wayTo } from "./state.ts";
 import { arrange, trash } from "./texts.ts";
 

@@ -1,15 +1,15 @@
 // Asks for the name of a note or folder.
 
 import { useState } from "preact/hooks";
+import { arranging } from "../actions/arranging.ts";
+import { lastPart } from "../actions/paths.ts";
 import type { SpaceId } from "../api/space.ts";
+import { canEdit, sharedFolders, vaultSpaces } from "../api/spaces.ts";
+import { SpaceChoice } from "../shell/choice.tsx";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
-import { SpaceChoice } from "../spaces/choice.tsx";
-import { canEdit, sharedFolders, vaultSpaces } from "../spaces/current.ts";
-import { readersOfNew } from "../spaces/texts.ts";
-import { arranging } from "./arranging.ts";
+import { readersOfNew } from "../shell/space_names.ts";
 import { makeNote, makeUsualNote } from "./moves.ts";
-import { lastPart } from "./paths.ts";
 import { arrange } from "./texts.ts";
 import { sharedFolderOf } from "./vault.ts";
 

@@ -4,7 +4,7 @@ import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { type SpaceId, type VaultNode, type NodeRef, located } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { inVault, useVault } from "../spaces/whole_vault.ts";
+import { inVault, useVault } from "../api/whole_vault.ts";
 
 const changesPins = ({ type }: { type: string }) => /^(?:land\.changed|node\.)/.test(type);
 

@@ -1,7 +1,7 @@
 // Selects rows of the folders, by mouse, keyboard or finger.
 
-import type { Arranged } from "./arranging.ts";
-import { parentOf } from "./paths.ts";
+import type { Arranged } from "../actions/arranging.ts";
+import { parentOf } from "../actions/paths.ts";
 import { selected, wayOf } from "./state.ts";
 
 const ROW = ".tree-row[data-path]";

@@ -1,8 +1,8 @@
 // What is open, selected and focused in the tree.
 
 import { signal } from "@preact/signals";
+import type { Arranged } from "../actions/arranging.ts";
 import type { SpaceId } from "../api/space.ts";
-import type { Arranged } from "./arranging.ts";
 
 /** The open branches. Each is named by the way to it: parents can form a ring. */
 export const open = signal<ReadonlySet<string>>(new Set());

@@ -1,6 +1,6 @@
 // The notes that have a tag, and its nested tags.
 
-import { askToPost } from "../posting/asking.ts";
+import { askToPost } from "../actions/asking.ts";
 import { Button } from "../shell/pieces.tsx";
 import type { ScreenProps } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";

@@ -3,6 +3,7 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { located, type NodeRef, type VaultNode } from "../api/space.ts";
+import { isInVault } from "../api/spaces.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { editorFor } from "../editor/open_editors.ts";
 import { isComposing } from "../shell/composing.ts";
@@ -10,7 +11,6 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { isInVault } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { whereabouts } from "./whereabouts.ts";
 

@@ -2,13 +2,13 @@
 
 import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { isInVault, pathInVault, vaultSpaces } from "../api/spaces.ts";
 import { opened, wantsFocus } from "../shell/beside.ts";
 import { FoldButton } from "../shell/fold.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { remembered } from "../shell/remembered.ts";
 import { addressIn, addressTo } from "../shell/route.ts";
-import { isInVault, pathInVault, vaultSpaces } from "../spaces/current.ts";
-import { spaceName } from "../spaces/texts.ts";
+import { spaceName } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
 import { Leaf, Level, useBranches } from "./branches.tsx";
 import { dropsFor } from "./dragging.ts";

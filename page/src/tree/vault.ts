@@ -1,8 +1,8 @@
 // Puts the folders of shared spaces at their places in the tree of a vault.
 
+import type { Arranged } from "../actions/arranging.ts";
+import { isWithin, lastPart, parentOf, sourceOf } from "../actions/paths.ts";
 import type { SharedVaultFolder, TreeEntry } from "../api/schema.ts";
-import type { Arranged } from "./arranging.ts";
-import { isWithin, lastPart, parentOf, sourceOf } from "./paths.ts";
 
 export interface VaultEntry extends TreeEntry {
   /** The space that has what is below it; null for the personal one. */

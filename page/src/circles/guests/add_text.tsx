@@ -4,13 +4,13 @@ import { useState } from "preact/hooks";
 import { ask } from "../../api/client.ts";
 import { lengthOf, oneLine } from "../../api/published_text.ts";
 import type { CircleDocument } from "../../api/schema.ts";
+import { CircleQuestion } from "../../opinions/question.tsx";
+import { Readers } from "../../posting/tell.tsx";
 import { Dialog } from "../../shell/dialogs.tsx";
 import { Labelled } from "../../shell/field.tsx";
 import { tell } from "../../shell/notice.tsx";
 import { Button } from "../../shell/pieces.tsx";
 import { texts } from "../../texts/texts.ts";
-import { CircleQuestion } from "../question.tsx";
-import { Readers } from "../tell.tsx";
 import { words } from "./texts.ts";
 
 const MARKER = /^([-*•]|\d{1,3}[.)]) /;

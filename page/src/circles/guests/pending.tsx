@@ -1,9 +1,9 @@
 // Warns while the relay lacks a decision: until then, guests vote as before.
 
 import { useEffect } from "preact/hooks";
+import { usePolling } from "../../api/polling.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
-import { usePolling } from "../../notes/polling.ts";
 import { words } from "./texts.ts";
 
 const POLL_MS = 2000;

@@ -1,9 +1,9 @@
 // The texts that guests have proposed, to accept or decline.
 
 import { ask } from "../../api/client.ts";
+import { usePolling } from "../../api/polling.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
-import { usePolling } from "../../notes/polling.ts";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { words } from "./texts.ts";
 

@@ -3,11 +3,11 @@
 import { ask } from "../../api/client.ts";
 import type { CircleDocument, GuestSettings, GuestsDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
+import { changesCircles } from "../../opinions/changes.ts";
 import { GuestReportView } from "../../opinions/guest_report.tsx";
 import { copy } from "../../shell/copying.ts";
 import { download } from "../../shell/download.ts";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
-import { changesCircles } from "../changes.ts";
 import { words } from "./texts.ts";
 
 interface JointReportProps {

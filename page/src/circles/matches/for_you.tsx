@@ -1,10 +1,10 @@
 // What a circle has for this person: new posts, topics without a note of theirs, and matches.
 
 import type { ComponentChildren } from "preact";
+import { askToPost } from "../../actions/asking.ts";
 import { ask } from "../../api/client.ts";
 import type { CircleDocument, MatchedNoteDocument } from "../../api/schema.ts";
 import { useAnswer, useLast } from "../../api/use_answer.ts";
-import { askToPost } from "../../posting/asking.ts";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { nameOf } from "../../shell/reading.ts";
 import { addressIn } from "../../shell/route.ts";

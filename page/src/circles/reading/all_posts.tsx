@@ -2,17 +2,17 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../../api/client.ts";
+import { isOfOlderDaemon } from "../../api/older_daemon.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useLast, useReading } from "../../api/use_answer.ts";
+import { changesCircles } from "../../opinions/changes.ts";
 import { Everything, MOST_WORDS } from "../../opinions/everything.tsx";
+import { canModerate } from "../../opinions/question.tsx";
 import { words as opinions } from "../../opinions/words.ts";
 import { PRIVATE } from "../../shell/field.tsx";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { addressTo, goInstead } from "../../shell/route.ts";
 import { texts } from "../../texts/texts.ts";
-import { changesCircles } from "../changes.ts";
-import { isOfOlderDaemon } from "../older_daemon.ts";
-import { canModerate } from "../question.tsx";
 import { Posts } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
 import { MarkAllAsSeen } from "./new_posts.tsx";

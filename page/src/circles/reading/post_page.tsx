@@ -4,12 +4,12 @@ import { useEffect } from "preact/hooks";
 import { ask, Problem } from "../../api/client.ts";
 import { shownText } from "../../api/published_text.ts";
 import { useReading } from "../../api/use_answer.ts";
+import { changesCircles } from "../../opinions/changes.ts";
+import { PostMarkdown } from "../../posting/post_text.tsx";
 import { Button, ErrorLine, Headline } from "../../shell/pieces.tsx";
 import { addressTo, goIn, type ScreenProps } from "../../shell/route.ts";
-import { changesCircles } from "../changes.ts";
 import { Byline, markAsSeen } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
-import { PostMarkdown } from "./post_text.tsx";
 
 export function PostPage({ names: [id = ""] }: ScreenProps) {
   const asked = useReading(id, (signal) => findPost(id, signal), changesCircles);

@@ -3,11 +3,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { CircleDocument, CircleTopicDocument, ConsensusDetail } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
+import { changesCircles } from "../../opinions/changes.ts";
 import { Facets } from "../../opinions/facets.tsx";
 import { FoldButton } from "../../shell/fold.tsx";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { texts } from "../../texts/texts.ts";
-import { changesCircles } from "../changes.ts";
 import { changesTopics } from "./changes.ts";
 import { OwnNotes } from "./own_notes.tsx";
 import { Posts } from "./posts.tsx";

@@ -8,10 +8,10 @@ import { type NodeRef, type VaultNode, referenceTo, located } from "../../api/sp
 import { changesEdges, readNode } from "../../api/use_answer.ts";
 import { nameOf } from "../../shell/reading.ts";
 import { decoded } from "../../shell/route.ts";
-import { sharedFolders } from "../../spaces/current.ts";
-import { spaceName } from "../../spaces/texts.ts";
-import { ATTACHMENT, addressOfFile, addressOfPicture, fileCalled, fileOf, large, pictureOf, shownInText, viewerFor, waysToShow } from "../../thought/file.ts";
-import { meantBy } from "../../thought/linking.ts";
+import { sharedFolders } from "../../api/spaces.ts";
+import { spaceName } from "../../shell/space_names.ts";
+import { ATTACHMENT, addressOfFile, addressOfPicture, fileCalled, fileOf, large, pictureOf, shownInText, viewerFor, waysToShow } from "../file.ts";
+import { meantBy } from "../../actions/linking.ts";
 import { element, withAttributes } from "../../viewers/elements.ts";
 import { words } from "../../viewers/texts.ts";
 import { placeIn } from "../places.ts";

@@ -4,11 +4,11 @@
 // A style sheet marks them, so it reaches the links in tables and HTML too, and redraws no line.
 
 import { EditorView, ViewPlugin } from "@codemirror/view";
+import { meantBy } from "../../actions/linking.ts";
 import { Problem } from "../../api/client.ts";
 import { afterEvents } from "../../api/events.ts";
 import { paced } from "../../api/pace.ts";
 import { isSameNode, type NodeRef } from "../../api/space.ts";
-import { meantBy } from "../../thought/linking.ts";
 import { adopt } from "../look.ts";
 import { addressOfLink } from "./link_addresses.ts";
 import { note } from "./state.ts";

@@ -4,13 +4,13 @@ import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import type { VaultNode } from "../../api/space.ts";
 import { nameOf } from "../../shell/reading.ts";
-import { contentOf, type FileOfNode, viewerFor } from "../../thought/file.ts";
 import { canvasViewer } from "../../viewers/canvas_viewer.ts";
 import { failure } from "../../viewers/elements.ts";
 import { parseCanvas } from "../../viewers/json_canvas.ts";
 import { pdfViewer } from "../../viewers/pdf_viewer.ts";
 import { isDendron } from "../dendron.ts";
 import { directionOf } from "../direction.ts";
+import { contentOf, type FileOfNode, viewerFor } from "../file.ts";
 import { words } from "../texts.ts";
 import { note } from "./state.ts";
 

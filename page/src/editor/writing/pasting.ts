@@ -7,7 +7,7 @@ import { send } from "../../api/client.ts";
 import type { NodeRef } from "../../api/space.ts";
 import { tell } from "../../shell/notice.tsx";
 import { save } from "../../shell/saving.tsx";
-import { waysToShow } from "../../thought/file.ts";
+import { waysToShow } from "../file.ts";
 import { onTheirWay } from "../preview/embedded.ts";
 import { note } from "../preview/state.ts";
 import { words } from "../texts.ts";

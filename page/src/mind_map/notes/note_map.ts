@@ -2,6 +2,7 @@
 
 import { ChangeSet } from "@codemirror/state";
 import { batch, computed, signal } from "@preact/signals";
+import { linkName } from "../../actions/linking.ts";
 import { abilities } from "../../api/abilities.ts";
 import { ask, isReachable, Problem } from "../../api/client.ts";
 import { atEvents } from "../../api/events.ts";
@@ -15,7 +16,6 @@ import { tell } from "../../shell/notice.tsx";
 import { nameOf } from "../../shell/reading.ts";
 import { keepRefused, save } from "../../shell/saving.tsx";
 import { texts } from "../../texts/texts.ts";
-import { linkName } from "../../thought/linking.ts";
 import type { Change, EditableMap, Named } from "../editable_map.ts";
 import type { Edit, Position } from "../edits.ts";
 import { words } from "../texts.ts";

@@ -1,14 +1,14 @@
 // A note as a mind map. It is a module of its own, so that other maps open without the parser.
 
 import { useLayoutEffect, useMemo } from "preact/hooks";
+import { askToMove } from "../../actions/arranging.ts";
+import { canEdit } from "../../api/spaces.ts";
 import { useSecondTry } from "../../api/use_answer.ts";
+import { Large } from "../../editor/files.tsx";
+import { Meaning } from "../../editor/meaning.tsx";
+import { saveMarkdown } from "../../editor/open_note.ts";
 import { attempt } from "../../shell/notice.tsx";
 import { activePane } from "../../shell/panes.ts";
-import { canEdit } from "../../spaces/current.ts";
-import { Large } from "../../thought/files.tsx";
-import { Meaning } from "../../thought/meaning.tsx";
-import { saveMarkdown } from "../../thought/open_note.ts";
-import { askToMove } from "../../tree/arranging.ts";
 import { arrange } from "../../tree/texts.ts";
 import { Editing } from "../editing.ts";
 import { useFind } from "../find_bar.tsx";

@@ -1,9 +1,9 @@
 // Puts pasted pictures and other files on a topic.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { canEdit } from "../../api/spaces.ts";
 import { loadPart } from "../../shell/loading.ts";
 import { attempt } from "../../shell/notice.tsx";
-import { canEdit } from "../../spaces/current.ts";
 import { filesIn } from "../clipboard.ts";
 import { lastChildOf } from "../edits.ts";
 import type { View } from "../view.ts";

@@ -11,9 +11,9 @@ import {
 import { abilities } from "../../api/abilities.ts";
 import { ask } from "../../api/client.ts";
 import type { SpaceId } from "../../api/space.ts";
+import { spaceWith } from "../../api/spaces.ts";
 import { useReading } from "../../api/use_answer.ts";
 import type { LiveText } from "../../editor/live_text.ts";
-import { spaceWith } from "../../spaces/current.ts";
 import { words } from "../texts.ts";
 import { ancestorsOf } from "../tree.ts";
 import type { View } from "../view.ts";

@@ -1,10 +1,10 @@
 // What only the topics of a note can do: be tasks, have links, and become notes.
 
 import { ask } from "../../api/client.ts";
+import { canEdit } from "../../api/spaces.ts";
 import { followLink } from "../../editor/preview/following.ts";
 import { tell } from "../../shell/notice.tsx";
 import { goIn } from "../../shell/route.ts";
-import { canEdit } from "../../spaces/current.ts";
 import type { ActionEntry } from "../actions.ts";
 import { beside } from "../edits.ts";
 import { topicName } from "../names.ts";

@@ -1,0 +1,55 @@
+// Keeps up to date on how many devices everything is safe.
+
+import { useEffect } from "preact/hooks";
+import { ask } from "./client.ts";
+import type { DaemonEvent } from "./event_stream.ts";
+import { usePolling } from "./polling.ts";
+import type { AttentionDocument, Status } from "./schema.ts";
+import type { SpaceId } from "./space.ts";
+import { lackedFiles } from "./standing_files.ts";
+import { type Live, useReading } from "./use_answer.ts";
+
+const AGAIN_MS = 1500;
+const ATTENTION_MS = 10_000;
+
+export function stopsSync({ level }: AttentionDocument): boolean {
+  return level === "question" || level === "problem";
+}
+
+/** Returns what needs attention in all spaces. No event tells of folders. */
+export function useAttention(everyMs = ATTENTION_MS): readonly AttentionDocument[] | null {
+  const { value, refresh } = useReading(
+    "attention",
+    (signal) => ask("GET /v1/attention", { space: null, signal }),
+    ({ type }) => /^(?:sync|peer|spaces)\./.test(type),
+  );
+  usePolling(refresh, everyMs);
+  return value?.items ?? null;
+}
+
+/** Whether an event tells of a write, or of another device. */
+export function changesSafety({ type }: DaemonEvent): boolean {
+  return /^(?:(?:sync|peer|spaces|node|edge|history)\.|pulse$)/.test(type);
+}
+
+/** Returns the status, which follows writes and their acknowledgements in all spaces. */
+export function useSyncStatus(space: SpaceId): Live<Status> {
+  const status = useReading(
+    `${space}`,
+    (signal) => ask("GET /v1/status", { space, signal }),
+    changesSafety,
+  );
+  // A quick acknowledgement has no event, as the daemon reports only states that last.
+  useEffect(() => {
+    const isAwaited = status.value?.spaces[0]?.devices.some(
+      (each) =>
+        each.online &&
+        (each.safe
+          ? status.value?.unsynced_spaces?.length
+          : each.pending_out > 0 || lackedFiles(each)?.kind !== "skipped"),
+    );
+    const timer = isAwaited ? setTimeout(status.refresh, AGAIN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [status.value]);
+  return status;
+}
