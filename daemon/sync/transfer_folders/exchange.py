@@ -52,7 +52,7 @@ from transport.folder_sync.writing import (
 logger = logging.getLogger(__name__)
 
 SETTLING_MS: Final = 60_000
-"""Delay before writing other devices' envelopes: their authors usually do it."""
+"""Delay before writing envelopes whose authors use the folder: they usually do it."""
 LATE_MS: Final = 600_000
 """A file that another device lists counts as lost if it is missing for this long."""
 RETRY_MS: Final = 60_000
@@ -388,7 +388,11 @@ class FolderExchange:
         view = self._view()
         own = view.manifests.get(self._device)
         vector = self._port.state().vector
-        settled = {**memory.settled, self._device: vector.get(self._device, 0)}
+        awaited = view.manifests.keys() - {self._device}
+        settled = {
+            each: memory.settled.get(each, 0) if each in awaited else count
+            for each, count in vector.items()
+        }
         following = await self._next_manifest(
             view, own or self._empty_manifest(), vector if is_urgent else settled
         )

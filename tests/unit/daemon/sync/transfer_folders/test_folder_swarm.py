@@ -220,6 +220,17 @@ def listed(machine: Machine) -> list[str]:
     return [text for text, name in names.items() if name and not name.is_manifest]
 
 
+def test_nobody_waits_for_an_author_who_does_not_use_the_folder() -> None:
+    """Another member's changes are passed on in the first step."""
+    own, member = models(2)
+    member.write(b"plan")
+    FolderSwarm(0, [own, member]).settle(3)
+    assert own.vector[member.me]
+
+    (machine,) = FolderSwarm(0, [own]).machines
+    assert machine.step().complete
+
+
 def test_a_file_that_never_comes_is_written_again() -> None:
     """The machine that lacks it says so, and gets it under another name."""
     swarm = FolderSwarm(0, models(2))
