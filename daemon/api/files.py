@@ -18,6 +18,7 @@ from daemon.api import shapes
 from daemon.api.conditions import begin_stream, etag_header
 from daemon.api.cursors import decode_number, encode_cursor
 from daemon.api.graph.batch import REQUEST_BYTES
+from daemon.api.graph.vaults import attachment_folder
 from daemon.api.paging import page_of
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route
@@ -249,16 +250,17 @@ async def post_attached(call: ScopedCall, query: AttachQuery) -> web.Response:
     node = AddNode(key, name, FILE_TYPE, metadata, thought.network)
     edge = PutEdge(thought.key, key, ATTACHED)
     files, step = call.service.files, os.urandom(REQUEST_BYTES)
-    if origin_of(thought) is None or isinstance(files, GrantedFiles):
+    if (origin := origin_of(thought)) is None or isinstance(files, GrantedFiles):
         is_new = await files.attach(node, edge, step)
     else:
         from daemon.notes.folders.graph.attached_files import placing_new_file
 
+        folder = attachment_folder(call, origin)
         is_new = await files.attach(
             node,
             edge,
             step,
-            lambda each: placing_new_file(each, key, name, thought.key),
+            lambda each: placing_new_file(each, key, name, thought.key, folder),
         )
     call.shown.add(key)
     described = describe(added, kind)

@@ -112,6 +112,10 @@ class DailyNote:
         locale = date_locale(languages, form, names)
         name = without_suffix(inner_path(name or formatted(form, time, locale)) or "")
         self._name = self._day if any(map(name_fault, name.split("/"))) else name
+        if place and NewFilePlaces(graph).is_shared(
+            place.source, posixpath.join(place.folder, self._name + SUFFIX)
+        ):
+            self._name = self._day
         if settings.is_periodic:
             self._values = TemplateValues(
                 self._name, time, locale, form, is_periodic=True

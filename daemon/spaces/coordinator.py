@@ -48,7 +48,7 @@ from fractality_client.messages import message_of
 from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
-    from daemon.spaces.records import FolderRecord, UnshareRecord
+    from crdt.graph.folder_records import FolderRecord, UnshareRecord
     from daemon.spaces.vault_folders import VaultFolders
 
 logger = logging.getLogger(__name__)

@@ -7,6 +7,12 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from crdt.graph.commands import PutUnlisted
+from crdt.graph.folder_records import (
+    FolderRecord,
+    UnshareRecord,
+    decode_folder_records,
+    decode_unshare_records,
+)
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import DeviceId
 from crdt.roster.roster import Roster
@@ -16,11 +22,7 @@ from daemon.core.version import VERSION
 from daemon.spaces.open_space import RunningSpace
 from daemon.spaces.records import (
     DeviceRecord,
-    FolderRecord,
-    UnshareRecord,
     decode_device_records,
-    decode_folder_records,
-    decode_unshare_records,
     encode_device_record,
 )
 from daemon.spaces.spaces import SharedSpaces

@@ -5,9 +5,8 @@ so a device's record counts only with the signatures of both its keys.
 """
 
 import base64
-from contextlib import suppress
 from functools import lru_cache
-from typing import Annotated, Final, Literal, TypeVar
+from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -19,8 +18,6 @@ from crdt.ids import (
     DeviceId,
     SpaceId,
     format_id,
-    has_control_characters,
-    key_hash,
     parse_id,
 )
 from crdt.keys.crypto import Domain, device_id, verify_signature
@@ -34,8 +31,6 @@ from crdt.roster.member_requests import (
 from crdt.roster.roster import Roster
 
 _DEVICE: Final = f"{PROGRAM}space/"
-_FOLDER: Final = f"{PROGRAM}space folder/"
-_UNSHARED: Final = f"{PROGRAM}unshared folder/"
 _SIGNATURE_BYTES: Final = 64
 
 
@@ -68,54 +63,6 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     def device(self) -> DeviceId:
         """The device's id in the shared space."""
         return device_of_key(self.key)
-
-
-class FolderRecord(msgspec.Struct, frozen=True):
-    """The place of a space's notes folder in a vault."""
-
-    space: str
-    source: str
-    vault: str
-    """The source of the personal notes folder."""
-    path: str
-    has_new_thoughts: bool
-
-    @property
-    def field(self) -> str:
-        """The name of the record's field in the shared state node."""
-        return f"{_FOLDER}{self.space}/{key_hash(self.source):016x}"
-
-
-class UnshareRecord(msgspec.Struct, frozen=True):
-    """Says that a folder of a vault is personal again. It outranks a `FolderRecord`."""
-
-    space: str
-    source: str
-    """The folder's source in the shared space; empty if the space no longer had it."""
-    vault: str
-    path: str
-    id: str
-    """Random, so that a device acts on each request once."""
-    seen: dict[str, int]
-    """The requesting device's version vector of the space, for the person's devices.
-    Only 0.8.0 reads it."""
-    preparing: str = ""
-    """The requesting device, until it has made the personal notes. The others wait."""
-    outdated: list[str] = []
-    """Ids of deleted notes and replaced attachments, from the requesting device."""
-
-    @property
-    def field(self) -> str:
-        """The name of the record's field in the shared state node."""
-        name = self.source or f"/{self.vault}/{self.path}"
-        return f"{_UNSHARED}{self.space}/{key_hash(name):016x}"
-
-    def ends(self, folder: FolderRecord) -> bool:
-        """Whether this record unshares `folder`."""
-        return (self.space, self.source) == (folder.space, folder.source)
-
-
-_Place = TypeVar("_Place", FolderRecord, UnshareRecord)
 
 
 def device_field(space: str, personal: DeviceId) -> str:
@@ -154,31 +101,6 @@ def decode_device_records(
             author = authors.get(device)
             if author and (record := _verified(space, author.public_key, value)):
                 found.setdefault(space, {})[author.device] = record
-    return found
-
-
-def decode_folder_records(state: Metadata) -> list[FolderRecord]:
-    """Return the shared folders whose paths stay inside their vaults."""
-    ended = decode_unshare_records(state)
-    folders = _places(state, _FOLDER, FolderRecord)
-    return [each for each in folders if not any(e.ends(each) for e in ended)]
-
-
-def decode_unshare_records(state: Metadata) -> list[UnshareRecord]:
-    """Return the records of unshared folders whose paths stay inside their vaults."""
-    return _places(state, _UNSHARED, UnshareRecord)
-
-
-def _places(state: Metadata, prefix: str, kind: type[_Place]) -> list[_Place]:
-    found: list[_Place] = []
-    for field in sorted(name for name in state if name.startswith(prefix)):
-        with suppress(msgspec.ValidationError):
-            record = msgspec.convert(state[field], kind)
-            parts = record.path.split("/")
-            is_inner = all(part and not part.startswith(".") for part in parts)
-            is_plain = not has_control_characters(record.path)
-            if record.field == field and is_inner and is_plain:
-                found.append(record)
     return found
 
 

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Final
 
 from crdt.errors import ConflictError
+from crdt.graph.folder_records import FolderRecord
 from daemon.formats.folder_marker import is_marked_for
 from daemon.notes.folders.crossing import files_to_share
 from daemon.notes.folders.disk.marker_stamp import is_same_marker, marker_stamp
@@ -34,7 +35,6 @@ from daemon.spaces.open_space import (
     wait_while,
 )
 from daemon.spaces.person import PersonSpaces
-from daemon.spaces.records import FolderRecord
 from fractality_client.messages import Message
 
 _PLACING_SECONDS: Final = CATCH_UP_SECONDS + 5

@@ -40,7 +40,7 @@ from daemon.spaces.person import PersonSpaces
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
-    from daemon.spaces.records import FolderRecord, UnshareRecord
+    from crdt.graph.folder_records import FolderRecord, UnshareRecord
 
 _READ_MS: Final = 20_000
 _SILENT_MS: Final = 3_000

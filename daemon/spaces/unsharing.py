@@ -23,6 +23,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError
+from crdt.graph.folder_records import UnshareRecord
 from crdt.ids import format_id
 from daemon.formats.folder_marker import has_marker, marked_around, marked_space
 from daemon.notes.folders.disk.ignore_file import ignore_in_vault
@@ -40,7 +41,6 @@ from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.moved_conflicts import carry_unshared
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
-from daemon.spaces.records import UnshareRecord
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from fractality_client.messages import Message
 

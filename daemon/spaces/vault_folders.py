@@ -21,6 +21,7 @@ from pathlib import Path
 import msgspec
 
 from crdt.errors import FractalityError
+from crdt.graph.folder_records import FolderRecord, decode_unshare_records
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.graph_view import any_node
@@ -57,7 +58,6 @@ from daemon.spaces.open_space import (
     vault_around,
 )
 from daemon.spaces.person import PersonSpaces
-from daemon.spaces.records import FolderRecord, decode_unshare_records
 from daemon.spaces.unsharing import follow_unshare
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from daemon.system.attention import Attention

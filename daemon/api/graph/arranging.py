@@ -5,18 +5,15 @@ The note parsers are slow to import, so each handler imports them on use.
 
 import asyncio
 import secrets
-from collections.abc import Sequence
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import msgspec
 from aiohttp import web
 
-from crdt.errors import ConflictError
 from crdt.graph.limits import check_metadata
 from crdt.ids import MAX_BODY_BYTES, NodeKey
 from crdt.replica.replica import Replica
-from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.node_documents import document
@@ -25,7 +22,6 @@ from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.granted_files import GrantedFiles
 from daemon.attachments.in_threads import AttachmentsInThreads
-from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 if TYPE_CHECKING:
@@ -152,8 +148,6 @@ async def post_move(call: ScopedCall, body: MoveContent) -> web.Response:
 
 async def move_files(call: ScopedCall, body: MoveContent) -> MoveDocument:
     """Carry out a move with its links, or raise a `RefusedError`."""
-    if not isinstance(call.holder, Program) or call.holder.scope.covers(body.to or ""):
-        _check_personal(_shared_folders(call), body.to)
     call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
     files, foreign = _canvas_files(call.service.files), await foreign_files(call)
@@ -267,7 +261,7 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     call.service.owner.check_writable()
     check_metadata(body.metadata)
     given = await asyncio.to_thread(GivenNote, body.body, body.metadata)
-    step, shared = secrets.token_bytes(REQUEST_BYTES), _shared_folders(call)
+    step = secrets.token_bytes(REQUEST_BYTES)
 
     def change(request: "LinkRequest") -> str:
         from daemon.notes.moving.folder_tree import FolderTree
@@ -279,7 +273,6 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
             raise scope.refusal()
         folder = body.folder or usual_folder(replica, scope)
         label, path = checked_note_path(FolderTree(replica, scope), folder, body.name)
-        _check_personal(shared, path)
         key = new_thought_key(label, secrets.token_bytes(END_BYTES))
         commands = given.creating(replica, key, path, scope.usual_network)
         apply_whole(replica, commands, request.now_ms, step)
@@ -341,20 +334,3 @@ async def put_place(call: Call, body: PlaceChoice) -> web.Response:
 
     await call.service.owner.run(change)
     return web.Response(status=HTTPStatus.NO_CONTENT)
-
-
-def _shared_folders(call: ScopedCall) -> list[str]:
-    """Return the folders of the personal vaults that belong to shared spaces."""
-    records = () if call.service.is_shared else call.service.coordinator.person.folders
-    return [f"{each.vault}/{each.path}" for each in records]
-
-
-def _check_personal(shared: Sequence[str], path: str | None) -> None:
-    """Raise `ConflictError` if a path is in one of the `shared` folders."""
-    if any(f"{path}/".startswith(f"{each}/") for each in shared):
-        message = Message(
-            "share.folder_of_space",
-            "That folder belongs to a shared space. Nothing was changed. Move the note"
-            " to that space instead.",
-        )
-        raise ConflictError(message)

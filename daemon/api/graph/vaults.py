@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, TypeVar
 
+from crdt.graph.origin import Origin
 from crdt.store.phones import Phone
 from crdt.unicode_forms import normalized
 from daemon.api.routing import ScopedCall
@@ -67,6 +68,22 @@ def shared_parts(call: ScopedCall) -> list[VaultPart]:
                     space.space, folder.source, vault.source, normalized("NFC", path)
                 )
     return [*found.values()]
+
+
+def attachment_folder(call: ScopedCall, note: Origin) -> str:
+    """Return the folder in a shared note's source that its vault wants for attachments.
+
+    It is empty if the vault's setting leads out of the shared folder.
+    """
+    from daemon.notes.moving.places import NewFilePlaces
+
+    personal = call.service.personal
+    for part in shared_parts(call):
+        if personal and (part.space, part.source) == (call.service.space, note.source):
+            places, top = NewFilePlaces(personal.settings_view), f"{part.path}/"
+            folder = places.wanted_folder("attachments", part.vault, top + note.item)
+            return folder.removeprefix(top) if folder.startswith(top) else ""
+    return ""
 
 
 def vault_links(call: ScopedCall) -> "VaultLinks | None":

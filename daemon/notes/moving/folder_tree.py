@@ -12,10 +12,11 @@ from posixpath import dirname, splitext
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.empty_folders import MAX_EMPTY_FOLDERS, encode_empty_folder
+from crdt.graph.folder_records import shared_tree_paths
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import GraphView, visible_node
+from crdt.read_model.graph_view import GraphView, any_node, visible_node
 from crdt.read_model.origins import read_empty_folders, read_files
 from crdt.unicode_forms import normalized
 from daemon.formats.markdown.note_names import folded
@@ -47,6 +48,8 @@ class FolderTree:
         }
         paths = (*(path for path, _ in self.files), *sorted(self.folders))
         self._spelled = {folded(path): path for path in paths}
+        state = any_node(graph, SHARED_STATE_KEY)
+        self._shared = shared_tree_paths(state.metadata if state else {})
 
     @property
     def sources(self) -> list[str]:
@@ -57,6 +60,25 @@ class FolderTree:
         """Look up a folder ignoring case; return its actual path, or None."""
         found = path if path in self.folders else self._spelled.get(folded(path))
         return found if found in self.folders else None
+
+    def is_shared(self, path: str) -> bool:
+        """Whether a path is in a vault's folder that belongs to a shared space."""
+        return any(
+            each == shared
+            or (each not in self.folders and folded(each) == folded(shared))
+            for shared in self._shared
+            for each in (path, *folders_of(path))
+        )
+
+    def check_personal(self, path: str) -> None:
+        """Raise `ConflictError` if a path belongs to a shared space."""
+        if self.is_shared(path):
+            message = Message(
+                "share.folder_of_space",
+                "That folder belongs to a shared space. Nothing was changed. Move the"
+                " note to that space instead.",
+            )
+            raise ConflictError(message)
 
     def chosen(
         self, keys: Iterable[str], paths: Iterable[str]
@@ -89,6 +111,7 @@ class FolderTree:
         path = normalized("NFC", path).strip("/")
         if not self.scope.covers(path):
             raise self.scope.refusal()
+        self.check_personal(path)
         found, *parts = path.split("/")
         if found not in self.folders:
             message = Message(
@@ -108,6 +131,7 @@ class FolderTree:
     def check_free(self, path: str, field: str, former: str = "") -> None:
         """Raise unless a file or folder can get a path, instead of its `former` one."""
         check_path(path, field)
+        self.check_personal(path)
         other = self._spelled.get(folded(path), former)
         if other != former:
             message = Message(

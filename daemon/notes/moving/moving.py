@@ -158,6 +158,7 @@ class _MovePlan:
             if (new := self.follow(path)) != path:
                 if not is_helper(path):  # earlier releases synced those
                     check_path(new, "to")
+                tree.check_personal(new)
                 self.files[key] = self._node(key), new
 
     def follow(self, path: str) -> str:

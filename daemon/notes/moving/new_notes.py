@@ -73,6 +73,8 @@ def granted_folder(graph: GraphView, path: str) -> str:
     if path.partition("/")[0] not in tree.sources:
         with suppress(InvalidError):  # `checked_folder` says what is missing
             path = f"{usual_folder(graph).partition('/')[0]}/{path}"
+    if tree.is_shared(path):  # the grant counts once the folder is personal again
+        return path
     for start in (path, *folders_of(path)):
         if found := tree.existing_folder(start):
             return tree.checked_folder(found + path.removeprefix(start), "folders")
@@ -111,6 +113,8 @@ class NewNotePlace:
             return None
         others = self._near_first(self._tree.sources)
         for source in (*self._sources, *others):
+            if self._tree.is_shared(f"{source}/{folder}"):
+                return None
             if found := self._tree.existing_folder(f"{source}/{folder}"):
                 return checked_note_path(self._tree, found, name)
         # Files are not encrypted: a folder that takes no new notes gets none by chance.

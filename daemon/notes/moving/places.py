@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutUnlisted
+from crdt.graph.folder_records import shared_tree_paths
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import key_hash
 from crdt.read_model.graph_view import GraphView, any_node
@@ -19,7 +20,7 @@ from crdt.read_model.origins import note_sources
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.notes.moving.file_names import checked_name, inner_path
-from daemon.notes.moving.folder_tree import FolderTree
+from daemon.notes.moving.folder_tree import FolderTree, is_within
 from daemon.notes.moving.obsidian import (
     BESIDE,
     DailySettings,
@@ -83,7 +84,20 @@ class NewFilePlaces:
         )
 
     def folder(self, kind: PlaceKind, source: str, beside: str = "") -> str:
-        """Return the folder in a source for a new file; `beside` is a note's item."""
+        """Return the folder in a source for a new file; `beside` is a note's item.
+
+        The top of the source takes the place of a shared folder.
+        """
+        folder = self.wanted_folder(kind, source, beside)
+        return "" if folder and self.is_shared(source, folder) else folder
+
+    def is_shared(self, source: str, item: str) -> bool:
+        """Whether a path in a vault belongs to a shared space."""
+        shared = shared_tree_paths(self._fields)
+        return any(is_within(f"{source}/{item}", each) for each in shared)
+
+    def wanted_folder(self, kind: PlaceKind, source: str, beside: str) -> str:
+        """Return the folder that the settings name, whichever space it belongs to."""
         chosen = self.chosen(kind) or ""
         chosen_source, _, folder = chosen.partition("/")
         if chosen.startswith(BESIDE):

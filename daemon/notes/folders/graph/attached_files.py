@@ -45,31 +45,36 @@ def adopted(
 
 
 def placing_new_file(
-    replica: Replica, key: str, label: str, note: str
+    replica: Replica, key: str, label: str, note: str, default: str = ""
 ) -> list[Executable]:
     """Return commands that assign a new attachment a path in its note's source.
 
     Otherwise a device of 0.5.0 might assign one first, at the top of the vault.
+    `default` is the folder to use if the space has no setting.
     """
     source = scope_of(visible_node(replica, note)).source
     if not source or visible_node(replica, key) is not None:
         return []
-    if not NewFilePlaces(replica).folder(
-        "attachments", source, _item_of(replica, note)
-    ):
+    places = NewFilePlaces(replica)
+    if places.chosen("attachments"):
+        default = ""
+    if not (default or places.folder("attachments", source, _item_of(replica, note))):
         return []
-    return [*_placing(replica, source, [(key, label, note)])]
+    return [*_placing(replica, source, [(key, label, note)], default)]
 
 
 def _placing(
-    replica: Replica, source: str, files: Iterable[tuple[str, str, str]]
+    replica: Replica,
+    source: str,
+    files: Iterable[tuple[str, str, str]],
+    default: str = "",
 ) -> Iterator[Executable]:
     """Yield commands that assign unused paths to `files`: (key, label, note key)."""
     taken = {*map(folded, replica.read_store(partial(item_keys, source=source)))}
     places = NewFilePlaces(replica)
     for key, label, note in files:
         folder = places.folder("attachments", source, _item_of(replica, note))
-        items = (posixpath.join(folder, name) for name in _names(label))
+        items = (posixpath.join(folder or default, name) for name in _names(label))
         item = next(each for each in items if folded(each) not in taken)
         taken.add(folded(item))
         if is_kept_attachment(item):

@@ -38,7 +38,7 @@ from daemon.formats.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.formats.records import ExportedNode
 from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.folders.reconcile.states import NodeNow
-from daemon.notes.moving.places import new_note_folder
+from daemon.notes.moving.places import NewFilePlaces, new_note_folder
 
 _DIGEST_BYTES: Final = 16
 _NO_NAMES: Final = NoteNames({})
@@ -125,6 +125,8 @@ class ShownNotes:
             return None
         if node.type == TOPIC_TYPE:
             path = label_name(node.label) or path  # nobody has chosen its key
+        if "/" in path and NewFilePlaces(replica).is_shared(self._source, path):
+            path = basename(path)
         folder = "" if "/" in path else new_note_folder(replica, self._source)
         item = join(folder, f"{path}{SUFFIX}")
         if node.type == TOPIC_TYPE and self._has_namesake(node.key, item):

@@ -3,6 +3,7 @@
 import msgspec
 import pytest
 
+from crdt.graph.folder_records import FolderRecord, decode_folder_records
 from crdt.ids import format_id
 from crdt.roster.membership import Membership
 from crdt.roster.rules import Member
@@ -10,9 +11,7 @@ from crdt.roster.statement_kinds import Role
 from crdt.store.space_state import LocalSpaces
 from daemon.spaces.records import (
     DeviceRecord,
-    FolderRecord,
     decode_device_records,
-    decode_folder_records,
     encode_device_record,
     with_key,
 )
