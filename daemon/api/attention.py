@@ -21,6 +21,8 @@ from daemon.api.service import Service
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.membership_report import membership_attention
 from daemon.spaces.spaces import SharedSpace
+from daemon.sync.devices.status import SyncPaused
+from daemon.sync.devices.status_messages import explain
 from daemon.system.attention import Attention, AttentionLevel
 from fractality_client.messages import Message
 
@@ -81,8 +83,18 @@ async def owner_attention(
         for circle in service.circles.all():
             shown = circle.overview()
             if shown.cause:
+                is_restored = service.mesh.view.is_paused_by_restore and (
+                    shown.cause == explain(SyncPaused(is_here=True))[0]
+                )
                 found.append(
-                    Attention("notice", "circle", shown.name, shown.cause, shown.fix)
+                    Attention(
+                        "notice",
+                        "circle",
+                        shown.name,
+                        shown.cause,
+                        shown.fix,
+                        is_restored,
+                    )
                 )
         documents += map(attention_document, found)
     held = {each.id: each for each in service.spaces.held}

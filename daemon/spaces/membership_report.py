@@ -49,7 +49,8 @@ def membership_attention(
     """Yield a space's membership problems; `space` is None if it is not open here."""
     yield from pending_revocations(person, space_id, space)
     if wants_to_follow(person, space_id):
-        yield Attention("waiting", "space", "", _JOINING, _JOINING_FIX)
+        is_restored = person.personal.mesh.view.is_paused_by_restore
+        yield Attention("waiting", "space", "", _JOINING, _JOINING_FIX, is_restored)
     elif space is not None:
         yield from _of_open(person, space)
     elif space_id not in person.spaces and person.state.of(space_id).choice is None:
@@ -77,7 +78,8 @@ def is_on_own_devices(person: PersonSpaces, space: RunningSpace) -> bool:
 
 def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
     if space.mesh.view.member(space.identity.device) is None:
-        yield Attention("waiting", "space", "", _JOINING, WAITS_FOR_ADMIN)
+        is_restored = space.mesh.view.is_paused_by_restore
+        yield Attention("waiting", "space", "", _JOINING, WAITS_FOR_ADMIN, is_restored)
         return
     if not is_admitted(space):
         yield Attention("problem", "space", "", _REMOVED, _REMOVED_FIX)

@@ -16,6 +16,7 @@ from tests.support.daemons.daemons import (
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.phone import APP, ScriptedPhone
 from tests.support.daemons.spaces import in_space, join_space, new_space
+from transport.phones.frames import FrameKind
 
 OUTBOX = "/v1/phones/outbox"
 
@@ -118,3 +119,32 @@ async def test_a_read_only_space_refuses_an_entry_and_does_not_count_it(
     assert counted.document == {"taken": 0}
     assert not has(club, "mine")
     assert not has(daemon.api, "mine")
+
+
+async def test_the_stream_of_all_spaces_has_only_the_given_ones(daemon, phone):
+    """A space is added to the open stream, and taking it away ends the stream."""
+    space = new_space(daemon, "choir")
+    shared = in_space(daemon, space)
+
+    async def read_until(text):
+        seen = b""
+        while text not in seen:
+            seen += (await link.receive(FrameKind.PART))[1]
+        return seen
+
+    async with phone.linked() as link:
+        shared.request("POST", "/v1/sync", {"paused": True})
+        status = await link.request("GET", "/v1/status")
+        assert status.document["unsynced_spaces"] == []
+        await link.begin("GET", "/v1/events?all_spaces=true")
+        await read_until(b"listening")
+        shared.put_node("unseen")
+        daemon.api.put_node("solo")
+        assert space.encode() not in await read_until(b"solo")
+        allow(daemon, "choir")
+        await read_until(b"spaces.changed")
+        shared.put_node("song")
+        assert space.encode() in await read_until(b"song")
+        (session,) = daemon.api.get("/v1/sessions")["items"]
+        daemon.api.request("DELETE", f"/v1/phones/{session['id']}/spaces/{space}")
+        await link.receive(FrameKind.CANCEL)

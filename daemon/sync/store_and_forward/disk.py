@@ -191,7 +191,7 @@ def checked_folder(path: Path, home: Path) -> SharedFolder:
 def resolved_place(text: str, home: Path) -> str:
     """Return the real path of a folder that need not exist, or raise `InvalidError`."""
     if "\0" in text or not os.path.isabs(path := os.path.expanduser(text)):
-        detail = Message("folder.not_absolute", "must be an absolute path")
+        detail = Message("path_state.not_absolute", "must be an absolute path")
         raise InvalidError("path", detail)
     path = os.path.realpath(path)
     _check_outside_home(Path(path), home)

@@ -34,13 +34,13 @@ class Watcher:
 
 
 @contextmanager
-def watching(api: Api, last: int | None = None) -> Iterator[Watcher]:
+def watching(api: Api, last: int | None = None, query: str = "") -> Iterator[Watcher]:
     """Listen from now on, or from behind event number `last`."""
     connection = api.connect()
     headers = {"Authorization": f"Bearer {api.token}"}
     if last is not None:
         headers["Last-Event-ID"] = str(last)
-    connection.request("GET", "/v1/events", headers=headers)
+    connection.request("GET", f"/v1/events{query}", headers=headers)
     with connection.getresponse() as response:
         assert response.status == 200
         assert response.readline() == b": listening\n"

@@ -20,9 +20,10 @@ FOLDER_COLUMNS: Final = (
 )
 
 
-def add_folder(session: Session, folder: Path) -> None:
+def add_folder(session: Session, folder: Path, *, all_spaces: bool = False) -> None:
     """Start syncing through a transfer folder."""
-    answer = session.client().call("POST", "/v1/folders", {"path": str(folder)})
+    asked = {"path": str(folder), **({"all_spaces": True} if all_spaces else {})}
+    answer = session.client().call("POST", "/v1/folders", asked)
     remind_of_phrase(session)
     if session.as_json:
         print_json(answer)

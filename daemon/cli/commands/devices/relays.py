@@ -73,8 +73,13 @@ relay.add_command(work)
 
 @relay.command("add", short_help="Add a relay or a transfer folder.")
 @click.argument("place", metavar="ADDRESS|FOLDER")
+@click.option(
+    "--all-spaces",
+    is_flag=True,
+    help="Let FOLDER carry your shared spaces too, also later ones.",
+)
 @pass_session
-def add(session: Session, *, place: str) -> None:
+def add(session: Session, *, place: str, all_spaces: bool) -> None:
     """Sync through the relay at ADDRESS, or through the transfer folder FOLDER.
 
     ADDRESS is HOST:PORT or https://HOST/PATH; all your devices then use the relay. If
@@ -86,8 +91,11 @@ def add(session: Session, *, place: str) -> None:
     """
     folder = as_folder(place)
     if folder is not None:
-        add_folder(session, folder)
+        add_folder(session, folder, all_spaces=all_spaces)
         return
+    if all_spaces:
+        message = "--all-spaces needs a transfer folder. Add a relay to each space."
+        raise click.UsageError(message)
     address = sys.stdin.readline(_MAX_ADDRESS) if place == "-" else place
     answer = session.client().call("POST", "/v1/relays", {"address": address.strip()})
     remind_of_phrase(session)
