@@ -60,7 +60,7 @@ async def resume_restored(call: Call, body: RestoredPlaces) -> web.Response:
         return json_response(RestoreResumption(gone))
     places = await asyncio.to_thread(
         lambda: {
-            old: None if new is None else resolved_place(new, service.home)
+            old: None if new is None else resolved_place(new, service.home, "places")
             for old, new in body.places.items()
         }
     )

@@ -183,22 +183,22 @@ def checked_folder(path: Path, home: Path) -> SharedFolder:
             "path", Message("folder.not_found", "must be an existing folder")
         )
     path = path.resolve()
-    _check_outside_home(path, home)
+    _check_outside_home(path, home, "path")
     mount = mount_of(path)
     return SharedFolder(str(path), None if mount is None else str(mount))
 
 
-def resolved_place(text: str, home: Path) -> str:
+def resolved_place(text: str, home: Path, field: str = "path") -> str:
     """Return the real path of a folder that need not exist, or raise `InvalidError`."""
     if "\0" in text or not os.path.isabs(path := os.path.expanduser(text)):
         detail = Message("path_state.not_absolute", "must be an absolute path")
-        raise InvalidError("path", detail)
+        raise InvalidError(field, detail)
     path = os.path.realpath(path)
-    _check_outside_home(Path(path), home)
+    _check_outside_home(Path(path), home, field)
     return path
 
 
-def _check_outside_home(path: Path, home: Path) -> None:
+def _check_outside_home(path: Path, home: Path, field: str) -> None:
     """Raise `InvalidError` if a resolved path overlaps with the device's home."""
     home = home.resolve()
     if path == home or home in path.parents or path in home.parents:
@@ -206,7 +206,7 @@ def _check_outside_home(path: Path, home: Path) -> None:
             "folder.overlaps_home",
             "must not be, contain or be in the folder with this device's data",
         )
-        raise InvalidError("path", detail)
+        raise InvalidError(field, detail)
 
 
 def files_of(folder: SharedFolder, inner: str = "") -> FolderFiles:

@@ -145,6 +145,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
 
 _TIMES: Final = ("", "yesterday", "2026-13-01T00:00:00Z", "1969-12-31T00:00:00Z")
 BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
+    "all_spaces": ("perhaps",),
     "limit": ("", "0", "-1", "1001", "1.5", "many", "9" * 40),
     "number": ("", "0", "-1", "301", "1.5", "many"),
     "terminal": ("", "t" * 65),
@@ -576,6 +577,12 @@ EXAMPLES: Final = {
     "GET /v1/path-state": Example(query={"path": "/nowhere"}),
     "POST /v1/notes-folders/forget-disk": Example(
         document={"path": "/nowhere"}, refusal=404, broken={"path": (1, None)}
+    ),
+    "POST /v1/notes-folders/preview": Example(
+        document={"path": "/nowhere"}, broken={"path": (1, None, "relative")}
+    ),
+    "POST /v1/restore/resume": Example(
+        document={"places": {}}, broken={"places": (1, None, {"/old": "relative"})}
     ),
     "POST /v1/notes-folders/pause": Example(
         document={"path": "/nowhere"}, refusal=404, broken={"path": (1, None)}
