@@ -127,7 +127,7 @@ stress: .slow-setup releases ## Look for races: repeat the changed tests under l
 	@scripts/system-packages test $(SLOW_GROUPS)
 	@$(MAKE) --no-print-directory --silent .nodejs
 	@$(MAKE) $(IN_PARALLEL) --silent $(DEVELOPING) $(SITE) $(YJS)
-	@$(MAKE) $(IN_PARALLEL) --silent .test-postgresql $(ENGLISH) $(MULTILINGUAL)
+	@$(MAKE) $(IN_PARALLEL) --silent .test-postgresql $(API_TYPES) $(ENGLISH) $(MULTILINGUAL)
 
 # Status 3: it cannot be installed, which scripts/system-packages has said.
 .test-postgresql:
@@ -175,8 +175,9 @@ types: $(DEVELOPING) $(API_TYPES) ## Check types: mypy for Linux, Windows and ma
 	cd page && node_modules/.bin/tsc
 
 .PHONY: layers
-layers: $(DEVELOPING) ## Check the import contracts.
+layers: $(DEVELOPING) $(NODE_PACKAGES) ## Check the layers of Python and of the web app.
 	$(VENV)/bin/lint-imports --no-logo import-contracts.toml
+	cd page && node layers.js
 
 .PHONY: compat
 compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Test the current program together with every release.

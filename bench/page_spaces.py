@@ -1,20 +1,23 @@
 """Measures entering a shared folder in the web app: `python -m bench.page_spaces`.
 
-The goal is the time of opening another note, plus at most 50 ms.
+The goal is at most 1.2 times the time of opening a private note. With `--release
+PROGRAM`, another installation takes turns with this one.
 """
 
+import argparse
 import sys
 from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import ExitStack
 from typing import Final
 
 from playwright.sync_api import Page
 
 from bench.report import Figure, machine, spread
 from tests.support.daemons.browser import chromium, signed_in, wait_until_idle
-from tests.support.daemons.households import household, save, share, wait_calm
+from tests.support.daemons.households import household, save, share, start, wait_calm
 
-_ROUNDS: Final = 10
+_ROUNDS: Final = 20
 _READING_MS: Final = 400
 _WALK: Final = {
     "Diary": "another private note opened",
@@ -35,29 +38,42 @@ _OPEN: Final = """async (row, words) => {
 
 def main() -> None:
     """Measure and print the figures."""
+    parser = argparse.ArgumentParser(prog="python -m bench.page_spaces")
+    parser.add_argument(
+        "--release", metavar="PROGRAM", help="another Fractality to compare with"
+    )
+    release = parser.parse_args().release
     sys.stdout.write(machine() + "\n")
-    with household() as house, chromium() as browser:
-        ada = house.first("ada")
-        save(ada, {f"{path}.md": f"About {path}.\n\n" * 20 for path in _WALK})
-        house.keep_vaults(ada)
-        share(ada, "Home")
-        wait_calm(ada)
-        with signed_in(browser, ada.api) as page:
-            for figure in _measure(page):
-                sys.stdout.write(figure.line() + "\n")
+    with household() as house, chromium() as browser, ExitStack() as stack:
+        pages = {}
+        for suffix in ("", " (release)") if release else ("",):
+            daemon = house.first(f"ada{len(pages)}")
+            daemon.stop()
+            daemon.is_forked = False
+            daemon.program = (release,) if suffix else daemon.program
+            start(daemon)
+            save(daemon, {f"{path}.md": f"About {path}.\n\n" * 20 for path in _WALK})
+            house.keep_vaults(daemon)
+            share(daemon, "Home")
+            wait_calm(daemon)
+            pages[suffix] = stack.enter_context(signed_in(browser, daemon.api))
+        for figure in _measure(pages):
+            sys.stdout.write(figure.line() + "\n")
 
 
-def _measure(page: Page) -> Iterator[Figure]:
+def _measure(pages: dict[str, Page]) -> Iterator[Figure]:
     """Yield the times from a click in the tree until the note's text is painted."""
-    tree, times = page.locator(".tree"), defaultdict[str, list[float]](list)
-    tree.get_by_role("button", name="Home Shared").click()
-    for path in [*_WALK] * (_ROUNDS + 1):
-        row = tree.get_by_role("link", name=path.rpartition("/")[2])
-        times[path].append(row.evaluate(_OPEN, path))
-        page.wait_for_timeout(_READING_MS)
-        wait_until_idle(page)
-    for path, case in _WALK.items():
-        yield spread(case, 0, "ms", times[path][1:])  # the first round loads scripts
+    times = defaultdict[str, list[float]](list)
+    for page in pages.values():
+        page.get_by_role("button", name="Home Shared").click()
+    for path, case in [*_WALK.items()] * (_ROUNDS + 1):
+        for suffix, page in pages.items():
+            row = page.locator(".tree").get_by_role("link", name=path.split("/")[-1])
+            times[case + suffix].append(row.evaluate(_OPEN, path))
+            page.wait_for_timeout(_READING_MS)
+            wait_until_idle(page)
+    for case, measured in times.items():
+        yield spread(case, 0, "ms", measured[1:])  # the first round loads scripts
 
 
 if __name__ == "__main__":

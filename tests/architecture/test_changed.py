@@ -17,7 +17,7 @@ PATTERNS = [
     ("changed", "test"),
     [
         ("page/src/shell/redirect.ts", "page/test_loading.py"),
-        ("page/src/screens.ts", "page/test_loading.py"),
+        ("page/src/main.tsx", "page/test_loading.py"),
         ("crdt/merging/deleted/file.py", "unit/crdt/merging/test_branch_moves.py"),
         ("crdt/merging/deleted/file.py", "system/test_household.py"),
         ("tests/page/test_say.py", "page/test_say.py"),

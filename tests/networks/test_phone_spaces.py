@@ -26,13 +26,10 @@ def home(lab: Lab) -> Iterator[PhoneHome]:
         yield made
 
 
-def switch(phone, name: str) -> None:
-    phone.page.get_by_role("button", name="Notes", exact=True).click()
-    phone.page.get_by_role("banner").get_by_role("link", name=name, exact=True).click()
-    phone.page.wait_for_url(lambda url: ("space=" in url) == (name != "Personal"))
-    expect(phone.page.locator(".tabs")).to_be_visible()
-    names = [] if name == "Personal" else [name]
-    expect(phone.page.locator(".space-line strong")).to_have_text(names)
+def capture_for(phone, space: str, text: str) -> None:
+    phone.type(text)
+    phone.page.get_by_role("combobox", name="Space").select_option(label=space)
+    phone.capture(text)
 
 
 def allow_in_page(home: PhoneHome) -> None:
@@ -68,20 +65,16 @@ def test_a_phone_keeps_its_spaces_apart(home: PhoneHome) -> None:
     phone.wait_stored("notes", lambda notes: "my own rye" in str(notes))
     allow_in_page(home)
     phone.page.reload()
-    switch(phone, "family")
     phone.wait_stored("notes", lambda notes: "our shared rye" in str(notes))
 
     phone.fly()
     phone.page.reload()
-    expect(phone.read("rye")).to_have_text("our shared rye")
+    expect(phone.read("shared rye")).to_have_text("our shared rye")
     keep_picture(phone.page, "phone-in-space")
-    phone.capture("For all")
-    switch(phone, "Personal")
-    expect(phone.read("rye")).to_have_text("my own rye")
+    capture_for(phone, "family", "For all")
+    expect(phone.read("own rye")).to_have_text("my own rye")
     phone.capture("For me")
-    switch(phone, "family")
-    phone.capture("For all again")
-    switch(phone, "Personal")
+    capture_for(phone, "family", "For all again")
     phone.go_to(home.lab.home)
     phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
     assert labels_in(home, space) == ["List", "For all", "For all again"]
@@ -102,7 +95,9 @@ def test_a_phone_captures_nothing_into_a_shared_folder(home: PhoneHome) -> None:
     phone = home.paired_phone()
     desk.command("phone", "allow", "family")
     phone.page.reload()
-    switch(phone, "family")
+    phone.wait_stored("notes", lambda notes: "Tiles" in str(notes))
+    expect(phone.read("Tiles")).to_contain_text("Tiles.")
+    expect(phone.page.locator(".space-line strong")).to_have_text("family")
 
     phone.fly()
     picture = {"name": "a.gif", "mimeType": "image/gif", "buffer": b"GIF89a"}
@@ -120,10 +115,8 @@ def test_a_phone_captures_nothing_into_a_shared_folder(home: PhoneHome) -> None:
 def write_after_denial(home: PhoneHome, phone) -> None:
     desk = home.desk
     phone.fly()
-    switch(phone, "family")
-    phone.capture("Too late\nwith a text")
-    switch(phone, "Personal")
-    phone.capture("Still mine")
+    capture_for(phone, "family", "Too late\nwith a text")
+    capture_for(phone, "Personal", "Still mine")
     desk.command("phone", "deny", "family")
     phone.go_to(home.lab.home)
     phone.wait_until_it_says("This phone no longer has that space.")

@@ -177,26 +177,56 @@ def test_a_chosen_folder_gets_the_note(page, ada):
     write(page, ada, "Home/Fence.md", "Oak.")
 
 
-def test_a_dropped_file_is_shared_only_on_the_screen_of_imports(page, ada, space):
-    """Elsewhere, a drop may be meant for the vault."""
-    page.get_by_role("link", name="Trash").click()
-    page.evaluate(DROP)
-    expect(page.get_by_text("Nothing was imported")).to_be_visible()
-    wait_until_idle(page)
-    assert "Dropped" not in labels(in_space(ada, space))
+def test_a_name_with_a_shared_folder_says_who_reads_it(page, ada):
+    """The button changes too, and the note goes into that folder."""
+    page.keyboard.press("Alt+n")
+    page.get_by_role("dialog").get_by_label("Name").fill("Home/Soup")
+    expect(page.get_by_role("dialog")).to_contain_text("All members of “Home”")
+    press(page, "Create shared note")
 
+    expect(page.get_by_role("heading", level=1)).to_have_text("Soup")
+    write(page, ada, "Home/Soup.md", "Leek.")
+
+
+def test_the_folder_picker_offers_the_whole_vault(page, ada):
+    """A new folder below a shared one is shared."""
+    run_command(page, "New note in a folder")
+    expect(page.get_by_role("option", name="notes/Home Shared")).to_be_visible()
+    page.get_by_role("combobox").fill("Home/Cellar")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("dialog")).to_contain_text("All members of “Home”")
+    page.keyboard.type("Wine\n")
+
+    wait_until(lambda: "Home/Cellar/Wine.md" in files_of(ada))
+
+
+def test_a_dropped_file_is_shared_only_after_a_question(page, ada, space):
+    """Only the import on the space's card asks. Elsewhere, a drop is for the vault."""
+    visit(page, ada, space, "home")
     page.evaluate(DROP)
+    wait_until(lambda: "Dropped" in labels(ada.api))
+
+    visit(page, ada, space, f"settings/sharing/{space}/import")
+    for answer in ("Cancel", "Share the files"):
+        page.evaluate(DROP)
+        expect(page.get_by_role("dialog")).to_contain_text("Share 1 file with “Home”?")
+        wait_until_idle(page)
+        assert "Dropped" not in labels(in_space(ada, space))
+        press(page, answer)
     wait_until(lambda: "Dropped" in labels(in_space(ada, space)))
 
 
-def test_a_space_outside_the_vault_takes_new_notes_but_not_the_diary(tab, ada):
-    """Such a space is a place that the person has chosen."""
+def test_a_space_outside_the_vault_takes_new_notes_only_by_choice(tab, ada):
+    """Having read one of its notes is no choice."""
     club = new_space(ada, "club")
     put_note(in_space(ada, club), "rules", "Be kind.")
     visit(tab, ada, club, "thought/rules")
     tab.keyboard.press("Alt+n")
+    expect(tab.get_by_role("dialog")).to_contain_text("Only you")
+    tab.keyboard.type("Fees")
+    tab.get_by_role("combobox", name="Space").select_option(label="club")
     expect(tab.get_by_role("dialog")).to_contain_text("All members of “club”")
-    tab.keyboard.type("Fees\n")
+    press(tab, "Create")
     expect(tab.get_by_role("heading", level=1)).to_have_text("Fees")
 
     tab.keyboard.press("Alt+t")
@@ -218,7 +248,6 @@ def test_a_reader_of_a_shared_folder_makes_own_notes(browser, house, ada, space)
     with signed_in(browser, bob.api) as page:
         visit(page, bob, space, "home")
         press(page, "New")
-        expect(page.get_by_role("menuitem")).to_have_count(2)  # no new folder
         page.get_by_role("menuitem", name="New note").click()
         page.get_by_role("dialog").get_by_label("Name").fill("Mine")
         press(page, "Create")

@@ -82,7 +82,7 @@ def test_a_folder_is_unshared_after_a_question(browser):
         house.keep_vaults(ada)
         space = share(ada)
         with signed_in(browser, ada.api) as page:
-            visit(page, ada, space, "space-settings/folders")
+            visit(page, ada, space, f"settings/sharing/{space}/folders")
             press(page, "Stop sharing")
             dialog = page.get_by_role("dialog")
             expect(dialog).to_contain_text("you stay a member")

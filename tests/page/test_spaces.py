@@ -121,12 +121,11 @@ def find_personal_note(one: Page) -> None:
     """Search from the shared space, and follow a hit into the personal one."""
     one.keyboard.press("/")
     one.keyboard.type("tent")
-    say = one.locator(".say")
-    expect(say.get_by_role("region", name="family")).to_contain_text("We need")
-    personal = say.get_by_role("region", name="Personal")
-    expect(personal.get_by_role("link")).to_have_count(2)
+    hits = one.locator(".say-hit")
+    expect(hits.filter(has_text="family")).to_contain_text("We need")
+    expect(hits).to_have_count(3)
     check(one, "search")
-    personal.get_by_role("link", name="Packing").click()
+    hits.filter(has_text="Packing").click()
     expect(one.get_by_role("heading", level=1)).to_have_text("Packing")
     expect(line(one)).to_have_count(0)
 
@@ -161,7 +160,7 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
         put_note(of_ada, "holiday", "We go by train.\n\nWe need")
         wait_equal(of_ada, of_ben)
 
-        one.get_by_role("region", name="Spaces").get_by_text("family").click()
+        one.locator(".tree").get_by_text("family").click()
         expect(line(one)).to_contain_text("You and Ben can read this")
         one.get_by_role("link", name="Holiday").first.click()
         visit(other, ben, space, "thought/holiday")
@@ -207,15 +206,14 @@ def remove_ben(admin: Page) -> None:
     """Go from the devices of the space to its members, and remove Ben."""
     expect(admin.get_by_role("listitem", name="Ben, computer")).to_be_visible()
     expect(admin.get_by_role("button", name="Show pairing code")).to_have_count(0)
-    expect(admin.get_by_role("link", name="Circles")).to_have_count(0)
     check(admin, "devices")
-    line(admin).click()
+    open_settings(admin, "Sharing")
     expect(admin.get_by_role("region", name="Personal")).to_be_visible()
     press(admin, "Remove")
     check(admin, "remove")
     admin.get_by_role("dialog").get_by_role("button", name="Remove").click()
     expect(admin.get_by_role("dialog")).to_have_count(0)
-    press(admin, "Space settings")
+    admin.get_by_role("main").get_by_role("link", name="family").click()
     expect(line(admin)).to_contain_text("Only you")
 
 
@@ -233,7 +231,7 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         visit(reader, ben, space, "say")
         reader.get_by_role("textbox", name="Search notes").fill("train")
         expect(reader.locator(".say-hit", has_text="Holiday")).to_be_visible()
-        expect(reader.get_by_role("button", name="Create note")).to_have_count(0)
+        expect(reader.get_by_role("combobox", name="Space")).to_have_count(0)
         reader.keyboard.press("Enter")
         text = reader.get_by_role("textbox", name="Text")
         expect(text).not_to_be_editable()
@@ -244,7 +242,7 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         check(reader, "reader")
         expect_no_edits(reader)
 
-        visit(admin, ada, space, "space-settings/devices")
+        visit(admin, ada, space, f"settings/sharing/{space}/devices")
         remove_ben(admin)
         expect(line(reader)).to_contain_text("You were removed")
 
@@ -278,7 +276,7 @@ def test_a_damaged_space_says_what_to_do(
     store.write_bytes(bytes(store.stat().st_size))
     start(ada)
     with signed_in(browser, ada.api, NARROW) as page:
-        visit(page, ada, space, "say")
+        visit(page, ada, space, "thought/plan")
         expect(page.get_by_role("heading")).to_have_text("This space cannot be opened")
         expect(page.get_by_role("alert")).to_contain_text("leave it, then ask an admin")
         check(page, "damaged")
@@ -294,24 +292,27 @@ def test_a_damaged_space_says_what_to_do(
         expect(page.get_by_role("region", name="Closed space")).to_have_count(0)
 
 
-def test_personal_files_are_shared_only_after_a_question(
-    browser: Browser, people: list[Daemon], tmp_path: Path
+@pytest.mark.parametrize("synced", ["vault", "other"])
+def test_existing_files_are_shared_only_after_a_question(
+    browser: Browser, people: list[Daemon], tmp_path: Path, synced: str
 ) -> None:
-    """The folder lies inside a personal notes folder."""
+    """The folder lies inside a personal notes folder, or outside all."""
     ada, folder = people[0], tmp_path / "vault" / "house"
     folder.mkdir(parents=True)
     (folder / "roof.md").write_text("Tiles.\n")
-    ada.api.request("POST", "/v1/notes-folders", {"path": str(folder.parent)})
+    ada.api.request("POST", "/v1/notes-folders", {"path": str(tmp_path / synced)})
     space = new_space(ada)
     shared = in_space(ada, space)
     with signed_in(browser, ada.api) as page:
-        visit(page, ada, space, "space-settings/folders")
+        visit(page, ada, space, f"settings/sharing/{space}/folders")
         for answer in ("Cancel", "Share the files"):
             assert shared.get("/v1/notes-folders")["items"] == []
             page.locator(".notes-browse > button").click()
             page.get_by_role("dialog").get_by_role("textbox").fill(str(folder))
             press(page, "Keep in sync")
-            expect(page.get_by_role("dialog")).to_have_text([re.compile("not empty")])
+            expect(page.get_by_role("dialog")).to_have_text(
+                [re.compile("Share 1 file with “family”.*Only you can read")]
+            )
             check(page, "share-files")
             press(page, answer)
         wait_until(

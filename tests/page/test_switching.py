@@ -9,6 +9,7 @@ from tests.page.test_new_notes import DROP, labels, text_of
 from tests.page.test_spaces import check, line, press
 from tests.page.writing import body_of, expect_body
 from tests.support.daemons.browser import (
+    box_of,
     keep_picture,
     open_address,
     open_settings,
@@ -87,11 +88,6 @@ def hold(page, path):
     return held
 
 
-def expect_waiting(page):
-    expect(page.get_by_text("This opens when your changes are saved.")).to_be_visible()
-    expect(text_of(page)).to_have_count(0)
-
-
 def test_the_tree_stays_and_events_follow(page, ada):
     """Back and Forward cross too. Only the shared note has a banner."""
     row = page.locator(".tree").get_by_role("link", name="Diary").element_handle()
@@ -139,13 +135,12 @@ def test_a_space_has_its_own_settings_on_its_card(page):
     press(page, "Space settings")
     expect(page.get_by_role("button", name="Stop sharing")).to_be_visible()
     keep_picture(page, "space-settings")
-    page.get_by_role("link", name="Advanced").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Settings of “Home”")
-    expect(line(page)).to_contain_text("Home")
+    card = page.get_by_role("region", name="Home")
+    card.get_by_role("link", name="Advanced").click()
+    expect(card).to_contain_text("Transfer folders")
 
     open_settings(page, "Devices")
-    expect(page.get_by_role("heading", level=1)).to_have_text("Settings")
-    expect(line(page)).to_have_count(0)
+    expect(card).to_have_count(0)
 
 
 def test_waiting_uploads_stay_in_their_space(page, ada):
@@ -153,12 +148,12 @@ def test_waiting_uploads_stay_in_their_space(page, ada):
     held = hold(page, r"/files\?")
     text_of(page).evaluate(PASTE, ["secret one.txt", "secret two.txt"])
     enter(page)
-    expect_waiting(page)
+    expect(text_of(page)).to_contain_text("Ours.")
+    expect(page.locator(".unsaved")).to_be_visible()
     held[0].abort()
 
-    expect_shared_plan(page)
-    files = ada.api.get("/v1/nodes", type="file")["items"]
-    assert sum("secret" in each["label"] for each in files) == 2
+    expect(page.locator(".unsaved")).to_have_count(0)
+    wait_until(lambda: sum("secret " in each for each in labels(ada.api)) == 2)
 
 
 def test_an_editor_reconnects_to_its_own_space(page, ada):
@@ -176,27 +171,27 @@ def test_an_editor_reconnects_to_its_own_space(page, ada):
     sockets[0].on_message(lambda _: None)
     page.keyboard.type(" A secret wish.")
     enter(page)
-    expect_waiting(page)
+    expect_shared_plan(page)
+    expect(page.locator(".unsaved")).to_be_visible()
     sockets[0].close(code=1001)
 
+    expect(page.locator(".unsaved")).to_have_count(0)
     expect_shared_plan(page)
     assert "A secret wish." in body_of(ada.api, "Plan")
 
 
 def test_an_import_stays_in_its_space(page, ada, shared):
-    """A private note opens meanwhile; a shared one waits."""
+    """A shared note opens meanwhile."""
     page.get_by_role("link", name="Trash").click()
     held = hold(page, "/v1/import/paths")
-    page.evaluate(DROP)
+    with page.expect_request(re.compile("/v1/import/paths")):
+        page.evaluate(DROP)
     enter(page)
-    expect_waiting(page)
-    open_diary(page)
-    expect(text_of(page)).to_contain_text("Tired.")
-    enter(page)
+    expect(text_of(page)).to_contain_text("Ours.")
     held[0].continue_()
 
     expect_shared_plan(page)
-    assert "Dropped" in labels(ada.api) - labels(shared)
+    wait_until(lambda: "Dropped" in labels(ada.api) - labels(shared))
 
 
 def test_undo_brings_no_private_text_into_a_namesake(page, ada):
@@ -214,24 +209,40 @@ def test_undo_brings_no_private_text_into_a_namesake(page, ada):
     wait_until(lambda: "Mine." in body_of(ada.api, "Plan"))
 
 
-def test_a_dialog_and_the_second_pane_do_not_cross(page):
-    """Back works while a dialog is open."""
+def test_a_dialog_acts_on_its_row_after_back(page):
+    """The private plan is renamed while its shared namesake is open."""
     enter(page)
     expect_shared_plan(page)
     open_diary(page)
-    row = page.locator('[data-path="notes/Plan.md"] a')
-    row.click(modifiers=["Control", "Alt"])
-    expect(page.locator(".second-pane")).to_contain_text("Mine.")
-    row.press("F2")
+    page.locator('[data-path="notes/Plan.md"] a').press("F2")
     page.get_by_role("dialog").get_by_label("Name").fill("secret")
-    page.evaluate("history.go(-2)")
+    page.go_back()
+    expect(page.locator(".cm-content")).to_contain_text("Ours.")
+    page.get_by_role("dialog").get_by_role("button", name="Rename").click()
 
-    expect(page.locator("dialog, .second-pane")).to_have_count(0)
+    expect(page.locator('[data-path="notes/secret.md"]')).to_be_visible()
+    press(page, "Undo")
+    expect(page.locator('[data-path="notes/Plan.md"]')).to_be_visible()
+
+
+def test_namesakes_of_two_spaces_stand_side_by_side(page, ada):
+    """Each pane writes to its own, and only the shared one has the line above it."""
+    enter(page)
     expect_shared_plan(page)
-    expect(page.locator("dialog, .second-pane")).to_have_count(0)
+    page.locator('[data-path="notes/Plan.md"] a').click(modifiers=["Control", "Alt"])
+    expect(text_of(page)).to_contain_text(["Ours.", "Mine."])
+    page.reload()
+    expect(text_of(page)).to_contain_text(["Ours.", "Mine."])
+    text_of(page).last.press("Control+End")
+    page.keyboard.type(" Beside.")
+
+    wait_until(lambda: "Beside." in body_of(ada.api, "Plan"))
+    readers = box_of(line(page).get_by_role("link"))
+    assert readers["x"] + readers["width"] <= box_of(text_of(page).last)["x"]
+    keep_picture(page, "two-spaces")
 
 
-def test_a_refused_text_becomes_a_note_of_its_own_space(page, ada):
+def test_a_refused_text_becomes_a_private_note(page, ada):
     """Its card outlives the switch."""
     page.route(
         re.compile("/relabel|/tree/move"), lambda route: route.fulfill(status=409)
@@ -275,8 +286,9 @@ def test_lists_have_shared_notes_but_select_only_one_space(page):
     page.locator(".tree-all").click()
     plans = page.locator(".alive-row", has_text="Plan")
     expect(plans).to_have_count(2)
-    plans.locator("input:enabled").check()
-    expect(plans.locator("input:checked")).to_have_count(1)
+    for mark in plans.locator("input").all():
+        mark.check()
+        expect(plans.locator("input:checked")).to_have_count(1)
     plans.get_by_role("link", name="Shared").click()
     expect_shared_plan(page)
 

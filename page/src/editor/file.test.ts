@@ -4,7 +4,7 @@ import { fileCalled, fileOf, sizeText, waysToShow } from "./file.ts";
 
 test("only a node of the type file describes one", () => {
   const file = { hash: "ab", size: 3, type: "image/png" };
-  assert.deepEqual(fileOf({ type: "file", metadata: { file } }), file);
+  assert.deepEqual(fileOf({ type: "file", metadata: { file }, space: "7f" }), { ...file, space: "7f" });
   assert.equal(fileOf({ type: "thought", metadata: { file } }), null);
   assert.equal(fileOf({ type: "file", metadata: { file: { hash: 7 } } }), null);
 });

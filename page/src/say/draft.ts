@@ -10,6 +10,11 @@ const NAME = "fractality-draft";
 let draft = "";
 
 export function keptDraft(): string {
+  // Up to 0.9, each space had a draft.
+  for (const name of Object.keys(localStorage).filter((each) => each.startsWith(`${NAME}-`))) {
+    keepDraft([localStorage.getItem(NAME), localStorage.getItem(name)].filter(Boolean).join("\n"));
+    localStorage.removeItem(name);
+  }
   return (abilities.canStoreDrafts ? localStorage.getItem(NAME) : draft) ?? "";
 }
 

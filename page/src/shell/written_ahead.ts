@@ -10,6 +10,9 @@ import { place } from "./route.ts";
 /** Null unless the editor is awaited. */
 let field: HTMLTextAreaElement | null = null;
 
+/** The visit whose editor is awaited, once that is known. */
+let meantFor: Visit | null = null;
+
 export function isWritingAhead(): boolean {
   return field !== null;
 }
@@ -18,7 +21,7 @@ export function isWritingAhead(): boolean {
 export function takeWrittenAhead(): string {
   const written = field?.value ?? "";
   field?.remove();
-  field = null;
+  field = meantFor = null;
   return written;
 }
 
@@ -60,6 +63,15 @@ export function takesTyping({ place: [screen, , at], isFound }: Visit): boolean 
 }
 
 for (const visit of Object.values(visits)) {
-  visit.subscribe((now) => (now !== null && takesTyping(now) ? beginWritingAhead() : takeWrittenAhead()));
+  visit.subscribe((now) => {
+    // What was typed for a note of one space must not reach another.
+    if (now === null || !takesTyping(now) || (meantFor && meantFor.space !== now.space)) {
+      takeWrittenAhead();
+    }
+    if (now !== null && takesTyping(now)) {
+      beginWritingAhead();
+      meantFor = now;
+    }
+  });
 }
 place.subscribe(([screen]) => screen === "say" && takeWrittenAhead());
