@@ -99,7 +99,10 @@ class Household:
         return isinstance(self.route, Path)
 
     def add_route(self, one, *flags):
-        if self.route is not None:
+        if self.has_stick and not one.is_old:
+            if not flags:
+                one.run("relay", "add", self.route, "--all-spaces")
+        elif self.route is not None:
             one.run("relay", "add", self.route, *flags)
 
     def named(self, name):
@@ -295,7 +298,7 @@ class Household:
         one.has_backup = True
 
     def restore(self, one):
-        """Resume all in the order of the manual, and revoke the lost device."""
+        """Resume all, by commands or by one request, and revoke the lost device."""
         # A shared folder that the lost home had not seen renamed would be a leftover.
         moves = (e for e in self.model.edits if e.is_renamed and e.computer == one.name)
         is_renamed = any(self.space_of(one, each.folders[0]) for each in moves)
@@ -316,14 +319,24 @@ class Household:
         one.turn_on()
         other = self.other(one)
         other.make_usable()
-        for flags in ((), *(("--space", each) for each in one.spaces())):
-            one.run("sync", "--resume", *flags)
-            if self.has_stick:
-                self.add_route(one, *flags)
-        one.run("peers", "--add", other.address)
-        one.run("folder", "resume", one.vault)
+        if one.is_old or one.name.endswith("0") or not self._resume_all(one, other):
+            for flags in ((), *(("--space", each) for each in one.spaces())):
+                one.run("sync", "--resume", *flags)
+                if self.has_stick:
+                    self.add_route(one, *flags)
+            one.run("peers", "--add", other.address)
+            one.run("folder", "resume", one.vault)
         self._revoke(lost, other)
         other.has_backup = False
+
+    def _resume_all(self, one, other):
+        """Resume as the web app does; return False if a shared folder is in doubt."""
+        one.run("peers", "--add", other.address)
+        answer = one.ask("POST", "/v1/restore/resume", {}).document
+        if answer.get("code") == "restore.unshared_files":
+            return False
+        assert answer == {"missing": []}, answer
+        return True
 
     def repair(self):
         while self.repairs:
