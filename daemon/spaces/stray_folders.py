@@ -31,6 +31,7 @@ _FOREIGN: Final = Message(
 
 async def stray_folders(person: PersonSpaces, around: RunningSpace) -> list[Attention]:
     """Return the marked subfolders of a space's notes folders that nobody syncs."""
+    opened = {each.space for each in person.spaces.opened}  # more may open meanwhile
     synced = {e for each in person.spaces.opened for e in each.notes_folders.paths}
     marked = [
         Path(folder.path, each)
@@ -54,7 +55,7 @@ async def stray_folders(person: PersonSpaces, around: RunningSpace) -> list[Atte
         )
         for path, space in markers.items()
         # A space that is opening or closed has an entry of its own.
-        if space is None or space not in person.spaces or person.opened(space)
+        if space is None or space not in person.spaces or space in opened
     ]
 
 
