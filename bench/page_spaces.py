@@ -45,7 +45,7 @@ def main() -> None:
     release = parser.parse_args().release
     sys.stdout.write(machine() + "\n")
     with household() as house, chromium() as browser, ExitStack() as stack:
-        pages = {}
+        pages = dict[str, Page]()
         for suffix in ("", " (release)") if release else ("",):
             daemon = house.first(f"ada{len(pages)}")
             daemon.stop()

@@ -130,8 +130,8 @@ def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
         page.get_by_role("button", name="Connect").click()
 
         page.get_by_role("button", name="Put it on this computer").click()
-        folder = page.get_by_role("textbox", name="Folder")
-        expect(folder).to_have_value("~/Mill")
+        folder = page.get_by_role("textbox", name="Path")
+        expect(folder).to_have_value(re.compile("./Mill$"))
         folder.fill(str(tmp_path / "copy"))
         keep_picture(page, "folder-offer")
         page.get_by_role("button", name="Sync this folder").click()

@@ -265,12 +265,8 @@ def test_a_new_map_is_named_panned_and_zoomed(browser, api):
     store(api, "other", SMALL)
     with signed_in(browser, api) as page:
         open_map(page, api, "other")
-        held = []
-        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
         press(page, "Control+p")
         page.keyboard.type("new mind\n")
-        wait_until(lambda: page.title() and held)
-        held[0].continue_()
         expect(page.get_by_role("tree", name="Central topic")).to_be_focused()
         assert stored(api, "other") == SMALL
         page.keyboard.type("Orchard\n")

@@ -162,7 +162,7 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
 
         one.locator(".tree").get_by_text("family").click()
         expect(line(one)).to_contain_text("You and Ben can read this")
-        one.get_by_role("link", name="Holiday").first.click()
+        one.get_by_role("main").get_by_role("link", name="Holiday").click()
         visit(other, ben, space, "thought/holiday")
         expect(other.locator(".sheet-foot")).to_contain_text("Changed by Ada")
         type_at_once(one, other, of_ada, of_ben)

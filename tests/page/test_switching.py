@@ -109,7 +109,7 @@ def test_settings_are_the_persons_after_a_shared_note(page, ada):
     """By the sidebar, the key and an address. Escape returns to the shared note."""
     enter(page)
     expect_shared_plan(page)
-    address = f"{page.url.partition('#')[0]}#/settings"
+    address = re.sub(r"#.*(\?space=\w+)", r"\1#/settings", page.url)
     for open_them in (
         page.get_by_role("link", name="Settings").first.click,
         lambda: page.keyboard.press("Control+,"),

@@ -32,12 +32,12 @@ export function Folders({ space, folders, onChange }: { space: SpaceId; folders:
   return (
     <Part title={words.title} about={words.about}>
       <ul>
-        {folders.map(({ path, complete, devices, paused, left_out: leftOut, ...trouble }) => (
+        {folders.map(({ path, complete, devices, paused, left_out: leftOut, all_spaces: isInherited, ...trouble }) => (
           <Entry
             key={path}
             name={path}
             ways={
-              <>
+              !(space && isInherited) && <>
                 {paused && <Button onClick={() => add(path)}>{words.undo}</Button>}
                 {!paused && leftOut.length > 0 && <Button onClick={() => add(path)}>{words.includeAll}</Button>}
                 <Button onClick={() => leave(path)}>{words.leave}</Button>

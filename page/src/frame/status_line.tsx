@@ -6,7 +6,7 @@ import { askForPhrase, isPhraseConfirmed } from "../api/phrase_request.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
 import { hasUnsyncedFiles } from "../api/standing_files.ts";
 import { stopsSync, useAttention, useSyncStatus } from "../api/sync_status.ts";
-import { addressTo } from "../shell/route.ts";
+import { addressTo, type VaultPlace } from "../shell/route.ts";
 import { spaceName } from "../shell/space_names.ts";
 import { hasUnsaved } from "../shell/unsaved.ts";
 import { texts } from "../texts/texts.ts";
@@ -17,6 +17,7 @@ export function StatusLine() {
   const doubt = doubtOf(attention);
   const said = doubt ?? (status && safety(status));
   const has = (kind: AttentionDocument["kind"]) => attention.some((each) => each.kind === kind);
+  const conflicts = attention.filter(({ kind }) => kind === "conflict");
   const { canAdminister } = abilities;
   return (
     <nav class="facts" aria-label={texts.shell.standing}>
@@ -30,8 +31,13 @@ export function StatusLine() {
           <span>{texts.sidebar.phrase}</span>
         </button>
       )}
-      {has("conflict") && <Reminder text={texts.sidebar.conflicts} />}
-      {canAdminister && has("erasure") && <Reminder text={texts.sidebar.erasures} />}
+      {conflicts.length > 0 && (
+        <Reminder
+          text={texts.sidebar.conflicts}
+          to={conflicts.some(isInNote) ? ["home"] : ["settings", "devices"]}
+        />
+      )}
+      {canAdminister && has("erasure") && <Reminder text={texts.sidebar.erasures} to={["home"]} />}
       {said && (
         <a
           class={doubt ? "fact fact-trouble" : "fact"}
@@ -45,10 +51,12 @@ export function StatusLine() {
   );
 }
 
-/** The home screen has the details. */
-function Reminder({ text }: { text: string }) {
+/** The home screen lists these conflicts. Text that did not reach a space is only in the attention list. */
+const isInNote = ({ messages }: AttentionDocument) => !messages?.cause?.code.endsWith("not_shared");
+
+function Reminder({ text, to }: { text: string; to: VaultPlace }) {
   return (
-    <a class="fact fact-reminder" href={addressTo("home")} title={text}>
+    <a class="fact fact-reminder" href={addressTo(...to)} title={text}>
       <span>{text}</span>
     </a>
   );

@@ -7,7 +7,7 @@ import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Entry, Part, LeftOut } from "../shell/settings_parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
-import { tell } from "../shell/notice.tsx";
+import { tell, attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goInstead } from "../shell/route.ts";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
@@ -104,7 +104,7 @@ function Folder({ space, folder, onChange }: { space: SpaceId; folder: NotesFold
   const hasErased = gone === 0 && (folder.erased_files ?? []).length > 0;
   const choice = (name: "settings" | "plugins" | "status_note") => (
     <label class="notes-choice">
-      <input type="checkbox" checked={folder[name] ?? false} onChange={({ currentTarget }) => ask("PATCH /v1/notes-folders", { space, body: { path, [name]: currentTarget.checked } }).finally(onChange)} />
+      <input type="checkbox" checked={folder[name] ?? false} onChange={({ currentTarget }) => attempt(() => ask("PATCH /v1/notes-folders", { space, body: { path, [name]: currentTarget.checked } }).finally(onChange))} />
       {words.folders[name]}
     </label>
   );

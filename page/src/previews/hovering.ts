@@ -7,7 +7,7 @@ const OPENING_MS = 500;
 /** Time to move the pointer from the link into its preview. */
 const CLOSING_MS = 250;
 const LINKS =
-  ":is(a, [role=link])[data-target]:not([data-web], [data-target^='tag:']), .panel a[href*='#/t/']";
+  ":is(a, [role=link])[data-target]:not([data-web], [data-target^='tag:']), .panel a[href^='#/t/']";
 
 /** The link or preview that is pointed at, or that has the focus. */
 let current: HTMLElement | null = null;

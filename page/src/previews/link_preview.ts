@@ -12,8 +12,9 @@ import textStyles from "../editor/preview/preview.css" with { type: "text" };
 import { preview } from "../editor/preview/preview.ts";
 import { note } from "../editor/preview/state.ts";
 import { partsOf } from "../editor/preview/targets.ts";
+import { spaceInAddress } from "../shell/address.ts";
 import { nameOf } from "../shell/reading.ts";
-import { placeOf, spaceInAddress } from "../shell/route.ts";
+import { placeOf } from "../shell/route.ts";
 import { addStyles } from "../shell/styles.ts";
 import { texts } from "../texts/texts.ts";
 import { element, withAttributes } from "../viewers/elements.ts";
@@ -66,10 +67,10 @@ async function meantNode(
   if (writer) {
     return nodeCalled(name, writer, signal);
   }
-  const { search, hash } = link as HTMLAnchorElement;
+  const hash = link.getAttribute("href") ?? "";
   const [screen, key] = placeOf(hash);
   return screen === "thought" && key
-    ? readNode({ space: spaceInAddress(search), key }, signal)
+    ? readNode({ space: spaceInAddress({ search: "", hash }), key }, signal)
     : null;
 }
 

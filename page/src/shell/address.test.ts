@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addressTo, hashOf, placeOf, shownAddress } from "./address.ts";
+import { addressTo, hashOf, placeOf, shownAddress, spaceInAddress, withSpace } from "./address.ts";
 
 test("an address leads to the place that it was made for", () => {
   for (const key of ["mill", "a/b", "100 %", "ö #1", "%2F"]) {
@@ -32,4 +32,13 @@ test("without a name one is on the land", () => {
 
 test("an address with a broken escape leads somewhere", () => {
   assert.deepEqual(placeOf("#/thought/100%"), ["thought", "100%"]);
+});
+
+test("an address names its space at its end, and an old one before the hash", () => {
+  const hash = withSpace(addressTo("thought", "roof", "?space=words"), "7f");
+  assert.deepEqual(placeOf(hash), ["thought", "roof", "?space=words"]);
+  assert.equal(spaceInAddress({ search: "", hash }), "7f");
+  assert.equal(spaceInAddress({ search: "?space=7f", hash: "#/thought/roof" }), "7f");
+  assert.equal(spaceInAddress({ search: "", hash: addressTo("thought", "roof", "?space=words") }), null);
+  assert.deepEqual(placeOf(withSpace("", "7f")), ["home"]);
 });

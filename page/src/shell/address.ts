@@ -12,6 +12,8 @@ export type Place = readonly [screen: string, ...names: string[]];
 /** The screen that finds a thought by the hash of its key. */
 export const BY_HASH = "t";
 
+/** The end of an address in a shared space. */
+const IN_SPACE = /#?\?space=([^/?]+)$/;
 const TOKEN = "~";
 const TAB = Math.random().toString(36).slice(2, 6);
 /** Screens whose further names are words of the program, or hashes. */
@@ -57,10 +59,23 @@ export function shownAddress(place: Place): string {
 
 /** Returns the place that a hash names. Without one it is the home screen. Scripts may write `#/thought/KEY`. */
 export function placeOf(hash: string): Place {
-  const [, screen = "", ...parts] = hash.startsWith("#/") ? hash.split("/") : [];
+  const [, screen = "", ...parts] = hash.startsWith("#/") ? withoutSpace(hash).split("/") : [];
   const names = parts.flatMap((part) => (isToken(part) ? (meant.get(part) ?? []) : decoded(part)));
   const key = screen === BY_HASH ? meant.get(names[0] ?? "") : undefined;
   return key === undefined ? currentPlace([screen || "home", ...names]) : placeOfThought(key, names.slice(1));
+}
+
+export function withSpace(hash: string, space: string | null): string {
+  return space === null ? hash : `${hash || "#"}?space=${encodeURIComponent(space)}`;
+}
+
+export function withoutSpace(hash: string): string {
+  return hash.replace(IN_SPACE, "");
+}
+
+/** Returns the shared space that an address names, or null. Up to 0.9, it stood before the `#`. */
+export function spaceInAddress({ search, hash }: Pick<URL, "search" | "hash">): string | null {
+  return IN_SPACE.exec(hash)?.[1] ?? new URLSearchParams(search).get("space");
 }
 
 /** Returns a place, or the one that has replaced it. */
@@ -85,7 +100,7 @@ export function decoded(name: string): string {
 
 /** Returns the tokens in an address that another tab has made. */
 export function unknownTokens(hash: string): string[] {
-  return hash.split("/").filter((part) => isToken(part) && !meant.has(part));
+  return withoutSpace(hash).split("/").filter((part) => isToken(part) && !meant.has(part));
 }
 
 /** Returns those of some tokens that this tab knows, each with its name. */

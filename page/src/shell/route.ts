@@ -2,7 +2,7 @@
 
 import { batch, signal } from "@preact/signals";
 import { nameInSpace, type SpaceId, type NodeRef } from "../api/space.ts";
-import { BY_HASH, type Place, addressTo as hashTo, currentPlace, hashOf, placeOf, shownAddress } from "./address.ts";
+import { BY_HASH, type Place, addressTo as hashTo, currentPlace, hashOf, placeOf, shownAddress, withSpace, spaceInAddress, withoutSpace } from "./address.ts";
 import { shareTokens } from "./other_tabs.ts";
 import { type Pane, type Visit, canSplit, followActivePane, hasRoomBeside, isSplit, lastUsedPane, paneOf, visits, wantsBeside, shows } from "./panes.ts";
 
@@ -104,15 +104,7 @@ export function addressTo(...to: VaultPlace): string {
 }
 
 export function addressIn(space: SpaceId, ...to: Place): string {
-  return pageOf(space) + hashTo(...to);
-}
-
-function pageOf(space: SpaceId): string {
-  return location.pathname + (space === null ? "" : `?${new URLSearchParams({ space })}`);
-}
-
-export function spaceInAddress(search: string): SpaceId {
-  return new URLSearchParams(search).get("space");
+  return withSpace(hashTo(...to), space);
 }
 
 function lastPlace(space: SpaceId): Place {
@@ -156,8 +148,8 @@ export function leaveNote(note: NodeRef): void {
 
 /** Begins at the place that the address or the tab's history names, or at the last note, and follows links. */
 export function followPlaces(): void {
-  const { hash, search } = location;
-  const space = spaceInAddress(search);
+  const { hash } = location;
+  const space = spaceInAddress(location);
   if (history.state === null && hash === "") {
     goInstead(space, ...lastPlace(space));
   } else {
@@ -183,7 +175,7 @@ function show(to: Place, visit: Visit | null, second: Visit | null, how: "push" 
   const isLeftover = how === "leftover" && isPassing === true;
   const isNew = how !== "replace" && !isPassing;
   entry = Object.assign([...to] as const, { id: main?.id, second: second && { id: second.id, place: second.place, space: second.space }, isLeftover });
-  history[isNew ? "pushState" : "replaceState"](entry, "", pageOf(space) + shownAddress(to));
+  history[isNew ? "pushState" : "replaceState"](entry, "", location.pathname + withSpace(shownAddress(to), space));
   batch(() => {
     if (second !== visits.second.value || main !== visits.main.value) {
       lastUsedPane.value = second !== visits.second.value && second !== null ? "second" : "main";
@@ -196,9 +188,9 @@ function show(to: Place, visit: Visit | null, second: Visit | null, how: "push" 
 
 function arrive(): void {
   const kept: Entry | null = history.state;
-  const space = spaceInAddress(location.search);
+  const space = spaceInAddress(location);
   const [main, second] = [visits.main.value, visits.second.value];
-  if (kept === null || (location.hash !== "" && location.hash !== shownAddress(kept))) {
+  if (kept === null || (location.hash !== "" && withoutSpace(location.hash) !== shownAddress(kept))) {
     const to = placeOf(location.hash);
     show(to, to[0] === "say" ? main : { id: newId(), place: to, space }, second, "replace");
     return;
@@ -225,10 +217,10 @@ function newId(): string {
 
 function onClick(event: MouseEvent): void {
   const link = event.composedPath().find((each) => each instanceof HTMLAnchorElement);
-  if (link?.getAttribute("href")?.split(/[?#]/)[0] !== location.pathname || event.button !== 0 || event.defaultPrevented) {
+  if (!link?.getAttribute("href")?.startsWith("#/") || event.button !== 0 || event.defaultPrevented) {
     return;
   }
-  const [space, to] = [spaceInAddress(link.search), placeOf(link.hash)];
+  const [space, to] = [spaceInAddress(link), placeOf(link.hash)];
   const key = to[0] === "thought" ? to[1] : undefined;
   const isBeside = wantsBeside(event) && key !== undefined;
   if (isBeside || !(event.ctrlKey || event.metaKey || event.shiftKey)) {

@@ -610,7 +610,7 @@ export const de: Texts = {
       ],
       without: "Diese geteilten Bereiche haben kein Relay:",
       share: (space) => `Dieses Relay an die Mitglieder von „${space}“ weitergeben?`,
-      shareMeans: "Alle jetzigen und späteren Mitglieder erfahren seine Adresse, und ihre Geräte synchronisieren diesen Bereich darüber.",
+      shareMeans: "Alle jetzigen und späteren Mitglieder erfahren seine Adresse und synchronisieren diesen Bereich darüber. Seinen Zugangscode bekommen sie nicht.",
     },
     folders: {
       title: "Transferordner",
@@ -1370,7 +1370,7 @@ export const de: Texts = {
       plugins: "Externe Erweiterungen synchronisieren. Obsidian führt dann Code von deinen anderen Geräten aus.",
       leftOut: (count) => `${figure(count)} Dateien werden nicht synchronisiert`,
       remarks: (count) => `${many(count, "Eine Notiz ist", "Notizen sind")} mit einer Warnung synchronisiert`,
-      ownFolders: "Geteilte Ordner stehen bei ihren Bereichen:",
+      ownFolders: "Jeder geteilte Bereich führt seine eigenen Ordner auf:",
       becomeShared: "Dieser Ordner ist nicht leer. Seine Dateien werden Notizen des Bereichs und sind nicht mehr privat.",
     },
     export: {
@@ -1676,7 +1676,7 @@ export const de: Texts = {
       member: "Dein Name im Bereich",
       action: "Erstellen",
       relays: (names) => `Über mein Relay ${names} synchronisieren. Die Mitglieder erfahren diese Adresse.`,
-      noRelay: (names) => `Das Relay ${names} wurde nicht hinzugefügt. Füge es im neuen Bereich unter Einstellungen → Erweitert mit seinem Zugangscode hinzu.`,
+      noRelay: (names) => `Das Relay ${names} wurde nicht hinzugefügt. Füge es in den Einstellungen des Bereichs unter Erweitert mit seinem Zugangscode hinzu.`,
     },
     share: {
       title: (folder) => `„${folder}“ teilen`,
@@ -2195,6 +2195,7 @@ export const messages: MessageTable = {
   "daily.none": "Für diesen Tag gibt es keine tägliche Notiz.",
   "editor_file.symbolic_link":
     "das ist ein symbolischer Link, daher werden Obsidians Dateien dort nicht abgeglichen",
+  "events.one_space": "Ein Programm oder ein Ticket erhält nur die Ereignisse eines Bereichs.",
   "file.no_text": "Es wurde kein Text ausgelesen: Das ist kein PDF, kein Canvas und keine Textdatei, oder dieses Gerät hat die Datei noch nicht gelesen.",
   "front_matter.cannot_join": "die Eigenschaften lassen sich nicht mit anderen verbinden: {reason}",
   "guests.not_founded_so": "Dieser Kreis wurde ohne Gäste erstellt, und das lässt sich nicht ändern. Erstelle einen neuen, öffentlichen Kreis mit Gästen.",
@@ -2846,6 +2847,9 @@ export const messages: MessageTable = {
   "request.text_is_json":
     "Der Text ist ein JSON-String, wurde aber nicht als JSON gesendet. Nichts wurde geändert. Sende ihn als application/json, oder als application/octet-stream, um Anführungszeichen und Backslashes zu behalten.",
   "request.websocket_needed": "Diese Route braucht eine WebSocket-Verbindung von einem y-websocket-Client. Ein Reverse-Proxy muss die Header Upgrade und Connection weitergeben.",
+  "restore.cannot_create": "Der Ordner {path} lässt sich nicht anlegen: {reason}. Wähle einen anderen Ort.",
+  "restore.other_notes": "In {path} liegen andere Notizen als früher in {former}. Wähle den verschobenen Ordner selbst oder einen leeren.",
+  "restore.unshared_files": "{path} enthält Dateien oder Änderungen, die vielleicht nicht zum geteilten Bereich {name} gehören. Sie wurden nicht geteilt. Verschiebe diesen Ordner an einen anderen Ort und versuche es noch einmal: Die geteilten Dateien werden dann neu geschrieben.",
   "roster.no_enrolment": "Dieses Gerät wurde über ein anderes hinzugefügt und kann sich nicht selbst eintragen. Nichts wurde geändert.",
   "roster.no_key_to_give": "Dieses Gerät hat keinen Schlüssel, den es weitergeben könnte.",
   "roster.not_received": "Dieses Gerät kennt die anderen noch nicht. Nichts wurde geändert.",
@@ -2947,6 +2951,7 @@ export const messages: MessageTable = {
   "shared_folder.newer_format.fix": "Bring alle Geräte auf dieselbe Version von Fractality.",
   "shared_folder.not_downloaded": "Dateien, die dieses Gerät braucht, sind nur in der Cloud, etwa {name}",
   "shared_folder.not_used": "Dieses Gerät nutzt den Ordner nicht.",
+  "shared_folder.of_all_spaces": "Dieser Transferordner überträgt alle deine Bereiche. Du kannst ihn nur in deinem persönlichen Bereich entfernen.",
   "shared_folder.one_late": "1 Datei ist noch nicht angekommen",
   "shared_folder.paused.fix": "Um darüber zu synchronisieren: {command}",
   "shared_folder.read_only": "dieses Gerät kann den Ordner lesen, aber nichts hineinschreiben",

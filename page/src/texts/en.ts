@@ -609,7 +609,7 @@ export const en = {
       ],
       without: "These shared spaces have no relay:",
       share: (space: string) => `Give this relay to the members of “${space}”?`,
-      shareMeans: "All present and later members learn its address, and their devices sync this space through it.",
+      shareMeans: "All present and later members learn its address, and sync this space through it. They do not get its access code.",
     },
     folders: {
       title: "Transfer folders",
@@ -1356,7 +1356,7 @@ export const en = {
       unshared: "The folder is no longer shared, on any of your devices. The members keep the notes they have.",
       leftOut: (count: number) => `${figure(count)} files are not synced`,
       remarks: (count: number) => `${many(count, "One note is", "notes are")} synced with a warning`,
-      ownFolders: "Shared folders are listed with their spaces:",
+      ownFolders: "Each shared space lists its own folders:",
       becomeShared: "This folder is not empty. Its files become notes of the space, and are no longer private.",
     },
     export: {
@@ -1662,7 +1662,7 @@ export const en = {
       member: "Your name in the space",
       action: "Create",
       relays: (names: string) => `Sync it through my relay, ${names}. The members learn that address.`,
-      noRelay: (names: string) => `The relay ${names} was not added. Add it with its access code, in Settings → Advanced of the new space.`,
+      noRelay: (names: string) => `The relay ${names} was not added. Add it with its access code, under Advanced in its space settings.`,
     },
     share: {
       title: (folder: string) => `Share “${folder}”`,

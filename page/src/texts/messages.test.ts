@@ -76,9 +76,15 @@ test("a command gets a place in the app only if the app does the same there", ()
 test("an entry ends before the sentence with a command", () => {
   for (const [fix, shown] of [
     ["It is closed. To open it: fractality folder add /a. b/c", "It is closed."],
-    ["Switch it on. Or delete them; 'fractality files' lists them.", "Switch it on. Or delete them."],
+    [
+      "Switch it on. Or delete them; 'fractality files' lists them.",
+      "Switch it on. Or delete them.",
+    ],
     ["To list it: fractality erasures", ""],
-    ["/home/fractality notes is full. Update Fractality there.", "/home/fractality notes is full. Update Fractality there."],
+    [
+      "/home/fractality notes is full. Update Fractality there.",
+      "/home/fractality notes is full. Update Fractality there.",
+    ],
   ]) {
     assert.equal(sentencesOf({ fix }, "fix"), shown);
   }
