@@ -1,5 +1,6 @@
 """A person without a home begins by clicks, and may put off the recovery phrase."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

@@ -1,6 +1,6 @@
 // Keeps up to date on how many devices everything is safe.
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { ask } from "./client.ts";
 import type { DaemonEvent } from "./event_stream.ts";
 import { usePolling } from "./polling.ts";
@@ -39,16 +39,21 @@ export function useSyncStatus(space: SpaceId): Live<Status> {
     (signal) => ask("GET /v1/status", { space, signal }),
     changesSafety,
   );
+  const delay = useRef(AGAIN_MS);
   // A quick acknowledgement has no event, as the daemon reports only states that last.
   useEffect(() => {
-    const isAwaited = status.value?.spaces[0]?.devices.some(
-      (each) =>
-        each.online &&
-        (each.safe
-          ? status.value?.unsynced_spaces?.length
-          : each.pending_out > 0 || lackedFiles(each)?.kind !== "skipped"),
+    const { spaces = [], unsynced_spaces: unsynced = [] } = status.value ?? {};
+    const online = spaces[0]?.devices.filter((each) => each.online) ?? [];
+    const isAwaited = online.some(
+      (each) => !each.safe && (each.pending_out > 0 || lackedFiles(each)?.kind !== "skipped"),
     );
-    const timer = isAwaited ? setTimeout(status.refresh, AGAIN_MS) : undefined;
+    // A shared space can stay behind for days.
+    delay.current =
+      isAwaited || unsynced.length === 0 ? AGAIN_MS : Math.min(1.5 * delay.current, ATTENTION_MS);
+    const timer =
+      isAwaited || (unsynced.length > 0 && online.length > 0)
+        ? setTimeout(status.refresh, delay.current)
+        : undefined;
     return () => clearTimeout(timer);
   }, [status.value]);
   return status;

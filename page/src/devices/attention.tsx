@@ -31,10 +31,20 @@ export function Attention({ entries }: { entries: readonly AttentionDocument[] }
       {entries
         .filter((each) => !each.after_restore)
         .map((entry) => (
-          <Line key={`${entry.space} ${entry.subject} ${entry.cause}`} entry={entry} />
+          <Line key={keyOf(entry)} entry={entry} />
         ))}
     </section>
   );
+}
+
+/** The cause of a connection changes every few seconds, which must not close its dialog. */
+function keyOf({ space, kind, subject, messages }: AttentionDocument): string {
+  return [
+    space,
+    kind,
+    subject,
+    kind === "device" || kind === "relay" || messages?.cause?.code,
+  ].join();
 }
 
 function Line({ entry }: { entry: AttentionDocument }) {

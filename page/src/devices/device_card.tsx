@@ -19,12 +19,14 @@ const FEW = 3; // thoughts that are named on the card itself
 interface DeviceCardProps {
   space: SpaceId;
   device: DeviceDocument;
+  /** Whether a shared space is not synced, so that this card cannot speak for all notes. */
+  isPartial: boolean;
   onChange: () => void;
 }
 
 type Asked = "rename" | "remove" | null;
 
-export function DeviceCard({ space, device, onChange }: DeviceCardProps) {
+export function DeviceCard({ space, device, isPartial, onChange }: DeviceCardProps) {
   const [asked, setAsked] = useState<Asked>(null);
   const missing = useMissing(space, device);
   const path = { id: device.id };
@@ -35,7 +37,7 @@ export function DeviceCard({ space, device, onChange }: DeviceCardProps) {
     <li class="device" aria-label={device.name}>
       <div class="device-words">
         <h2 dir="auto">{device.name}</h2>
-        {device.is_this ? <p>{texts.devices.holdsThis}</p> : <OtherStanding device={device} />}
+        {device.is_this ? <p>{texts.devices.holdsThis}</p> : <OtherStanding device={device} isPartial={isPartial} />}
         {missing && <Missing space={space} device={device} missing={missing} />}
         <p class="device-ways">
           {!device.is_this && (device.cause !== null || !device.safe) && (
@@ -81,12 +83,12 @@ export function DeviceCard({ space, device, onChange }: DeviceCardProps) {
 }
 
 /** What another device has acknowledged, and if there is trouble, its cause and what helps. */
-export function OtherStanding({ device }: { device: DeviceDocument }) {
+export function OtherStanding({ device, isPartial }: { device: DeviceDocument; isPartial?: boolean }) {
   const { text, isTrouble } = standingOf(device, texts);
   const way = wayOf(device, texts);
   return (
     <>
-      <p class={isTrouble ? "device-behind" : ""}>{text}</p>
+      <p class={isTrouble ? "device-behind" : ""}>{isPartial && text === texts.devices.hasAll ? texts.devices.hasPrivate : text}</p>
       {way && <p class="soft">{way}</p>}
       {device.cause && <p class="soft">{sentencesOf(device, "cause", "fix")}</p>}
       {device.last_ack && <p class="faint">{texts.devices.confirmed(ago(device.last_ack))}</p>}

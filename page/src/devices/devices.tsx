@@ -30,7 +30,8 @@ export function Devices({ space }: ScreenProps) {
   }
   const members = value.items.filter((each) => each.is_this || !each.is_removed);
   const devices = members.filter((each) => !isRelay(each));
-  const news = newsOf(members, texts, status.value.unsynced_spaces.map(spaceName));
+  const unsynced = status.value.unsynced_spaces;
+  const news = newsOf(members, texts, unsynced.map(spaceName));
   const held = deletions.value ?? [];
   const isEmpty = members.length === 1 && status.value.spaces[0]?.nodes === 0;
   const isRemoved = members.some((each) => each.is_this && each.is_removed);
@@ -48,7 +49,7 @@ export function Devices({ space }: ScreenProps) {
       <FolderOffers spaces={[space]} canDecline />
       <ul class="devices-all">
         {devices.map((each) => (
-          <DeviceCard space={space} key={each.id} device={each} onChange={refreshAll} />
+          <DeviceCard space={space} key={each.id} device={each} isPartial={unsynced.length > 0} onChange={refreshAll} />
         ))}
         {space === null && (
           <Invitation

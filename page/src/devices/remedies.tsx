@@ -71,21 +71,21 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
 
 /** Does the next step, or leads to it. The daemon's advice comes first, if it is more than a command. */
 function NextStep({ entry }: { entry: AttentionDocument }) {
-  const [isAdvising, setAdvising] = useState(false);
+  const [shown, show] = useState<string[] | null>(null);
   const [name, run] = stepOf(entry);
   const advice = sentencesOf(entry, "fix");
   return (
     <>
-      <Button onClick={advice ? () => setAdvising(true) : run}>
+      <Button onClick={advice ? () => show([sentencesOf(entry, "cause"), advice]) : run}>
         {advice ? texts.spaces.attention.advice : name}
       </Button>
-      {isAdvising && (
+      {shown && (
         <Question
           title={texts.spaces.attention.advice}
-          means={[sentencesOf(entry, "cause"), advice]}
+          means={shown}
           action={name}
           onYes={async () => run()}
-          onClose={() => setAdvising(false)}
+          onClose={() => show(null)}
         />
       )}
     </>

@@ -3,9 +3,7 @@
 import { ask, Problem } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
 import { changesNodes, useLast, useReading } from "../api/use_answer.ts";
-import { SpaceChoice } from "../shell/choice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { goIn } from "../shell/route.ts";
 import { type Remarked, SearchRemark } from "../shell/search_remark.tsx";
 import { texts } from "../texts/texts.ts";
 import { hidesLinks, showsAttachments } from "./options.ts";
@@ -61,18 +59,16 @@ async function find(
 }
 
 interface ControlsProps extends Filtered {
-  space: SpaceId;
   typed: string;
   onInput: (typed: string) => void;
 }
 
-export function Controls({ space, typed, onInput, matches, problem }: ControlsProps) {
+export function Controls({ typed, onInput, matches, problem }: ControlsProps) {
   const toggle = (option: typeof hidesLinks) => () => {
     option.value = !option.value;
   };
   return (
     <div class="land-controls">
-      <SpaceChoice chosen={space} onChoose={(chosen) => goIn(chosen, "graph")} />
       <input
         type="search"
         dir="auto"

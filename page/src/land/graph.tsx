@@ -4,6 +4,8 @@ import { useState } from "preact/hooks";
 import type { LandNames } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { SpaceChoice } from "../shell/choice.tsx";
+import { goIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { Strip } from "../time/strip.tsx";
 import { Controls, useMatches } from "./controls.tsx";
@@ -23,6 +25,7 @@ export function Graph({ space }: { space: SpaceId }) {
       <div class="land-beside">
         <div class="land-title">
           <h1>{texts.shell.land}</h1>
+          <SpaceChoice chosen={space} onChoose={(chosen) => goIn(chosen, "graph")} />
           {names?.is_laying_out ? (
             <label class="soft">
               {texts.land.layingOut}
@@ -32,7 +35,7 @@ export function Graph({ space }: { space: SpaceId }) {
             <p class="soft">{names && aboutLayout(names)}</p>
           )}
         </div>
-        <Controls space={space} typed={typed} onInput={setTyped} {...filtered} />
+        <Controls typed={typed} onInput={setTyped} {...filtered} />
         <Strip space={space} />
       </div>
       <Land

@@ -26,6 +26,8 @@ interface BrowseProps {
   children?: ComponentChildren;
 }
 
+export const nameOnDisk = (path: string) => path.replace(/^.*[/\\]/, "");
+
 /** Windows copies a path with quotation marks. */
 function unquoted(path: string): string {
   return path.replace(/^"(.*)"$/, "$1");

@@ -5,6 +5,7 @@ import { Button } from "../shell/pieces.tsx";
 import { addressTo, settingsOf } from "../shell/route.ts";
 import { useAttention, stopsSync } from "../api/sync_status.ts";
 import { texts } from "../texts/texts.ts";
+import { nameOnDisk } from "./browse.tsx";
 import { ResumeAll } from "./paused.tsx";
 
 const words = texts.paused;
@@ -27,7 +28,7 @@ export function FolderCards() {
       )}
       {waiting.map(({ space, subject }) => (
         <p key={subject} class="card">
-          <a href={addressTo(...settingsOf(space, "folders"))}>{texts.shell.folderWaits(subject.replace(/^.*[/\\]/, ""))}</a>
+          <a href={addressTo(...settingsOf(space, "folders"))}>{texts.shell.folderWaits(nameOnDisk(subject))}</a>
         </p>
       ))}
     </>

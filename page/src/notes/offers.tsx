@@ -35,8 +35,8 @@ function Offers({ space, canDecline }: { space: SpaceId; canDecline: boolean }) 
   const [declined] = useState(() => remembered(nameInSpace("no-folder-offer", space)));
   const sources = useAnswer("GET /v1/tree", { space }, changesNodes()).value?.items ?? [];
   const { value: here, refresh } = useAnswer("GET /v1/notes-folders", { space }, changesNodes());
-  // A folder of the vault comes with the vault.
-  const isPlaced = (name: string) => pathInVault(space, name) !== name;
+  // A folder of the vault comes with the vault, unless the person asks for it in the settings.
+  const isPlaced = (name: string) => canDecline && pathInVault(space, name) !== name;
   const missing = sources.filter(
     ({ name, count }) =>
       count > 0 && !isPlaced(name) && here?.items.every(({ source }) => source !== name),

@@ -5,7 +5,7 @@ import { type Answer, ask } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { Directories } from "./browse.tsx";
+import { Directories, nameOnDisk } from "./browse.tsx";
 
 const words = texts.paused;
 
@@ -31,9 +31,9 @@ export function ResumeAll() {
       {asked && (
         <Directories
           key={asked.gone.path}
-          name={words.where}
+          name={words.where(nameOnDisk(asked.gone.path))}
           action={words.resume}
-          proposed={asked.gone.path.replace(/^.*[/\\]/, "")}
+          proposed={nameOnDisk(asked.gone.path)}
           onChoose={answer}
           onClose={() => setAsked((now) => (now === asked ? null : now))}
         >

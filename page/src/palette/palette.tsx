@@ -2,7 +2,6 @@
 
 import { useEffect, useId, useState } from "preact/hooks";
 import { words as mapWords } from "../mind_map/texts.ts";
-import { KEYS } from "../editor/keys_list.ts";
 import { dialog } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
@@ -77,7 +76,7 @@ export function Keys() {
     <Dialog title={words.keys} onClose={close}>
       <div class="keys" tabIndex={0} role="group" aria-label={words.keys}>
         <KeyList title={words.everywhere} keys={words.all} />
-        <KeyList title={words.inText} keys={KEYS} />
+        <KeyList title={words.inText} keys={texts.editorKeys} />
         <KeyList title={mapWords.keysTitle} keys={mapWords.keys} />
       </div>
       <p class="faint">{words.onMac}</p>

@@ -79,7 +79,7 @@ function Sharing({ names: [id = "", ...names] }: ScreenProps) {
   const space = spaceWith(id);
   return space && !space.closed && abilities.canAdminister ? (
     <SpaceCard key={id} space={space}>
-      <p class="soft">{words.onlyOfSpace}</p>
+      <p class="soft of-space">{words.onlyOfSpace}</p>
       <Sections space={id} names={names} />
     </SpaceCard>
   ) : (

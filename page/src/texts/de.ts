@@ -686,6 +686,7 @@ export const de: Texts = {
     privateOn: (count) => `Deine privaten Notizen sind auf ${inWords(count)} Geräten synchronisiert.`,
     privateAtRelay: "Deine privaten Notizen sind auf diesem Gerät und dem Relay.",
     removeFrom: (space) => `Es verlässt nur „${space}“ und behält, was es hat. Ein verlorenes eigenes Gerät entfernst du unter Einstellungen → Geräte.`,
+    hasPrivate: "Hat alle deine privaten Notizen",
   },
   conflicts: {
     name: "Konflikte",
@@ -862,7 +863,7 @@ export const de: Texts = {
       `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
     close: "Schließen",
     all: "Die Synchronisierung ist seit der Wiederherstellung pausiert.",
-    where: "Wo soll dieser Ordner liegen?",
+    where: (name) => `Wo soll „${name}“ liegen?`,
     gone: (path) => `${path} ist nicht auf diesem Computer. Wähle einen neuen Ordner oder den, in den er verschoben wurde.`,
     stop: "Diesen Ordner nicht mehr verwenden",
   },
