@@ -26,7 +26,9 @@ export function reveal(path: string, space: SpaceId): void {
   const names = path.split("/").slice(0, -1);
   const folders = names.map((_, at) => names.slice(0, at + 1).join("/"));
   const ways = folders.map((folder) => wayTo(folder, space));
-  open.value = new Set([...open.peek(), ...ways]);
+  if (!ways.every((way) => open.peek().has(way))) {
+    open.value = new Set([...open.peek(), ...ways]);
+  }
 }
 
 export function unselect(): void {

@@ -1,6 +1,6 @@
 // The middle of the sidebar: pinned notes, one tree of all notes, and tags.
 
-import { computed } from "@preact/signals";
+import { computed, untracked, useSignalEffect } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isInVault, pathInVault, vaultSpaces } from "../api/spaces.ts";
 import { opened, wantsFocus } from "../shell/beside.ts";
@@ -87,13 +87,16 @@ function Files() {
   const folders = useBranches("folder", "", null);
   const only = folders[0].length === 1 ? folders[0][0] : undefined;
   useEffect(() => void (only && reveal(`${only.below}/`, only.space)), [only?.below, only?.space]);
-  const [path, space] = [openPath.value, openSpace.value];
-  useEffect(() => {
+  useSignalEffect(() => {
+    const [path, space] = [openPath.value, openSpace.value];
     if (path) {
-      reveal(pathInVault(space, path), null);
+      reveal(
+        untracked(() => pathInVault(space, path)),
+        null,
+      );
       reveal(path, space);
     }
-  }, [path, space]);
+  });
   return (
     <>
       <Level tree="folder" way="folder" branches={folders} />
