@@ -17,7 +17,7 @@ from bench.report import Figure, machine, spread
 from tests.support.daemons.browser import chromium, signed_in, wait_until_idle
 from tests.support.daemons.households import household, save, share, start, wait_calm
 
-_ROUNDS: Final = 20
+_ROUNDS: Final = 10
 _READING_MS: Final = 400
 _WALK: Final = {
     "Diary": "another private note opened",

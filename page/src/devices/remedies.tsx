@@ -101,7 +101,7 @@ function stepOf({ kind, space, messages }: AttentionDocument): Step {
   const byCode: Partial<Record<string, Step>> = {
     "sync.paused_here.fix": [
       texts.devices.resume,
-      () => ask("POST /v1/sync", { space, body: { paused: false } }),
+      () => ask("POST /v1/sync", { space, body: { paused: false, all_spaces: space === null } }),
     ],
     "attention.closed.fix": help,
     "attention.conflict_not_shared.fix": open("trash"),

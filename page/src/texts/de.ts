@@ -1157,7 +1157,7 @@ export const de: Texts = {
     phrase: "Wiederherstellungsphrase",
     showPhrase: "Wiederherstellungsphrase anzeigen",
     whyPhrase: "Schreibe diese 24 Wörter auf Papier, bevor du ein Gerät koppelst, etwas teilst oder eine Sicherung anlegst. Nach der Bestätigung lassen sie sich nicht mehr anzeigen.",
-    onlyOfSpace: "Sie gelten nur für diesen geteilten Bereich. Alle seine Mitglieder können die Ordner und Dateien lesen, die du hier hinzufügst.",
+    onlyOfSpace: "Diese Einstellungen gelten nur für diesen geteilten Bereich. Alle seine Mitglieder können die Ordner und Dateien lesen, die du hier hinzufügst.",
     phraseConfirmed: "Deine Wiederherstellungsphrase ist nicht auf diesem Gerät gespeichert. Bewahre deine Abschrift gut auf.",
     later: "Später",
     pair: "Computer oder Telefon koppeln",
@@ -1636,7 +1636,7 @@ export const de: Texts = {
     shareFiles: {
       title: (count, space) => `${many(count, "1 Datei", "Dateien")} mit „${space}“ teilen?`,
       action: "Dateien teilen",
-      readers: "Das können auch alle, die später beitreten.",
+      readers: "Auch wer später beitritt, bekommt diese Dateien.",
     },
     headline: "Deine Bereiche.",
     headlineMore: "Jeder hat eigene Notizen und eigene Mitglieder.",

@@ -1625,7 +1625,7 @@ export const en = {
     shareFiles: {
       title: (count: number, space: string) => `Share ${many(count, "1 file", "files")} with “${space}”?`,
       action: "Share the files",
-      readers: "So can everyone who joins later.",
+      readers: "Members who join later get these files too.",
     },
     onlyYou: "Only you can read this",
     you: "You",
