@@ -77,7 +77,7 @@ function PostList({ circle, author }: { circle: CircleDocument; author: string |
         <select
           aria-label={words.member}
           value={author ?? TEXTS}
-          onInput={(event) => goInstead("circles", id, "all", event.currentTarget.value)}
+          onInput={(event) => goInstead(null, "circles", id, "all", event.currentTarget.value)}
         >
           <option value={TEXTS}>{words.allMembers}</option>
           {list?.members.map((member) => (
