@@ -80,8 +80,9 @@ def import_vault(api: Api, more: dict[str, str | bytes] | None = None) -> None:
 
 
 def show(page: Page, *place: str) -> Locator:
-    """Go to a note by its key, and return its editor."""
+    """Go to a note by its key, in the space of the address; return its editor."""
     address = "/".join(quote(each, safe="") for each in place)
+    address += "".join(page.url.partition("?space=")[1:])
     page.evaluate("(hash) => location.hash = hash", f"#/thought/{address}")
     wait_until_idle(page)
     return page.locator(".thought-text .cm-content").first
