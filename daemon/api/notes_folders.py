@@ -108,7 +108,7 @@ class NotesFolderPlace(shapes.Request, frozen=True):
 
 
 class NotesFolderPreview(msgspec.Struct, frozen=True):
-    """What adding a folder would bring into a space."""
+    """A folder, and the number of its files that would enter a space."""
 
     path: str
     """Its absolute path."""

@@ -122,7 +122,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
         """Set and replaced when a space opens, closes, is deleted or gets a phone."""
 
     def tell_change(self) -> None:
-        """Wake those who wait for `changed`."""
+        """Wake the tasks that wait for a change in the list of spaces."""
         self.changed.set()
         self.changed = asyncio.Event()
 
