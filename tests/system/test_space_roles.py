@@ -58,6 +58,7 @@ QUESTIONS = {
     "POST /v1/titles",
     "POST /v1/nodes/{key}/named",
     "POST /v1/import/paths",
+    "POST /v1/notes-folders/preview",
     "POST /v1/html-to-markdown",
     "POST /v1/templates/{key}",
 }
