@@ -235,12 +235,11 @@ thorough: $(DEVELOPING) ## Run property tests and simulations with at least 100 
 seeds: .test-setup ## Run each simulation with three fresh seeds, or with those from SEED on.
 	first=$(or $(SEED),$$(date +%y%m%d0)); $(RUN_TESTS) --maxfail=0 --seeds $$first:$$((first + 3)) tests/unit $(PYTEST)
 
-# Its daemons wait for half of the time, so each processor gets two stories.
 .PHONY: household
-household: $(DEVELOPING) postgresql releases ## Simulate two people's computers; SEEDS=1:200, STEPS=30, or STORY=FILE.
-	STEPS=$(or $(STEPS),30) SHRINK=$(or $(SHRINK),1) PROCESSES=$$(($$(scripts/processors) * 2)) \
-		scripts/tests $(PYTHON_HERE) --dist load tests/system/test_household.py \
-		$(if $(STORY),-k once_failed,--seeds $(or $(SEEDS),1:20)) $(PYTEST)
+household: $(DEVELOPING) $(if $(REAL),postgresql releases) ## Simulate two people's computers; SEEDS=1:200, PAIRS=. or STORY=FILE; REAL=1.
+	$(PYTHON_HERE) -m tests.support.household --processes $$(scripts/processors) \
+		--seeds $(or $(SEEDS),1:20) --steps $(or $(STEPS),30) $(if $(filter 0,$(SHRINK)),--no-shrink) \
+		$(if $(PAIRS),--pairs "$$PAIRS") $(if $(STORY),--story "$$STORY") $(if $(REAL),--real) $(ARGS)
 
 .PHONY: kills
 kills: $(DEVELOPING) ## Kill devices that sync notes folders, and check for lost text; ROUNDS=100.

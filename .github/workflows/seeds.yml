@@ -25,3 +25,8 @@ jobs:
       - name: Trust the checkout, which belongs to another user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: make seeds
+      - name: A hundred new stories of the household
+        if: ${{ !cancelled() }}
+        run: |
+          first=$(date +%y%m%d00)
+          make household SEEDS="$first:$((first + 100))" SHRINK=0

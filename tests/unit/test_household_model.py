@@ -2,119 +2,217 @@
 
 import pytest
 
-from tests.support.household.laws import BrokenLawError, Model, View
+from tests.support.household.laws import BrokenLawError
+from tests.support.household.model import Model, View
+from tests.support.household.pairs import ACTS, STALE_SAVES, all_pairs
 from tests.support.household.stories import new_story, parse, shrunk
 
-ONE, TWO, NEW = "dose1x is 2.0 ml\n", "dose2x is 2.0 ml\n", "dose1x is 2.5 ml\n"
-SHARED = {"box1/note1.md": ONE + TWO}
+ONE, TWO = "dose1x is 2.0 ml\n", "dose2x is 2.0 ml\n"
+NEW, OTHER = "dose1x is 2.5 ml\n", "dose1x is 3.0 ml\n"
 OWN = {"own/note2.md": "dose3x is 2.0 ml\n"}
-CONFLICT = {
-    "path": "note1.md",
-    "kind": "edits",
-    "first": ONE,
-    "second": NEW,
-    "text": "",
-}
 
 
-def check(model, ada, bob, conflicts=()):
-    files = {"ada": ada | OWN, "bob": bob}
-    model.check({who: View(each, [*conflicts], []) for who, each in files.items()})
+def note(*lines, at="box1/sub/note1.md"):
+    return {at: "".join(["about note1\n", *lines])}
+
+
+def conflict(first, second):
+    sides = {"first": first, "second": second, "text": first + second}
+    return {"path": "box1/sub/note1.md", "kind": "edits", **sides}
+
+
+BASE, EDITED = note(ONE, TWO), note(NEW, TWO)
+MOVED_OUT = note(ONE, TWO, at="own/note1.md")
+
+
+def check(model, ada, bob=None, conflicts=(), notices=()):
+    files = {"ada": ada | OWN, "bob": ada if bob is None else bob}
+    model.check({e: View(files[e], [*conflicts], [*notices]) for e in files})
+
+
+def breaks(symptom, *arguments, **named):
+    with pytest.raises(BrokenLawError, match=f"^{symptom}"):
+        check(*arguments, **named)
+
+
+def new_model(**options):
+    model = Model(**options)
+    model.members["box1"] = {"ada", "bob"}
+    model.hear("ada0", {}, BASE | OWN)
+    check(model, BASE)
+    return model
 
 
 @pytest.fixture
 def model():
-    """Ada has just replaced a line of a shared note."""
-    model = Model()
-    model.members["box1"] = {"ada", "bob"}
-    model.hear("ada0", {}, SHARED | OWN)
-    check(model, SHARED, SHARED)
-    model.hear("ada0", SHARED, {"box1/note1.md": NEW + TWO})
-    return model
+    """Ada and Bob share a note. Bob's first computer is apart."""
+    return new_model(absences=lambda: frozenset({("bob0", 1)}))
 
 
 @pytest.mark.parametrize(
-    "text",
-    [ONE + TWO, ONE + NEW + TWO, NEW, NEW + TWO + TWO, "dose1x is 2. ml\n" + TWO],
+    ("symptom", "lines"),
+    [
+        ("a line is lost", (ONE, TWO)),
+        ("a line is lost", (NEW,)),
+        ("a line is back", (ONE, NEW, TWO)),
+        ("a line is doubled", (NEW, TWO, TWO)),
+        ("nobody wrote", (NEW, TWO, "dose1x is 2. ml\n")),
+    ],
 )
-def test_a_wrong_text_breaks_a_law(model, text):
-    """A line is lost, is back, stands twice, or was written by nobody."""
-    with pytest.raises(BrokenLawError, match=r"^text"):
-        check(model, *[{"box1/note1.md": text}] * 2)
+def test_a_wrong_text_breaks_a_law(model, symptom, lines):
+    """The right one breaks none."""
+    model.hear("ada0", BASE, EDITED)
+
+    breaks(f"text: {symptom}", model, note(*lines))
+    check(model, EDITED)
 
 
-def test_a_private_line_in_the_files_of_a_member_breaks_a_law(model):
+@pytest.mark.parametrize("folder", ["own", "box1 (not shared)"])
+def test_a_private_line_in_the_files_of_a_member_breaks_a_law(model, folder):
     """Nobody has put it into a shared file."""
-    files = {"box1/note1.md": NEW + TWO}
+    private = {f"{folder}/note4.md": "dose4x is 2.0 ml\n"}
+    model.hear("ada0", {}, private)
 
-    with pytest.raises(BrokenLawError, match=r"^audience"):
-        check(model, files, files | OWN)
-
-
-def test_a_folder_that_was_set_aside_is_private(model):
-    """Its name begins like that of the shared folder."""
-    files = {"box1/note1.md": NEW + TWO}
-    aside = {"box1 (not shared)/note4.md": "dose4x is 2.0 ml\n"}
-    model.hear("ada0", {}, aside)
-    check(model, files | aside, files)
-
-    with pytest.raises(BrokenLawError, match=r"^audience"):
-        check(model, files | aside, files | aside)
+    breaks("audience", model, BASE | private)
+    check(model, BASE | private, BASE)
 
 
-def test_a_conflict_excuses_its_lines_until_a_person_settles_it(model):
+def test_two_values_need_a_conflict_until_a_person_settles_it(model):
     """It must not vanish by itself."""
-    both = {"box1/note1.md": ONE + NEW + TWO}
-    check(model, both, both, [CONFLICT])
+    model.hear("ada0", BASE, EDITED)
+    model.hear("bob0", BASE, note(OTHER, TWO))
+    both = note(NEW, OTHER, TWO)
 
-    with pytest.raises(BrokenLawError, match=r"^truth"):
-        check(model, both, both)
-
-
-def test_a_line_may_stand_as_often_as_a_person_typed_it(model):
-    """A person who replaces a line does so on both sides of a conflict."""
-    typed = "dose2x is 8.0 ml\n"
-    twice = {"box1/note1.md": NEW + typed * 2}
-    model.hear("ada0", {"box1/note1.md": NEW + TWO}, twice)
-
-    with pytest.raises(BrokenLawError, match="twice"):
-        check(model, *[{"box1/note1.md": NEW + typed * 3}] * 2)
-    check(model, twice, twice)
+    breaks("text: two values", model, both)
+    check(model, both, conflicts=[conflict(NEW, OTHER)])
+    breaks("truth: a conflict is gone", model, both)
+    model.hear("ada0", both, EDITED, [conflict(NEW, OTHER)])
+    check(model, EDITED)
 
 
-def test_only_an_edit_elsewhere_wins_over_an_erasure(model):
-    """The edited file keeps the line whose replacement was erased."""
-    edited = {"box1/note1.md": ONE}
-    model.erase("ada0", "box1/note1.md", NEW + TWO, is_apart=False)
+def test_edits_of_two_lines_raise_no_conflict(model):
+    """Else a product that lists every edit would break no law."""
+    model.hear("ada0", BASE, EDITED)
+    model.hear("bob0", BASE, note(ONE))
 
-    with pytest.raises(BrokenLawError, match="was removed"):
-        check(model, edited, edited)
-    model.hear("bob0", SHARED, edited)
-    check(model, edited, edited)
+    breaks("quiet", model, EDITED, conflicts=[conflict(NEW + TWO, ONE)])
+    check(model, note(NEW))
 
 
-def test_a_replacement_that_won_over_a_deletion_holds_when_shared_again(model):
-    """The partner's former line must go."""
-    old, new = {"box1/note1.md": NEW + TWO}, {"box1/note1.md": NEW + "dose2x is 6.0 ml"}
-    check(model, old, old)
+@pytest.mark.parametrize("place", range(3))
+def test_an_undone_change_removes_nobody_elses(model, place):
+    """The other computer was apart, so the order does not matter."""
+    edits = [("ada0", BASE, EDITED), ("ada0", EDITED, BASE)]
+    edits.insert(place, ("bob0", BASE, EDITED))
+    for each in edits:
+        model.hear(*each)
+
+    breaks("text: a line is lost", model, BASE)
+    check(model, EDITED)
+
+
+def test_a_note_is_where_somebody_put_it(model):
+    """A move and a concurrent rename can both hold."""
+    model.hear("ada0", BASE, note(ONE, TWO, at="box1/note1.md"))
+    model.hear("bob0", BASE, note(ONE, TWO, at="box1/sub/new.md"))
+
+    breaks("identity: a wrong place", model, note(ONE, TWO, at="box1/other/new.md"))
+    breaks("identity: a wrong place", model, BASE)
+    check(model, note(ONE, TWO, at="box1/new.md"))
+
+
+def test_two_files_of_a_note_need_a_notice(model):
+    """A member has edited the note while it was taken away."""
+    model.hear("ada0", BASE, MOVED_OUT)
+    model.hear("bob0", BASE, EDITED)
+
+    breaks("identity: two files", model, MOVED_OUT | EDITED, EDITED)
+    check(model, MOVED_OUT | EDITED, EDITED, notices=["note1.md"])
+
+
+def test_a_persons_own_edit_follows_a_move(model):
+    """These acts do not contradict each other, so a notice is no excuse."""
+    model.hear("ada0", BASE, MOVED_OUT)
+    model.hear("ada1", BASE, EDITED)
+
+    breaks("quiet", model, MOVED_OUT | EDITED, EDITED, notices=["note1.md"])
+    check(model, note(NEW, TWO, at="own/note1.md"), {})
+
+
+def test_a_move_by_an_older_release_is_excused_but_may_lose_nothing():
+    """That release does not record where the note went."""
+    model = new_model(old="ada0")
+    model.hear("ada0", BASE, MOVED_OUT)
+    model.hear("ada1", BASE, EDITED)
+
+    breaks("text: a line is lost", model, MOVED_OUT, {})
+    check(model, MOVED_OUT | EDITED, EDITED)
+
+
+def test_an_edit_wins_over_a_deletion_but_a_folders_rename_does_not(model):
+    """That rename is no edit of the notes in the folder."""
+    renamed, edited = (note(e, TWO, at="box1/sub r2/note1.md") for e in (ONE, NEW))
+    model.hear("ada0", BASE, {})
+    model.hear("bob0", BASE, renamed)
+
+    breaks("text: a note is back", model, renamed)
+    model.hear("bob0", renamed, edited)
+    breaks("text: a line is lost", model, {})
+    check(model, edited)
+
+
+def test_only_the_edited_lines_outlast_an_erasure(model):
+    """The note does not return whole."""
+    model.hear("ada0", BASE, {}, is_erasure=True)
+    model.hear("bob0", BASE, EDITED)
+
+    breaks("text: erased lines", model, EDITED)
+    check(model, dict.fromkeys(BASE, NEW))
+
+
+@pytest.mark.parametrize("changed", [EDITED, {}])
+def test_what_is_done_in_an_unshared_folder_holds_when_it_is_shared_again(
+    model, changed
+):
+    """Until then, each person has a note of their own."""
     model.unshare("bob0", "box1")
-    check(model, old, old)
-    model.hear("bob0", old, new)
-    model.hear("bob1", old, {})
-    check(model, old, new)
-    model.share("bob", "box1", new.values())
+    check(model, BASE)
+    model.hear("bob0", BASE, changed)
+    check(model, BASE, changed)
+    model.share("bob0", "box1", changed)
 
-    with pytest.raises(BrokenLawError, match="was removed"):
-        check(model, *[{"box1/note1.md": TWO + new["box1/note1.md"]}] * 2)
-    check(model, new, new)
+    breaks("text", model, BASE)
+    check(model, changed)
+
+
+def test_a_question_about_deleted_files_needs_a_deletion(model):
+    """A move is none."""
+    model.hear("ada0", BASE, MOVED_OUT)
+    assert not model.is_mostly_deleting()
+
+    model.hear("ada0", OWN, {})
+    assert model.is_mostly_deleting()
+
+
+def test_every_two_acts_meet_in_each_situation():
+    """A stale save needs a connection, and two commands need both daemons."""
+    met = {}
+    for name in all_pairs():
+        situation, _, acts = name.rpartition("/")
+        met.setdefault(frozenset(acts.split("+")), set()).add(situation)
+
+    for one in ACTS:
+        assert min(len(met[frozenset((one, each))]) for each in STALE_SAVES) == 3
+        for other in {*ACTS} - {"erase", "rename_with_links"}:
+            assert len(met[frozenset((one, other))]) >= 9
 
 
 def test_a_story_shrinks_to_the_steps_that_make_it_fail():
-    """Its setting goes too, and its text reads back."""
-    story = parse(f"route=folder\n{new_story(0, 30, {'a': 5, 'b': 5})}")
+    """Its route goes too, its schedule stays, and its text reads back."""
+    story = parse(f"route=folder {new_story(0, 30, {'a': 5, 'b': 5})}")
     needed = story.steps[3], story.steps[20]
 
     short = shrunk(story, lambda part: {*needed} <= {*part.steps})
 
-    assert (short.steps, short.setting) == (needed, {})
-    assert parse(str(story)) == story
+    assert (short.steps, short.setting) == (needed, {"plans": "box1", "schedule": "0"})
+    assert parse(str(story)) == parse(f"# A comment.\n{story.as_line()}") == story

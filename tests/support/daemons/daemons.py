@@ -240,6 +240,13 @@ class Daemon:
             if self.process is not None:
                 os.kill(self.pid, signal.SIGCONT)
 
+    def set_disk_full(self, *, is_full: bool) -> None:
+        """Let each write of the running process to a file fail, or succeed again."""
+        import resource  # Windows lacks it
+
+        limits = 0 if is_full else resource.RLIM_INFINITY, resource.RLIM_INFINITY
+        resource.prlimit(self.pid, resource.RLIMIT_FSIZE, limits)
+
     def kill(self) -> None:
         """End the process as a power cut would."""
         self._end(signal.SIGKILL)

@@ -150,9 +150,9 @@ def _forking_process() -> socket.socket:
     return ours
 
 
-def _import_everything() -> None:
+def import_everything(packages: Sequence[str] = PACKAGES) -> None:
     with lean_libraries():  # as a daemon does
-        for package in PACKAGES:
+        for package in packages:
             found = importlib.import_module(package)
             for each in pkgutil.walk_packages(found.__path__, f"{package}."):
                 with suppress(ModuleNotFoundError):  # it may need a library of an extra
@@ -225,7 +225,7 @@ def _dressed(request: bytes, streams: Sequence[int]) -> list[str]:
 
 def main() -> None:
     """Fork for each request; in a new process, run what was asked for."""
-    _import_everything()
+    import_everything()
     with socket.socket(fileno=int(sys.argv[1])) as requests:
         command = _next_start(requests)
     if command is None:

@@ -1,35 +1,31 @@
-"""The computers of a simulated household: real daemons, each with a vault."""
+"""The computers of a simulated household: daemons, each with a vault."""
 
 import json
-import re
-import resource
+import os
 import time
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from fnmatch import fnmatchcase
 from http.client import HTTPException
-from pathlib import Path
 
 from tests.compat.programs import TODAY, ask
 from tests.support.daemons import later
 from tests.support.daemons.command_line import CommandLine
-from tests.support.daemons.daemons import Daemon, environment
+from tests.support.daemons.daemons import environment
 from tests.support.daemons.device_groups import peer_port, start
-from tests.support.daemons.households import files_of
 from tests.support.daemons.spaces import in_space
-from tests.support.household.laws import BrokenLawError, is_secret, note_of
+from tests.support.household.notes import is_secret
 
 IGNORE_FILE = ".fractalityignore"
-_CALM_SECONDS = 90
-_UNLIMITED = (resource.RLIM_INFINITY,) * 2
+MARKER = ".fractality-space"
 
 
 class Computer:
     """`name` is that of its person, with a digit."""
 
-    def __init__(self, folder, name, program=TODAY, days_ahead=0):
+    def __init__(self, folder, name, daemon_class, program, days_ahead):
         self.name, self.person, self.program = name, name[:-1], program
         self.is_old = program != TODAY
-        self.daemon = Daemon(
+        self.daemon = daemon_class(
             folder / name,
             variables=environment(**{later.DAYS: str(days_ahead)}),
             program=later.PROGRAM if days_ahead else program.command,
@@ -37,9 +33,14 @@ class Computer:
         )
         self.vault = folder / f"{name}-files" / "notes"
         self.vault.mkdir(parents=True)
-        self.is_apart = self.is_full = self.is_revoked = self.is_restored = False
-        self.has_backup = False
-        """Whether it has one that knows the other computer, and so can reach it."""
+        self.is_apart = self.is_full = self.is_revoked = False
+        self.is_resuming = False
+        """Whether its home was restored, or its vault moved, since the last rest."""
+        self.returns = 0
+        """How often it has come back from being off or apart."""
+        self.backup_knows_other = self.backup_knows_sharing = self.has_ignored = False
+        self.loaded, self.committed = {}, {}
+        """The texts that its editor has, and those of its last commit in git."""
         self.left_out = set()
         """The secret notes that it was told to ignore."""
 
@@ -60,6 +61,19 @@ class Computer:
         assert not check or done.exit_code == 0, done.output
         return done.exit_code
 
+    def initialise(self):
+        """Make a new person, and return their recovery phrase."""
+        if self.is_old:
+            return self.program.init(self.daemon.home)
+        words = "init", "--name", self.name, "--key-file"
+        return CommandLine(self.daemon.home).json(*words)["words"]
+
+    def join(self, other, name, *flags):
+        """Pair it with another computer, and start it."""
+        code = ask(other.daemon, "POST", "/v1/pairing", {})["code"]
+        self.run("join", code, "--at", other.address, "--name", name, *flags)
+        self.turn_on()
+
     def ask(self, method, path, document=None, space=None):
         api = in_space(self.daemon, space) if space else self.daemon.api
         return api.request(method, path, document)
@@ -79,8 +93,25 @@ class Computer:
             for each in self.items("/v1/conflicts", space)
         ]
 
+    def digests(self):
+        spaces = (None, *self.spaces()) if self.is_on else ()
+        answers = (self.ask("GET", "/v1/status", space=each) for each in spaces)
+        return [e.document["spaces"][0]["digest"] for e in answers if e.status == 200]
+
     def files(self):
-        return files_of(self.daemon)
+        """Return the texts in its vault, attachments included, by path."""
+        found, start = {}, len(f"{self.vault}/")
+        for parent, _, names in os.walk(self.vault):
+            for path in (f"{parent}/{e}" for e in names if not e.startswith(".")):
+                with suppress(FileNotFoundError), open(path, "rb") as file:
+                    os.stat(path)  # in one process, this gives a new file its time
+                    found[path[start:]] = file.read().decode()
+        return found
+
+    def notes(self, files=None):
+        """Return the sorted paths of its synced notes, or of those among `files`."""
+        paths = sorted(self.files() if files is None else files)
+        return [each for each in paths if each.endswith(".md") and not is_secret(each)]
 
     def synced_files(self):
         return {at: text for at, text in self.files().items() if not is_secret(at)}
@@ -99,6 +130,7 @@ class Computer:
     def turn_on(self):
         if not self.is_on:
             start(self.daemon)
+            self.returns += not self.is_apart
 
     def turn_off(self, *, is_killed):
         if self.is_on and (is_killed or self.is_full):
@@ -114,12 +146,12 @@ class Computer:
             wish = {"paused": is_apart, "all_spaces": True}
             ask(self.daemon, "POST", "/v1/sync", wish)
             self.is_apart = is_apart
+            self.returns += not is_apart
 
     def set_full(self, *, is_full):
         """Let each write of the daemon fail, or succeed again."""
         if self.is_on and is_full != self.is_full:
-            limits = (0, resource.RLIM_INFINITY) if is_full else _UNLIMITED
-            resource.prlimit(self.daemon.pid, resource.RLIMIT_FSIZE, limits)
+            self.daemon.set_disk_full(is_full=is_full)
             self.is_full = is_full
 
     def make_usable(self):
@@ -149,91 +181,3 @@ class Computer:
         finally:
             connection.close()
         return self.ask("POST", path, document).status
-
-    def follow_advice(self, entry, is_deleted):
-        """Do what an entry of the list of what needs attention advises first."""
-        code = entry.get("messages", {}).get("cause", {}).get("code")
-        space = ("--space", entry["space"]) if entry["space"] else ()
-        if code == "notes_folder.was_ignored":
-            self._answer_ignored(entry, space)
-        elif entry["kind"] == "shared_folder":  # else it is written within minutes
-            self.run("sync", *space, check=False)
-        elif code in ("attention.removed", "attention.expelled"):
-            self.run("space", "follow", entry["space"], check=False)
-        elif code == "sync.paused_here" and self.is_old:
-            # Right after a start, 0.8.0 resumes no space that is still opening.
-            self.run("sync", "--resume", *space, check=False)
-        elif code == "folder.paused_since_restore":
-            self.run("folder", "resume", entry["subject"], *space, check=False)
-        elif code == "attention.marker_stray" and self.is_restored:
-            # Its backup is older than the space, so a person confirms the folder.
-            to = "--to", re.search(r"--to (\w+)", entry["fix"])[1]
-            self.run("space", "share", entry["subject"], *to, "--yes", check=False)
-        elif code == "notes_folder.erased":
-            self._answer_erased(entry, space, is_deleted)
-        elif code in ("notes_folder.files_gone", "notes_folder.thoughts_deleted"):
-            words = "folder", "resume", entry["subject"], "--deleted"
-            self.run(*words, *space, check=False)
-
-    def _folder(self, entry):
-        folders = self.items("/v1/notes-folders", entry["space"])
-        found = (each for each in folders if each["path"] == entry["subject"])
-        return next(found, {"path": "", "left_out": {}, "erased_files": []})
-
-    def _answer_ignored(self, entry, space):
-        """Give the secret files patterns again. Share the others."""
-        top, named = Path(entry["subject"]).name, self._folder(entry)["left_out"]
-        if secrets := [f"{top}/{at}" for at in named if note_of(at) in self.left_out]:
-            self.ignore(*(f"/{at}" for at in secrets if not self.ignores(at)))
-        elif named:
-            self.run("folder", "resume", entry["subject"], "--sync-ignored", *space)
-
-    def _answer_erased(self, entry, space, is_deleted):
-        """Delete the files if people did delete them. Else take the first advice."""
-        folder = self._folder(entry)
-        texts = (Path(folder["path"], e).read_text() for e in folder["erased_files"])
-        first = re.search(r"--\w+-erased", entry["fix"])[0]
-        flag = "--delete-erased" if all(map(is_deleted, texts)) else first
-        self.run("folder", "resume", entry["subject"], flag, *space, check=False)
-
-
-def wait_calm(computers, is_deleted):
-    """Follow all advice, until no list has more than notices and nothing changes."""
-    deadline, former, seen = time.monotonic() + _CALM_SECONDS, None, []
-    while True:
-        entries = [
-            (each, entry)
-            for each in computers
-            for entry in each.items("/v1/attention")
-            if entry["level"] != "notice" or entry["kind"] == "revocation"
-        ]
-        for computer, entry in entries:
-            if (computer, entry) in seen:  # a renamed folder is missing for a moment
-                computer.follow_advice(entry, is_deleted)
-        seen, state = entries, None
-        if not entries:
-            for each in computers:
-                each.scan()
-            state = [(each.files(), _digests(each)) for each in computers]
-            if state == former:
-                return
-        former = state
-        if time.monotonic() > deadline:
-            told = [(e.name, at["subject"], at["cause"]) for e, at in entries]
-            raise BrokenLawError("rest", f"no advice ends {told}")
-        time.sleep(0.3 * bool(entries))
-
-
-def _digests(computer):
-    answers = (computer.ask("GET", "/v1/status", space=e) for e in computer.spaces())
-    found = [each.document["spaces"][0] for each in answers if each.status == 200]
-    return [each["digest"] for each in (computer.daemon.api.space(), *found)]
-
-
-@contextmanager
-def ending(computers):
-    try:
-        yield
-    finally:
-        for each in computers:
-            each.turn_off(is_killed=True)

@@ -1,15 +1,25 @@
 """Stories of a household: seeded lists of steps, their text form, and shrinking.
 
-    route=folder old=bob1 late=ada0
+    route=folder late=ada0 schedule=7
     ada0 replace_line 4711
     ada1 stop 12
     ada0 rest 0
 
 The first line is the setting. Each other line names a computer, a step, and the seed
 from which the step chooses among the files that are there. So any step can be left out.
+A semicolon also ends a line, and `#` begins a comment. The settings are:
+
+    route     `folder` or `relay`, besides the direct links
+    old       the computer with the last release
+    late      the computer whose clock is wrong
+    plans     the folder that gets a subfolder `plans`, with notes and a picture
+    files     the number of files in that subfolder
+    aim       `note`: all steps work on its last note
+    schedule  the seed of the order of threads, timers and packets, in one process
 """
 
 import random
+import re
 from dataclasses import dataclass, field, replace
 
 COMPUTERS = ("ada0", "ada1", "bob0", "bob1")
@@ -35,25 +45,32 @@ class Story:
 
     steps: tuple[Step, ...]
     setting: dict[str, str] = field(default_factory=dict)
-    """`route` is `folder` or `relay`. `old` is the computer with the last release, and
-    `late` the one whose clock is wrong."""
 
     def __str__(self):
         setting = " ".join(f"{name}={each}" for name, each in self.setting.items())
         return "\n".join([setting, *map(str, self.steps)]).strip()
 
+    def as_line(self):
+        return str(self).replace("\n", "; ")
+
+    @property
+    def needs_real_processes(self):
+        return "old" in self.setting or self.setting.get("route") == "relay"
+
 
 def parse(text):
-    rows = [each.split() for each in text.strip().splitlines()]
+    text = re.sub("#.*", "", text)
+    rows = [each.split() for each in re.split("[;\n]", text) if each.strip()]
     setting = dict(each.split("=") for each in rows.pop(0)) if "=" in text else {}
     return Story(tuple(Step(who, kind, int(seed)) for who, kind, seed in rows), setting)
 
 
-def new_story(seed, length, weights):
+def new_story(seed, length, weights, *, is_real=False):
     """Return a story of `length` steps, besides its rests.
 
     It has a random half of the kinds of steps, as in swarm testing: rare sequences of
-    these are then likely. One person does most, so that steps meet.
+    these are then likely. One person does most, so that steps meet. Only a story that
+    `is_real` can have a relay or the last release.
     """
     dice = random.Random(seed)
     kinds = [kind for kind, weight in weights.items() if weight > 4 or _toss(dice)]
@@ -67,9 +84,12 @@ def new_story(seed, length, weights):
             steps.append(Step(computer, "rest", 0))
     old, late = dice.sample(COMPUTERS, 2)
     choices = {"route": dice.choice(("folder", "relay")), "old": old, "late": late}
-    return Story(
-        tuple(steps), {n: e for n, e in choices.items() if dice.random() < 0.2}
-    )
+    setting = {name: each for name, each in choices.items() if dice.random() < 0.2}
+    if not is_real:
+        setting.pop("old", None)
+        setting |= {"route": "folder"} if "route" in setting else {}
+    setting |= {"files": "30"} if dice.random() < 0.05 else {}
+    return Story(tuple(steps), setting | {"plans": "box1", "schedule": str(seed)})
 
 
 def _toss(dice):
@@ -78,7 +98,7 @@ def _toss(dice):
 
 def shrunk(story, fails):
     """Return a part of a failing story that `fails` too, by delta debugging."""
-    for name in story.setting:
+    for name in sorted(story.setting.keys() & {"files", "late", "old", "route"}):
         setting = {each: value for each, value in story.setting.items() if each != name}
         story = next(filter(fails, [replace(story, setting=setting)]), story)
     size = len(story.steps)

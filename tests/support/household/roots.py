@@ -1,0 +1,36 @@
+"""The roots of the known faults, each with the steps that can lead to it.
+
+docs/reference/known-faults.md has a section for each. No law depends on this table.
+"""
+
+ROOTS = {
+    "reused names": ("swap_names", "reuse_name", "delete_and_create"),
+    "moves between spaces": (
+        "move_note",
+        "move_renamed",
+        "move_edited",
+        "move_rewritten",
+        "shorten_and_move",
+        "move_twice",
+        "move_folder",
+        "move_all_files",
+    ),
+    "moved vaults and restores": ("move_vault", "restore"),
+    "stale saves": ("save_stale", "save_stale_twice", "save_stale_late"),
+    "erasing": ("erase",),
+    "sharing and joining again": (
+        "share",
+        "unshare",
+        "revoke",
+        "remove_member",
+        "remove_member_now",
+    ),
+    "repeated texts": ("undo_change", "retype_line", "git_stash"),
+    "renamed folders": ("rename_folder",),
+}
+
+
+def likely_root(story):
+    """Return the first root that has a step of a story. A long story has several."""
+    kinds = {each.kind for each in story.steps}
+    return next((each for each in ROOTS if kinds & {*ROOTS[each]}), "unknown")

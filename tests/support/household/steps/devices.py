@@ -1,0 +1,71 @@
+"""Steps that stop, disconnect, revoke and restore computers."""
+
+import time
+
+from tests.support.household import transitions
+from tests.support.household.steps.registry import step
+
+
+@step(0)
+def rest(house, _one, _dice):
+    house.rest()
+
+
+@step(0)
+def wait(house, _one, _dice):
+    """What the connected computers have done arrives."""
+    house.let_arrive()
+
+
+@step(2)
+def revoke(house, one, _dice):
+    """The computer is revoked, and joins again before the next rest."""
+    if not house.repairs and not one.is_old:
+        transitions.revoke(house, one)
+
+
+@step(1)
+def repair(house, _one, _dice):
+    house.repair()
+
+
+@step(1)
+def back_up(house, one, _dice):
+    if one.is_on and not one.is_full and not house.repairs:
+        transitions.back_up(house, one)
+
+
+@step(2)
+def restore(house, one, _dice):
+    """The home is lost, and is restored from its last backup. The vault is intact."""
+    if not house.repairs and not one.is_old:
+        transitions.restore(house, one)
+
+
+@step(5)
+def stop(_house, one, dice):
+    one.turn_off(is_killed=dice.random() < 0.5)
+
+
+@step(2)
+def start(_house, one, _dice):
+    one.make_usable()
+
+
+@step(2)
+def restart(_house, one, dice):
+    time.sleep(dice.random() / 4)
+    one.turn_off(is_killed=True)
+    one.turn_on()
+
+
+@step(5)
+def part(_house, one, _dice):
+    """The computer loses its connections."""
+    if not one.is_revoked:
+        one.set_apart(is_apart=True)
+
+
+@step(1)
+def fill_disk(_house, one, _dice):
+    one.set_full(is_full=True)
