@@ -252,3 +252,48 @@ def test_typing_meets_an_old_edit(pair, is_known_as_backlog):
         give(laptop, desk)
 
     assert result(pair) == (BOTH.replace("END", "the quick fox END"), 1)
+
+
+def late_edit_without_its_merge(desk, laptop, _monkeypatch):
+    forget_versions(desk)
+    put(laptop, NOTE("3.0", ""))
+    give(laptop, desk)
+
+
+def edit_during_a_checkpoint(desk, laptop, _monkeypatch):
+    put(laptop, NOTE("3.0", ""))
+    desk.replica.install_checkpoint_parts(checkpoint_of(laptop)[:-1], desk.now_ms)
+
+
+def merge_that_is_too_long(desk, laptop, monkeypatch):
+    monkeypatch.setattr("crdt.replica.merging_versions.MAX_BODY_BYTES", len(BOTH) - 1)
+    put(laptop, NOTE("3.0", ""))
+    settle([desk, laptop])
+
+
+def keystroke_on_its_way(desk, laptop, _monkeypatch):
+    editor = editor_of(laptop)
+    at = editor.text.index("2")
+    updates = editor.insert(at, "3"), editor.delete(at + 1, 1)
+    give(desk, laptop)
+    laptop.replica.apply([EditBody(key="n", updates=updates)], laptop.now_ms)
+    settle([desk, laptop])
+
+
+@pytest.mark.xfail(raises=AssertionError, reason="docs/reference/known-faults.md")
+@pytest.mark.parametrize(
+    "meet",
+    [
+        late_edit_without_its_merge,
+        edit_during_a_checkpoint,
+        merge_that_is_too_long,
+        keystroke_on_its_way,
+    ],
+)
+def test_a_note_never_shows_a_value_that_nobody_wrote(pair, meet, monkeypatch):
+    """The desk has written 2.5, and the laptop writes 3.0."""
+    put(pair[0], NOTE("2.5", ""))
+
+    meet(*pair, monkeypatch)
+
+    assert {*texts(pair[0])[0].splitlines()} <= {*BOTH.splitlines()}
