@@ -83,9 +83,13 @@ def revoke(house, one):
         house.rest()
     one.make_usable()
     one.scan()
-    _revoke(one.daemon.api.get("/v1/status")["device"]["id"], house.other(one))
+    _revoke(_device_of(one), house.other(one))
     one.is_revoked = True
     house.repairs.append(partial(_join_again, house, one))
+
+
+def _device_of(one):
+    return one.daemon.api.get("/v1/status")["device"]["id"]
 
 
 def _revoke(device, other):
@@ -128,7 +132,7 @@ def restore(house, one):
     if house.model.unsteady:
         house.rest()
     one.turn_on()
-    lost = one.daemon.api.get("/v1/status")["device"]["id"]
+    lost = _device_of(one)
     one.turn_off(is_killed=True)
     shutil.rmtree(one.daemon.home)
     backup, name = house.folder / f"{one.name}.backup", house.new_name(f"{one.name}-")
@@ -147,7 +151,11 @@ def restore(house, one):
         one.run("peers", "--add", other.address)
         one.run("folder", "resume", one.vault)
     if not one.backup_knows_other:
+        restored = _device_of(one)
         _join_again(house, one)
+        house.let_arrive()
+        # A transfer folder or a relay may have made that device known.
+        other.run("revoke", restored, "--yes", check=False)
     _revoke(lost, other)
     other.backup_knows_other = False
 
