@@ -99,9 +99,11 @@ def main():
     options, began, failures = _options(), time.monotonic(), Counter()
     stories = _checked_stories(options)
     with ExitStack() as stack, options.results.open("w", buffering=1) as results:
-        threads = ThreadPoolExecutor(1 if options.real else options.processes)
+        threads = ThreadPoolExecutor(options.processes)
         stack.callback(threads.shutdown, wait=False, cancel_futures=True)  # for Ctrl-C
-        played = threads.map(_Player(options, stack).play, stories.values())
+        # Real stories run commands in this process, which redirect its output.
+        play_all = map if options.real else threads.map
+        played = play_all(_Player(options, stack).play, stories.values())
         for name, (story, outcome) in zip(stories, played, strict=True):
             result = {"name": name, "story": story.as_line(), **asdict(outcome)}
             print(json.dumps(result), file=results)

@@ -83,7 +83,7 @@ def _check_written(history, found, file):
     counts = Counter(each for each in file.lines if each not in undecided)
     for line, count in counts.items():
         most = max((each.lines.count(line) for each in history.versions), default=0)
-        require(most, "text: nobody wrote a line there", f"{line!r} in {found}")
+        require(most, "text: nobody wrote a line there", f"{line!r} in {file}")
         require(count <= most, "text: a line is doubled", f"{line!r} in {found}")
 
 
