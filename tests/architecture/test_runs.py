@@ -3,6 +3,7 @@
 import re
 import subprocess
 import sys
+import tomllib
 from itertools import chain
 from pathlib import Path
 from typing import Final
@@ -22,11 +23,13 @@ def exists(test: str) -> bool:
     return f"def {name}(" in (REPOSITORY / path).read_text()
 
 
-def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
+def test_every_folder_of_tests_is_run() -> None:
     """The suites leave out only folders that have a target of their own."""
     tests = REPOSITORY / "tests"
     folders = {each.relative_to(tests).parts[0] for each in tests.rglob("test_*.py")}
-    run = {Path(each).name for each in pytestconfig.getini("testpaths")}
+    # Not this run's setting, which `make changed` overrides.
+    tools = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]
+    run = {Path(each).name for each in tools["pytest"]["ini_options"]["testpaths"]}
 
     assert folders - run == {"packages", "reference", "systemd", "windows"}
 

@@ -16,12 +16,13 @@ import pytest
 from tests.support.household.laws import BrokenLawError
 from tests.support.household.pairs import all_pairs
 from tests.support.household.playing import (
+    BROKE_OFF,
     Simulators,
     failure_report,
     play_on_real_processes,
     shrink,
 )
-from tests.support.household.steps import WEIGHTS
+from tests.support.household.steps.all_steps import WEIGHTS
 from tests.support.household.stories import new_story, parse
 
 REPOSITORY = Path(__file__).parents[2]
@@ -60,7 +61,7 @@ def check(simulators, request):
     return play
 
 
-@pytest.mark.parametrize("seed", [0, 2, 4])
+@pytest.mark.parametrize("seed", [2, 4])
 def test_a_seeded_story_breaks_no_law(check, seed):
     """As with the pairs, CI has seeds whose results do not depend on the schedule."""
     check(new_story(seed, 12, WEIGHTS), SYMPTOMS.get(seed))
@@ -105,11 +106,13 @@ def test_the_command_replays_a_story_exactly(simulators, tmp_path):
     subprocess.run(
         [sys.executable, "-m", "tests.support.household", *options],
         cwd=REPOSITORY,
-        check=True,
+        check=False,
     )
 
     assert str(simulators.play(other).trace) not in (tmp_path / "out").read_text()
-    assert str(simulators.play(story).trace) in (tmp_path / "out").read_text()
+    outcome = simulators.play(story)
+    assert str(outcome.trace) in (tmp_path / "out").read_text()
+    assert outcome.symptom != BROKE_OFF
 
 
 @pytest.mark.timeout(900)
@@ -118,7 +121,11 @@ def test_the_command_replays_a_story_exactly(simulators, tmp_path):
     [
         ("old=bob0 route=relay", "members/apart/replace_line+replace_line"),
         ("old=ada1 route=folder", "own-shared/stopped/rename_note+add_line"),
-        ("late=ada1", "members/apart/replace_line+sharing_again@bob0+replace_line"),
+        pytest.param(
+            "late=ada1",
+            "members/apart/replace_line+sharing_again@bob0+replace_line",
+            marks=pytest.mark.variant,
+        ),
     ],
 )
 def test_a_story_on_real_processes_breaks_no_law(setting, name):

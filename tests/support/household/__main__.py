@@ -21,7 +21,7 @@ from tests.support.household.playing import (
     shrink,
 )
 from tests.support.household.roots import likely_root
-from tests.support.household.steps import STEPS, WEIGHTS
+from tests.support.household.steps.all_steps import STEPS, WEIGHTS
 from tests.support.household.stories import COMPUTERS, new_story, parse
 
 

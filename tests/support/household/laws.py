@@ -9,7 +9,8 @@
 - Truth. When all is well, the folders are equal, with their attachments. A conflict
   stays listed until a person settles it.
 
-The checks of one note are here. `model` has those of whole vaults.
+The checks of one note are here. `model` has those of whole vaults. The order of
+lines is not checked.
 """
 
 from collections import Counter
