@@ -90,6 +90,18 @@ def test_two_values_need_a_conflict_until_a_person_settles_it(model):
     check(model, EDITED)
 
 
+def test_an_edit_beside_a_conflict_does_not_bring_a_side_back(model):
+    """Another computer has settled the conflict meanwhile."""
+    model.hear("ada0", BASE, EDITED)
+    model.hear("bob0", BASE, note(OTHER, TWO))
+    both, listed = note(NEW, OTHER, TWO), [conflict(NEW, OTHER)]
+    check(model, both, conflicts=listed)
+    model.hear("ada0", both, EDITED, listed)
+    model.hear("bob0", both, note(NEW, OTHER), listed)
+
+    check(model, note(NEW))
+
+
 def test_edits_of_two_lines_raise_no_conflict(model):
     """Else a product that lists every edit would break no law."""
     model.hear("ada0", BASE, EDITED)

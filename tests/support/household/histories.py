@@ -176,7 +176,8 @@ class History:
         ]
         if opposed and is_undone(last.computer):
             return not result if all(map(last.is_apart_from, opposed)) else None
-        has_seen = result == base and sum(e.writes(line) != base for e in writers) == 1
+        is_reverted = result == base and line in last.added | last.removed
+        has_seen = is_reverted and sum(e.writes(line) != base for e in writers) == 1
         return result if has_seen or not opposed else None
 
     def last_versions(self, attribute, person=None):
