@@ -81,7 +81,13 @@ def test_a_story_that_once_failed_breaks_no_law(check, path):
     check(parse(path.read_text()), SYMPTOMS.get(path.stem))
 
 
-@pytest.mark.parametrize("path", KNOWN_FAULTS, ids=lambda path: path.stem)
+def as_case(path):
+    """A story that needs one schedule is a variant: any change can take that away."""
+    marks = [pytest.mark.variant] if "schedule=" in path.read_text() else []
+    return pytest.param(path, id=path.stem, marks=marks)
+
+
+@pytest.mark.parametrize("path", [*map(as_case, KNOWN_FAULTS)])
 def test_the_story_of_a_known_fault_breaks_no_law(check, path):
     """Its first line is its symptom. Once it is mended, move it to `failed_once`."""
     text = path.read_text()
