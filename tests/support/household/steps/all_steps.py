@@ -6,6 +6,12 @@ without weight is only for pairs and written stories.
 """
 
 from tests.support.household.steps import devices, files, sharing, texts
-from tests.support.household.steps.registry import STEPS, WEIGHTS
 
-__all__ = ["STEPS", "WEIGHTS", "devices", "files", "sharing", "texts"]
+STEPS = {
+    name: each
+    for module in (devices, texts, files, sharing)
+    for name, each in vars(module).items()
+    if hasattr(each, "weight")
+}
+"""By name. Their order decides which story a seed gives."""
+WEIGHTS = {name: each.weight for name, each in STEPS.items() if each.weight}

@@ -3,7 +3,7 @@
 import time
 
 from tests.support.household import transitions
-from tests.support.household.steps.registry import step
+from tests.support.household.steps.weights import step
 
 
 @step(0)

@@ -12,8 +12,8 @@ from tests.support.household.notes import (
     text_of,
     with_doses,
 )
-from tests.support.household.steps.registry import step
 from tests.support.household.steps.texts import delete_line, replace_line
+from tests.support.household.steps.weights import step
 
 
 def _new_name(house, path):

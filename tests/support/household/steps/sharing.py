@@ -5,7 +5,7 @@ import shutil
 from tests.support.daemons.households import wait_listed
 from tests.support.household import transitions
 from tests.support.household.notes import folder_of, text_of
-from tests.support.household.steps.registry import step
+from tests.support.household.steps.weights import step
 
 
 @step(3)

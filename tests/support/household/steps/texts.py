@@ -16,7 +16,7 @@ from tests.support.household.notes import (
     text_of,
     with_doses,
 )
-from tests.support.household.steps.registry import step
+from tests.support.household.steps.weights import step
 
 _LATE_SECONDS = 310
 
