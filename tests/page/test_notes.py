@@ -125,6 +125,24 @@ def add_notes_folder(page, path):
     enter_path(page, path)
 
 
+def test_a_pasted_path_replaces_the_one_that_has_just_appeared(browser, api):
+    """The field has the focus before the daemon has listed the first directory."""
+    with signed_in(browser, api) as page:
+        open_settings(page, "Folders")
+        held = []
+        page.route("**/v1/directories?*", held.append)
+        page.get_by_role("button", name="Choose a notes folder").click()
+        field = page.get_by_role("dialog").get_by_role("textbox")
+        expect(field).to_be_focused()
+        wait_until(lambda: page.evaluate("1") and held)
+        held[0].continue_()
+        expect(field).not_to_have_value("")
+
+        page.keyboard.insert_text("/media/stick/notes")
+
+        expect(field).to_have_value("/media/stick/notes")
+
+
 def test_a_notes_folder_asks_on_the_page(
     browser: Browser, api: Api, tmp_path: Path
 ) -> None:

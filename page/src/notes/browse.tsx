@@ -1,7 +1,7 @@
 // Lets somebody choose a folder on the daemon's machine, which a browser's own dialog cannot name.
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
@@ -59,6 +59,7 @@ export function Directories({
   const [typed, setTyped] = useState<string | null>(null);
   const { value, problem } = useAnswer("GET /v1/directories", { space: null, query: { path } });
   const listing = useLast(value);
+  const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLUListElement>(null);
   const { path: listed = "", name: listedName } = listing?.directory ?? {};
   const text =
@@ -67,6 +68,12 @@ export function Directories({
     setPath(to);
     setTyped(null);
   };
+  // The first path appears in a field that has the focus. Typing must replace it, not extend it.
+  useLayoutEffect(() => {
+    if (typed === null && document.activeElement === field.current) {
+      field.current?.select();
+    }
+  }, [listed === ""]);
   useEffect(() => {
     if (!(document.activeElement instanceof HTMLInputElement)) {
       list.current?.querySelector("button")?.focus(); // the pressed one is gone
@@ -87,6 +94,7 @@ export function Directories({
         {browse.path}
         <input
           {...PRIVATE}
+          ref={field}
           value={text}
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           onKeyDown={onKeyDown}
