@@ -1,7 +1,8 @@
 """Reads `.fractalityignore`, which has the syntax of gitignore(5).
 
 An import and a folder that is kept in step both ask here, so they judge alike.
-Both also skip the folders of shared spaces: see `folder_marker`.
+Both also skip the folders of shared spaces: see `folder_marker`. The ignore file of a
+subfolder adds to those above it, and cannot re-include what they ignore.
 """
 
 import codecs
@@ -9,7 +10,7 @@ import os
 import re
 import stat
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
@@ -45,14 +46,15 @@ class IgnoreFileError(RefusedError):
 
 
 class IgnoreRules:
-    """The patterns of one ignore file. Paths are relative, and separated by `/`."""
+    """The ignore patterns of a folder. Paths are relative, and separated by `/`."""
 
     def __init__(
         self, text: str = "", *, is_folding: bool = False, root: Path | None = None
     ) -> None:
         """With `is_folding`, case does not matter. Raises `IgnoreFileError`.
 
-        Below `root`, folders with a marker are ignored, too.
+        Below `root`, folders with a marker are ignored, too, and the ignore files of
+        subfolders apply. Each is read when a path in its folder is first judged.
         """
         self._root = root
         self.marked: Final[set[str]] = set()
@@ -61,6 +63,13 @@ class IgnoreRules:
         """Folders that count as marked even without a marker, in NFC."""
         self.text: Final = text
         self._outer: list[tuple[str, IgnoreRules]] = []
+        self._inner: dict[str, IgnoreRules] = {}
+        """The rules of the subfolders that have an ignore file, by path in NFC."""
+        self._stamps: dict[str, bytes | str] = {}
+        """The `file_stamp` with which each subfolder's ignore file was read."""
+        self._visited: set[str] = set()
+        self.unreadable: Final[dict[str, str]] = {}
+        """Why a subfolder's ignore file cannot be used. All in there is ignored."""
         lines = _LINE_END.split(
             unicodedata.normalize("NFC", text).removeprefix("\ufeff")
         )
@@ -71,7 +80,7 @@ class IgnoreRules:
 
     @property
     def has_patterns(self) -> bool:
-        return bool(self._rules or self._outer)
+        return bool(self._rules or self._outer or self._inner)
 
     @property
     def lines(self) -> list[str]:
@@ -109,9 +118,39 @@ class IgnoreRules:
         """Return the marked folders that no pattern ignores."""
         return sorted(e for e in self.marked if not self._matches(e, is_folder=True))
 
-    def has_lost_marker(self) -> bool:
-        """Whether a folder is ignored for a marker that it no longer has."""
-        return not all(map(self._is_marked, [*self.marked]))
+    def note_ignore_file(self, folder: str) -> None:
+        """Record that a subfolder has an ignore file, which may be new."""
+        if folder in self._visited:
+            self._stamps.setdefault(folder, b"")
+
+    def changes_below(self) -> list[tuple[str, bytes | str | None]]:
+        """Return the subfolders that make these rules outdated: each with the stamp of
+        its changed ignore file, or with None if it has lost its marker.
+        """
+        root, stamps = self._root, [*self._stamps.items()]
+        found = ((at, file_stamp(root / at), read) for at, read in stamps if root)
+        lost = [(each, None) for each in [*self.marked] if not self._is_marked(each)]
+        return [*((at, now) for at, now, read in found if now != read), *lost]
+
+    def inner_patterns(self) -> Iterator[str]:
+        """Yield patterns for the top that cover all that subfolders' files ignore."""
+        for folder, rules in sorted(self._inner.items()):
+            for line in rules.lines:
+                if not line.startswith("!") and not has_control_characters(line):
+                    depth = "" if "/" in line.rstrip("/ ") else "**/"
+                    yield f"/{literal(folder)}/{depth}{line.removeprefix('/')}"
+
+    def _read_inner(self, folder: str) -> None:
+        if self._root is None or folder in self._visited:
+            return
+        self._visited.add(folder)
+        if stamp := file_stamp(self._root / folder):
+            self._stamps[folder] = stamp
+            try:
+                rules = read_rules(self._root / folder)
+            except IgnoreFileError as error:
+                rules, self.unreadable[folder] = IgnoreRules("*"), error.reason
+            self._inner[unicodedata.normalize("NFC", folder)] = rules
 
     def _is_marked(self, folder: str) -> bool:
         return unicodedata.normalize("NFC", folder) in self.reserved or (
@@ -123,7 +162,10 @@ class IgnoreRules:
             return self._folders[folder]
         if self._is_marked(folder):
             self.marked.add(folder)
-        return folder in self.marked or self._matches(folder, is_folder=True)
+        if folder in self.marked or self._matches(folder, is_folder=True):
+            return True
+        self._read_inner(folder)
+        return False
 
     def _matches(self, path: str, *, is_folder: bool) -> bool:
         return self.pattern_for(path, is_folder=is_folder) is not None
@@ -132,11 +174,22 @@ class IgnoreRules:
         """Return the ignore file and its line that ignore this very path, if any do."""
         path = unicodedata.normalize("NFC", path)
         for at, outer in self._outer:
-            if found := outer.pattern_for(at + path, is_folder=is_folder):
-                return "../" * at.count("/") + found[0], found[1]
+            if line := outer.line_for(at + path, is_folder=is_folder):
+                return "../" * at.count("/") + IGNORE_FILE, line
+        if line := self.line_for(path, is_folder=is_folder):
+            return IGNORE_FILE, line
+        folder = path if self._inner else ""
+        while folder := folder.rpartition("/")[0]:
+            rules, rest = self._inner.get(folder), path[len(folder) + 1 :]
+            if rules and (line := rules.line_for(rest, is_folder=is_folder)):
+                return f"{folder}/{IGNORE_FILE}", line
+        return None
+
+    def line_for(self, path: str, *, is_folder: bool) -> str | None:
+        """Return the line of this folder's own file that ignores a path in NFC."""
         for line, (regex, is_ignored, is_for_folders) in self._rules:
             if (is_folder or not is_for_folders) and regex.fullmatch(f"{path}/"):
-                return (IGNORE_FILE, line) if is_ignored else None
+                return line if is_ignored else None
         return None
 
 
@@ -188,9 +241,12 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
     return IgnoreRules(text + _addition(text, more), is_folding=is_folding, root=folder)
 
 
-def with_marked(rules: IgnoreRules) -> str:
-    """Return the text of an ignore file that also names the marked folders."""
-    return rules.text + "".join(f"\n/{literal(e)}/" for e in sorted(rules.marked))
+def flattened(rules: IgnoreRules) -> str:
+    """Return the text of one ignore file that also covers the marked folders, and the
+    ignore files of subfolders.
+    """
+    marked = (f"/{literal(each)}/" for each in sorted(rules.marked))
+    return "\n".join((rules.text, *marked, *rules.inner_patterns()))
 
 
 def literal(path: str) -> str:
@@ -229,6 +285,14 @@ def _encoding(content: bytes) -> str:
     """Detect an ignore file's encoding: Windows PowerShell writes UTF-16."""
     marks = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
     return marks.get(content[:2], "utf-8")
+
+
+def file_stamp(folder: Path) -> bytes | str:
+    """Return the bytes of a folder's ignore file, or why it cannot be read."""
+    try:
+        return ignore_bytes(folder)
+    except IgnoreFileError as error:
+        return error.reason
 
 
 def ignore_bytes(folder: Path) -> bytes:

@@ -26,7 +26,6 @@ from crdt.errors import ConflictError, InvalidError
 from crdt.graph.folder_records import UnshareRecord
 from crdt.ids import format_id
 from daemon.formats.folder_marker import has_marker, marked_around, marked_space
-from daemon.notes.folders.disk.ignore_file import ignore_in_vault
 from daemon.notes.folders.folder_checks import unmark
 from daemon.notes.folders.graph.unshared_files import (
     UnsharedFolder,
@@ -201,7 +200,6 @@ async def _release(
         if not folder.is_missing and not folder.is_restored:
             graph, disk = vaults.graph_of(vault.path), disk_at(Path(vault.path))
             outdated = None if is_own else {*record.outdated}
-            await asyncio.to_thread(ignore_in_vault, Path(vault.path), path)
             await asyncio.to_thread(take_over, graph, disk, unshared, outdated)
             find = partial(personal_heirs, source=vault.source, folder=unshared)
             heirs = await person.personal.owner.run(find)

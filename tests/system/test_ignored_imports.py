@@ -98,3 +98,17 @@ def test_a_client_is_told_which_files_to_send(daemon: Daemon) -> None:
     answer = daemon.api.request("POST", "/v1/import/paths", asked).document
 
     assert answer == {"paths": [".fractalityignore", "tea.md"]}
+
+
+def test_the_ignore_file_of_a_subfolder_holds_and_trashes_nothing(daemon, tmp_path):
+    """Its patterns do not reach beyond that subfolder."""
+    line, folder = CommandLine(daemon.home), tmp_path / "notes"
+    fill(folder, *(f"{key}.md" for key in KEPT), "Life [1]/old/diary/a.md")
+    assert line.run("import", str(folder), "--source", "notes").exit_code == 0
+    before = keys(daemon)
+    (folder / "Life [1]/.fractalityignore").write_text("diary/\n")
+    fill(folder, "Life [1]/diary/b.md", "diary/c.md")
+
+    assert line.run("import", str(folder), "--source", "notes").exit_code == 0
+
+    assert keys(daemon) == {*before, "diary/c"}

@@ -141,7 +141,7 @@ class Watcher:
             self._tell(None)
         is_same = _identity(self._root) == self._folders.get(self._root)
         is_same = is_same and ignore_stamp(Path(self._root)) == self._rules_stamp
-        is_same = is_same and not self._rules.has_lost_marker()
+        is_same = is_same and not self._rules.changes_below()
         return not is_same or self._have_mounts_changed()
 
     def _run(self) -> None:
@@ -219,7 +219,7 @@ class Watcher:
                 return None  # the system spells the folder's path differently
             path = _inner(text, self._root)
             path = stands_for(path) or path
-            if path == IGNORE_FILE or path.rpartition("/")[2] == MARKER_FILE:
+            if posixpath.basename(path) in (IGNORE_FILE, MARKER_FILE):
                 return None
             is_copy = is_conflict_copy(path) and self._editor.enters(
                 posixpath.dirname(path)

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
-from crdt.ids import has_control_characters
 from daemon.formats.folder_marker import has_marker
 from daemon.formats.ignore_rules import (
     IGNORE_FILE,
@@ -12,16 +11,14 @@ from daemon.formats.ignore_rules import (
     IgnoreRules,
     add_patterns,
     ignore_bytes,
-    literal,
     read_rules,
 )
-from fractality_client.messages import Message
+from fractality_client.messages import Message, message_of
 
 SETTLED_MS: Final = 1_000
 """How long a changed ignore file must be stable before it applies. Some editors empty
 or remove a file while saving, which must not expose ignored files.
 """
-_LOST_MARKER: Final = "a marker is gone"
 _INHERITED: Final = Message(
     "ignore_file.inherited", "what it ignores in this folder is not shared"
 )
@@ -51,12 +48,20 @@ class IgnoreFile:
         self._root = root
         self._reserved = frozenset(reserved)
         self.rules = IgnoreRules()
-        self.remarks: dict[str, str] = {}
+        self._outer_remarks: dict[str, str] = {}
         """Notices about the easily overlooked ignore files of enclosing folders."""
-        self._stamp: bytes | str | None = None
+        self._stamp: object = None
         """The `ignore_stamp` from which `rules` were read."""
-        self._seen: tuple[bytes | str, int] | None = None
+        self._seen: tuple[object, int] | None = None
         """A changed stamp that has not settled yet, and when it was first seen."""
+
+    @property
+    def remarks(self) -> dict[str, str]:
+        """Notices about ignore files other than the folder's own, by path."""
+        return self._outer_remarks | {
+            f"{folder}/": message_of(IgnoreFileError(reason))
+            for folder, reason in [*self.rules.unreadable.items()]
+        }
 
     def read(self, *, as_shared: bool = False) -> None:
         """Read the ignore rules now; with `as_shared`, as for a shared folder. Raises
@@ -70,19 +75,17 @@ class IgnoreFile:
             if (outer := read_rules(folder)).text:
                 rules.inherit(outer, f"{self._root.relative_to(folder).as_posix()}/")
                 remarks["../" * steps + IGNORE_FILE] = _INHERITED
-        self.rules, self.remarks = rules, remarks
+        self.rules, self._outer_remarks = rules, remarks
         self._stamp, self._seen = stamp, None
 
     def is_outdated(self) -> bool:
-        """Whether the ignore file or a marker changed since the last read; syncing must
+        """Whether an ignore file or a marker changed since the last read; syncing must
         then wait.
         """
         return self._stamp != self._present_stamp()
 
-    def _present_stamp(self) -> bytes | str:
-        return (
-            _LOST_MARKER if self.rules.has_lost_marker() else ignore_stamp(self._root)
-        )
+    def _present_stamp(self) -> object:
+        return self.rules.changes_below() or ignore_stamp(self._root)
 
     def follow(self, now_ms: int) -> bool:
         """Read the file if it is new, or changed and settled; return whether it was.
@@ -117,7 +120,7 @@ def _part_below(line: str, before: Sequence[str], after: Sequence[str]) -> str |
     Return None if it names nothing inside that folder, or still matches after the
     rename.
     """
-    sign, names = _sign_and_pattern(line)
+    sign, names = "!" * line.startswith("!"), line.removeprefix("!")
     parts = names.removeprefix("/").split("/")
     head, rest = parts[: len(before)], "/".join(parts[len(before) :])
     start = IgnoreRules("/" + "/".join(head))
@@ -125,25 +128,3 @@ def _part_below(line: str, before: Sequence[str], after: Sequence[str]) -> str |
         return None
     is_kept = len(after) == len(before) and start.ignores_folder("/".join(after))
     return None if is_kept else f"{sign}/{rest}"
-
-
-def ignore_in_vault(vault: Path, folder: Path) -> None:
-    """Copy an unshared folder's ignore patterns to its vault. Raises `IgnoreFileError`,
-    `InvalidError` or `OSError`.
-    """
-    top = literal(folder.relative_to(vault).as_posix())
-    lines = map(_sign_and_pattern, read_rules(folder).lines)
-    add_patterns(
-        vault,
-        (
-            f"{sign}/{top}/{each.removeprefix('/')}"
-            if "/" in each.rstrip("/ ")
-            else f"{sign}/{top}/**/{each}"
-            for sign, each in lines
-            if not has_control_characters(each)
-        ),
-    )
-
-
-def _sign_and_pattern(line: str) -> tuple[str, str]:
-    return "!" * line.startswith("!"), line.removeprefix("!")

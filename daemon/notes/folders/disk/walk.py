@@ -1,12 +1,13 @@
 """Lists the files of a folder."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import msgspec
 
 from daemon.formats.folder_marker import MARKER_FILE
+from daemon.formats.ignore_rules import IGNORE_FILE, IgnoreRules
 from daemon.notes.folders.disk.classifier import (
     EntryKind,
     PathClassifier,
@@ -55,8 +56,7 @@ def files_below(
             if not has_vanished(error, root / folder):
                 unlisted[folder] = error
             continue
-        if folder and any(entry.name == MARKER_FILE for entry in entries):
-            classifier.rules.note_marked(folder)
+        if folder and _has_marker(classifier.rules, folder, entries):
             continue
         if folder:
             entered.append(folder)
@@ -81,6 +81,18 @@ def files_below(
         note(classifier.of_unlisted(folder, failure))
     for mount in classifier.mounts.missing():  # its mount point may be gone, too
         note(classifier.of_path(mount)[1])
+
+
+def _has_marker(
+    rules: IgnoreRules, folder: str, entries: Iterable[os.DirEntry[str]]
+) -> bool:
+    """Whether a subfolder has a marker. Report that and its ignore file to `rules`."""
+    names = {entry.name for entry in entries}
+    if MARKER_FILE in names:
+        rules.note_marked(folder)
+    elif IGNORE_FILE in names:
+        rules.note_ignore_file(folder)
+    return MARKER_FILE in names
 
 
 def has_vanished(error: OSError, path: Path) -> bool:

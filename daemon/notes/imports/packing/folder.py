@@ -21,9 +21,10 @@ import msgspec
 from crdt.errors import RefusedError
 from daemon.formats.ignore_rules import (
     IGNORE_FILE,
+    IgnoreFileError,
     IgnoreRules,
+    flattened,
     read_rules,
-    with_marked,
 )
 from daemon.formats.note_apps.advice import is_hidden_json
 from daemon.notes import foreign_files
@@ -255,21 +256,24 @@ def find_notes(folder: Path) -> Notes:
         others += hidden_json
     for file, size in others:
         notes.add_sized(file, size)
-    if rules.marked:
-        _ignore_marked(notes, rules, is_export=is_export)
+    if rules.marked or any(rules.inner_patterns()):
+        _ignore_below(notes, rules, is_export=is_export)
     return notes
 
 
-def _ignore_marked(notes: Notes, rules: IgnoreRules, *, is_export: bool) -> None:
-    """Add shared spaces' folders to the archive's ignore file, and report them."""
-    notes.ignore_file = with_marked(rules).encode(errors="replace")
+def _ignore_below(notes: Notes, rules: IgnoreRules, *, is_export: bool) -> None:
+    """Add shared spaces' folders, and the ignore files of subfolders, to the archive's
+    ignore file. Report the folders that are left out.
+    """
+    notes.ignore_file = flattened(rules).encode(errors="replace")
     if not rules.text:
         notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
         notes.files.insert(int(is_export), notes.files.pop())
     notes.ignored -= len(rules.marked)
-    notes.remarks.append(
-        f"Left out, as folders of shared spaces: {', '.join(sorted(rules.marked))}."
-    )
+    if marked := ", ".join(sorted(rules.marked)):
+        notes.remarks.append(f"Left out, as folders of shared spaces: {marked}.")
+    for folder, reason in sorted(rules.unreadable.items()):
+        notes.remarks.append(f"Left out: {folder}. Its {IgnoreFileError(reason)}.")
 
 
 def _is_listed(folder: str, name: str) -> bool:
@@ -289,7 +293,7 @@ def _walk(
         start = "".join(f"{part}/" for part in inner.parts)
         shown = [name for name in folders if not name.startswith(".")]
         folders[:] = sorted(e for e in shown if not rules.ignores_folder(start + e))
-        files = [name for name in names if start + name != IGNORE_FILE]
+        files = [name for name in names if name != IGNORE_FILE]
         original = {
             name: start + (foreign_files.stands_for(name) or name) for name in files
         }

@@ -157,3 +157,46 @@ def test_an_ignored_folder_is_not_walked(two, monkeypatch) -> None:
 
     root = Path(platform.long_path(laptop.folder))
     assert listed == {root, root / "a"}
+
+
+@pytest.mark.parametrize("name", ["Life", "a"], ids=["new folder", "known folder"])
+def test_an_ignore_file_holds_for_its_subfolder(two, name) -> None:
+    """Its patterns count from there, and re-include nothing that the top ignores."""
+    laptop, phone = two
+    ignore(laptop, "*.log")
+    laptop.write(f"{name}/{IGNORE_FILE}", "private/\n/top.md\n!*.log\n")
+    synced = "private/p.md", "top.md", f"{name}/in/top.md"
+    left_out = (f"{name}/{e}" for e in ("in/private/p.md", "top.md", "run.log"))
+    for path in (*synced, *left_out):
+        laptop.write(path, "w9\n")
+    exchange(*two)
+
+    assert phone.read().keys() == {*PATHS, *synced}
+
+
+def test_an_inner_ignore_file_that_an_upgrade_finds_deletes_nothing(two) -> None:
+    """Nor does a file that is deleted while it is ignored."""
+    laptop, phone = two
+    before = files(phone)
+    laptop.write(f"a/{IGNORE_FILE}", "b/\n")
+    laptop.begin()
+    exchange(*two)
+    (laptop.folder / "a/b/x.md").unlink()
+    exchange(*two)
+    assert files(phone) == before
+
+    (laptop.folder / "a" / IGNORE_FILE).unlink()
+    exchange(*two)
+    assert files(laptop) == before == files(phone)
+
+
+def test_an_unreadable_inner_ignore_file_stops_only_its_subfolder(two) -> None:
+    """That may have private files."""
+    laptop, phone = two
+    (laptop.folder / "a" / IGNORE_FILE).write_bytes(b"\xff")
+    for path in ("a/new.md", "new.md"):
+        laptop.write(path, "w9\n")
+    exchange(*two)
+
+    assert phone.read().keys() == {*PATHS, "new.md"}
+    assert "not UTF-8" in laptop.cycle.remarks["a/"]
