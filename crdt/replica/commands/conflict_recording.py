@@ -115,7 +115,12 @@ def keep_unsettled(
         if record.part == part and not new.find(record) and (found := old.find(record)):
             closed[record.kind, record.late].append(found)
     for (kind, late), conflicts in closed.items():
-        merged = MergedText(texts[1], conflicts=(*unsettled(conflicts, *texts),))
+        # If a stale save has won, its editor may still not show the other side. So no
+        # edit settles that conflict, unless it brings that side back.
+        won = [e for e in conflicts if kind == "stale_save" and e.passage == e.sides[1]]
+        others = [each for each in conflicts if each not in won]
+        kept = *unsettled(others, *texts), *rewritten(won, *texts)
+        merged = MergedText(texts[1], conflicts=kept)
         record_conflicts(batch, number, merged, kind, part=part, late=late)
 
 

@@ -72,14 +72,18 @@ def forget_replaced(
 
 
 def expired_replaced(
-    connection: apsw.Connection, folder: int, until_ms: int
+    connection: apsw.Connection, folder: int, until_ms: int, ends_until_ms: int
 ) -> list[int]:
-    """Return the rows of the contents that were replaced until a time."""
+    """Return the rows of the contents that were replaced until a time. For the first
+    and the last content of each note, that time is `ends_until_ms`.
+    """
     rows = connection.execute(
-        "SELECT rowid FROM agreed_content"
-        f" WHERE {_IS_REPLACED} AND {_TIME} <= ?"
-        " AND (SELECT folder FROM agreed_note WHERE id = note) = ?",
-        (_time(until_ms), folder),
+        f"SELECT row FROM (SELECT rowid AS row, {_TIME} AS time,"
+        " rowid IN (min(rowid) OVER own, max(rowid) OVER own) AS is_end"
+        f" FROM agreed_content WHERE {_IS_REPLACED}"
+        " AND (SELECT folder FROM agreed_note WHERE id = note) = ?"
+        " WINDOW own AS (PARTITION BY note)) WHERE time <= iif(is_end, ?, ?)",
+        (folder, _time(ends_until_ms), _time(until_ms)),
     )
     return [row for (row,) in rows]
 

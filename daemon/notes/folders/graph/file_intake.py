@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
+    AdoptConflicts,
     DeriveTime,
     Executable,
     Pulse,
@@ -264,7 +265,8 @@ class FileIntake:
         file = ArchivedFile(item, read.content)
         taken = notes.take(file, own)
         held = None if agreed is None else self._source.content(replica, agreed)
-        base = None if held is None else self.stale_saves.base_of(replica, read, held)
+        save = None if held is None else self.stale_saves.origin_of(replica, read, held)
+        base = None if save is None else save.base
         is_stale = base != held  # the editor saved over changes it had not seen
         said = SaidItem(source=self._source.name, item=item)
         if base is not None:
@@ -275,6 +277,9 @@ class FileIntake:
         elif agreed is None:
             taken = taken.as_new()
         commands = [said, *taken.commands]
+        if save and (records := save.dropped):
+            key, now_ms = taken.key, self._wall_ms()
+            commands.append(AdoptConflicts(key=key, moved_ms=now_ms, records=records))
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken

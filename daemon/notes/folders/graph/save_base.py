@@ -6,8 +6,8 @@ the other device's change is missing there, but nobody removed it.
 
 Rules of this file:
 
-1. Saving a former text unchanged restores it. So an editor and the daemon never write
-   two versions over each other for ever.
+1. Saving a former text unchanged restores it, as an undo does. `stale_saves` excepts a
+   stale save that is repeated.
 2. A save is stale if it reverts a change made since a former text, and has no trace of
    the lines that have arrived since.
 3. A trace is half of these lines, or several long ones. They may be edited, or just
@@ -74,7 +74,8 @@ def text_before(
     places = {each: at for at, each in enumerate(former) if each != held}
     counted = Counter(saved.splitlines())
     nearest = sorted(
-        places, key=lambda e: _word_distance(Counter(e.splitlines()), counted)
+        places,
+        key=lambda e: (_word_distance(Counter(e.splitlines()), counted), -places[e]),
     )
     base, end = held, len(former)
     # The nearest text may itself have a change that the save lacks, so this goes on.
@@ -83,6 +84,18 @@ def text_before(
         if places[each] < end and _is_stale(texts, is_elsewhere, is_usual):
             base, end = each, places[each]
     return base
+
+
+def is_blind_edit(saved: bytes, held: bytes, base: bytes) -> bool:
+    """Whether a save has new lines of its own, and nothing of the change from `base` to
+    `held`. If that change replaced lines, some place must be exactly as before it:
+    otherwise the save has only rewritten them once more.
+    """
+    note = _Versions(_text(base), _text(held), _text(saved))
+    old, new, own = (_lines(each) - {""} for each in (note.old, note.new, note.saved))
+    if not own - old - new or own & (new - old):
+        return False
+    return old < new or any(each.saved == each.old for each in _passages(note))
 
 
 def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:

@@ -1,12 +1,30 @@
 """Finds the bases of saves in the store, for one folder; `save_base` has the rules."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import Final
+from itertools import islice
+from typing import Any, Final
+
+import msgspec
 
 from crdt.ids import NodeKey
+from crdt.merging.conflict_records import (
+    MAX_RECORD_BYTES,
+    MAX_RECORDS,
+    ConflictRecord,
+    ConflictText,
+    NotePart,
+    differences,
+    records_in,
+    with_side,
+)
+from crdt.merging.front_merge import merge_fronts
+from crdt.merging.results import MergedText
+from crdt.merging.text_merge import merge_texts
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.text_search.names import mentioning
 from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import FileMark, content_digest
 from crdt.store.sources.replaced_contents import (
     delete_replaced,
     expired_replaced,
@@ -14,15 +32,33 @@ from crdt.store.sources.replaced_contents import (
     last_replaced_ms,
     read_replaced,
 )
+from daemon.formats.markdown.notes import text_of
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_source import FolderSource
-from daemon.notes.folders.graph.save_base import added_lines, text_before
+from daemon.notes.folders.graph.save_base import (
+    added_lines,
+    is_blind_edit,
+    text_before,
+)
 from daemon.notes.folders.in_owner import InOwner
 
 OPEN_MS: Final = 5 * 60_000
-"""How long an editor may hold an outdated text before saving. In later saves, missing
-text counts as deleted.
+"""How long after a change a save that lacks it is merged with it."""
+LATE_MS: Final = 7 * 24 * 3_600_000
+"""How long after a change a save that lacks it gets a conflict, although it wins."""
+MAX_REPEATS: Final = 3
+"""How often the same stale save is merged again. Then it wins, so that an editor and
+the daemon never write two versions over each other for ever.
 """
+
+
+class SaveOrigin(msgspec.Struct, frozen=True):
+    """The content of a note on which a save is based."""
+
+    base: bytes
+    """The base of the merge."""
+    dropped: Sequence[dict[str, Any]] = ()
+    """If the save wins over changes that it lacks: their conflict records, as JSON."""
 
 
 class StaleSaves:
@@ -39,21 +75,50 @@ class StaleSaves:
         self._added_ms: dict[int, int] = {}
         """When lines were last added to a file, by their hashes."""
         self._expired_ms = 0
+        self._repeats: dict[NodeKey, tuple[bytes, set[FileMark]]] = {}
+        """The digest of a note's repeated stale save, and the file's mark each time."""
 
-    def base_of(self, replica: Replica, read: ReadNote, held: bytes) -> bytes:
+    def origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
         """Return the content on which a saved file is based: `held`, unless the save is
         stale.
         """
-        last_ms = self._last_ms(replica, read.agreed.node) if read.agreed else None
-        if last_ms is None:
-            return held
-        return text_before(
-            read.content,
+        agreed, saved = read.agreed, read.content
+        if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
+            return SaveOrigin(held)
+        base_among = partial(
+            text_before,
+            saved,
             held,
-            self._former(replica, read),
-            lambda line: self._added_ms.get(hash(line), 0) > last_ms,
-            partial(_is_usual, replica),
+            is_elsewhere=lambda line: self._added_ms.get(hash(line), 0) > last_ms,
+            is_usual=partial(_is_usual, replica),
         )
+        recent = self._former(replica, read, OPEN_MS)
+        if (base := base_among(recent)) != held:
+            return SaveOrigin(base)
+        former = self._former(replica, read, LATE_MS)
+        node = visible_node(replica, agreed.node)
+        listed = [*records_in(node.metadata).values()] if node else []
+        # The first text that was replaced is the last one that was saved here. Its
+        # merge has left a conflict whose second side differs from the note.
+        if former[:1] == [saved] and any(
+            each.kind == "stale_save" and each.sides[1] for each in listed
+        ):
+            if self._count_repeat(agreed.node, read) <= MAX_REPEATS:
+                return SaveOrigin(saved)
+            return SaveOrigin(held, _dropped(saved, saved, held, ()) or ())
+        base = held if former == recent else base_among(former)
+        if base == held or not is_blind_edit(saved, held, base):
+            return SaveOrigin(held)
+        dropped = _dropped(base, saved, held, listed)
+        # What no conflict can hold must stay in the note.
+        return SaveOrigin(base) if dropped is None else SaveOrigin(held, dropped)
+
+    def _count_repeat(self, key: NodeKey, read: ReadNote) -> int:
+        digest = content_digest(read.content)
+        if self._repeats.get(key, (b"",))[0] != digest:
+            self._repeats[key] = digest, set()
+        (marks := self._repeats[key][1]).add(read.mark)
+        return len(marks)
 
     def note_lines(self, replica: Replica, files: Iterable[ReadNote]) -> None:
         """Record the lines that these saves add, which may have been moved from another
@@ -62,7 +127,7 @@ class StaleSaves:
         now_ms = self._wall_ms()
         for read in files:
             held = self._source.content(replica, read.agreed) if read.agreed else None
-            known = [held or b"", *self._former(replica, read)]
+            known = [held or b"", *self._former(replica, read, OPEN_MS)]
             for line in map(hash, added_lines(read.content, known)):
                 self._added_ms[line] = now_ms
 
@@ -71,9 +136,11 @@ class StaleSaves:
         self._in_owner(partial(self.note_lines, files=files))
 
     def are_possible(self, nodes: Sequence[NodeKey]) -> bool:
-        """Whether a save of any of `nodes` could be based on an outdated text."""
+        """Whether a save of any of `nodes` could be merged as a stale one."""
         return self._in_owner(
-            lambda replica: any(self._last_ms(replica, e) is not None for e in nodes)
+            lambda replica: any(
+                (self._last_ms(replica, each) or 0) > self._expired_ms for each in nodes
+            )
         )
 
     def rule_out(self, nodes: Sequence[NodeKey]) -> None:
@@ -84,23 +151,24 @@ class StaleSaves:
 
     def expire(self) -> None:
         """Drop replaced texts and added lines older than `OPEN_MS`, at most once in
-        that interval. Call only when no file awaits reading.
+        that interval. Two texts of each note stay for `LATE_MS`. Call only when no file
+        awaits reading.
         """
         until_ms = self._wall_ms() - OPEN_MS
         if abs(until_ms - self._expired_ms) < OPEN_MS:
             return
         self._expired_ms = until_ms
         self._added_ms = {e: ms for e, ms in self._added_ms.items() if ms > until_ms}
-        find = partial(expired_replaced, folder=self._source.folder, until_ms=until_ms)
+        place = self._source.folder, until_ms, until_ms + OPEN_MS - LATE_MS
 
         def expire(replica: Replica) -> None:
-            if rows := replica.read_store(find):
+            if rows := replica.read_store(lambda e: expired_replaced(e, *place)):
                 replica.write_store(partial(delete_replaced, rows=rows))
 
         self._in_owner(expire)
 
-    def _former(self, replica: Replica, read: ReadNote) -> list[bytes]:
-        """Return a note's texts that were replaced within `OPEN_MS` before a save."""
+    def _former(self, replica: Replica, read: ReadNote, within_ms: int) -> list[bytes]:
+        """Return a note's texts that were replaced within some time before a save."""
         agreed = read.agreed
         if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
             return []
@@ -108,12 +176,40 @@ class StaleSaves:
         # counts only if it is plausible: programs set it, and disks have own clocks.
         now_ms, file_ms = self._wall_ms(), read.mark.time_ns // 1_000_000
         saved_ms = file_ms if last_ms <= file_ms <= now_ms else now_ms
-        place = self._source.folder, agreed.node, saved_ms - OPEN_MS
+        place = self._source.folder, agreed.node, saved_ms - within_ms
         return replica.read_store(lambda store: read_replaced(store, *place))
 
     def _last_ms(self, replica: Replica, node: NodeKey) -> int | None:
         read = partial(last_replaced_ms, folder=self._source.folder, node=node)
         return replica.read_store(read)
+
+
+def _dropped(
+    loaded: bytes, saved: bytes, held: bytes, listed: Sequence[ConflictRecord]
+) -> list[dict[str, Any]] | None:
+    """Return conflict records in `saved` for the changes from `loaded` to `held`, which
+    it lacks. Return None if a node has no room for them beside those `listed`.
+    """
+    old, own, new = map(text_of, (loaded, saved, held))
+    body = merge_texts(old.body, own.body, new.body)
+    records = (
+        *_records("front", own.front, merge_fronts(old.front, own.front, new.front)),
+        *islice(_records("text", own.body, body), MAX_RECORDS + 1),
+    )
+    size = len(msgspec.json.encode((*records, *listed)))
+    if len(records) > MAX_RECORDS or size > MAX_RECORD_BYTES:
+        return None
+    return [msgspec.json.decode(msgspec.json.encode(each)) for each in records]
+
+
+def _records(
+    part: NotePart, saved: str, merged: MergedText
+) -> Iterator[ConflictRecord]:
+    within = ConflictText(saved)
+    for each in differences(saved, with_side(merged.text, merged.conflicts, 1)):
+        conflict = each._replace(sides=each.sides[::-1])
+        if record := within.record(conflict, "stale_save", part):
+            yield record
 
 
 def _is_usual(replica: Replica, word: str) -> bool:

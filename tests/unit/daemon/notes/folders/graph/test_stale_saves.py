@@ -16,7 +16,7 @@ from crdt.store.erasures import ErasureKind
 from crdt.store.sources.notes_folders import NotesFolder, write_notes_folder
 from daemon.notes.folders.graph import save_base
 from daemon.notes.folders.graph.save_base import text_before
-from daemon.notes.folders.graph.stale_saves import OPEN_MS
+from daemon.notes.folders.graph.stale_saves import LATE_MS, MAX_REPEATS, OPEN_MS
 from tests.support.replicas.mirrored import Mirrored, exchange
 from tests.support.replicas.remains import in_device
 
@@ -315,19 +315,82 @@ def test_a_change_of_another_device_can_be_removed(
     assert laptop.read() == {"tea.md": text} == phone.read()
 
 
-def test_what_comes_back_can_be_removed_again(two: tuple[Mirrored, Mirrored]) -> None:
-    """Nobody can tell at once if a person removed a change or never saw it."""
+@pytest.mark.parametrize("pause_ms", [0, 2 * OPEN_MS])
+def test_a_repeated_stale_save_settles_nothing(two, pause_ms) -> None:
+    """In the end it wins, so that the folder comes to rest. The conflict stays."""
     laptop, phone = two
     laptop.write("tea.md", "one\n")
     exchange(*two)
     phone.do(PutBody("tea", "one\ntwo\n"))
     exchange(*two)
-    laptop.write("tea.md", "zero\none\n")
+    for text in ["zero\none\ntwo\n"] * (1 + MAX_REPEATS) + ["zero\none\n"]:
+        laptop.write("tea.md", "zero\none\n")
+        exchange(*two)
+        assert laptop.read() == {"tea.md": text} == phone.read()
+        assert len(phone.conflicts()) == 1
+        laptop.device.now_ms += pause_ms
+        laptop.settle()
+
+    phone.keep("first")
     exchange(*two)
     assert laptop.read() == {"tea.md": "zero\none\ntwo\n"}
-    laptop.write("tea.md", "zero\none\n")
+
+
+def save_late(two, text, *arrivals):
+    """Save on the laptop, a day after the last of some texts has arrived there."""
+    for each in arrivals:
+        two[1].write("tea.md", each)
+        exchange(*two)
+    two[0].device.now_ms += 24 * 3_600_000
+    two[0].settle()
+    two[0].write("tea.md", text)
     exchange(*two)
-    assert laptop.read() == {"tea.md": "zero\none\n"} == phone.read()
+
+
+def test_a_late_save_wins_with_a_conflict_that_brings_the_lines_back(two):
+    """It outlasts further typing next to the place, which the editor still lacks."""
+    laptop, phone = two
+    lines = "Green tea\n", "Buy milk\n", "Call the vet\n", "Sweep\n"
+    arrivals = ("".join(lines[:count]) for count in range(1, 5))
+    save_late(two, "Today\nGreen tea\n", *arrivals)
+    assert phone.read() == {"tea.md": "Today\nGreen tea\n"}
+
+    laptop.write("tea.md", "Today\nGreen tea, hot\n")
+    exchange(*two)
+    phone.keep("first")
+    exchange(*two)
+
+    assert laptop.read() == {"tea.md": "Today\nGreen tea, hot\n" + "".join(lines[1:])}
+    assert not laptop.conflicts()
+
+
+def test_a_late_save_reports_a_property_that_it_lacks(two):
+    """The conflict brings it back, and keeps the edit of the text."""
+    note = "---\nkind: tea\n{}---\nGreen\n{}".format
+    save_late(two, note("", "Hot\n"), note("", ""), note("from: Japan\n", ""))
+
+    two[1].keep("first")
+    exchange(*two)
+
+    assert two[0].read() == {"tea.md": note("from: Japan\n", "Hot\n")}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "- [ ] eggs\n- [ ] tea\n",
+        "- [ ] eggs\n",
+        "- [ ] eggs\n- [ ] tea\n- [x] oat milk\n",
+        "- [ ] oat milk\n- [ ] bread\n",
+    ],
+    ids=["deleted", "deleted with more", "ticked", "kept"],
+)
+def test_ordinary_work_on_what_arrived_earlier_raises_no_conflict(two, text):
+    """These saves only delete, or show that their editor had the new line."""
+    before = "- [ ] eggs\n- [ ] tea\n"
+    save_late(two, text, before, f"{before}- [ ] oat milk\n")
+
+    assert (two[1].read(), two[1].conflicts()) == ({"tea.md": text}, [])
 
 
 def sentence(roll):
@@ -468,7 +531,7 @@ def test_a_replaced_text_expires_or_is_erased(two, kind):
     laptop.cycle.save()
     assert "agreed_content" in in_device(device, "zzqquince")
     if kind is None:
-        device.now_ms += 2 * OPEN_MS
+        device.now_ms += LATE_MS + OPEN_MS
         laptop.settle()
         assert "agreed_content" not in in_device(device, "zzqquince")
     else:
@@ -514,3 +577,32 @@ def test_which_small_changes_make_a_save_stale(two, former, held, saved, is_stal
     two[0].write("tea.md", saved)
     exchange(*two)
     assert (two[0].read()["tea.md"] != saved) == is_stale
+
+
+def test_rewriting_a_line_that_was_replaced_earlier_raises_no_conflict(two):
+    """The save has the line neither in its old form nor in its new one."""
+    note = "Tea\n{}\nMilk\n".format
+    before = note("See the shelf"), note("Ask the neighbour who keeps the goats for it")
+    save_late(two, text := note("We buy some on the way home"), *before)
+
+    assert (two[1].read(), two[1].conflicts()) == ({"tea.md": text}, [])
+
+
+def test_a_late_save_reports_a_deleted_line_that_it_brings_back(two):
+    """By its words, an older text is as near to the save as the one that was open."""
+    note = "{}Give tea.\n{}".format
+    arrivals = note("Salt 2.0 g\n", ""), note("Salt 2.5 g\n", ""), note("", "")
+    save_late(two, note("Salt 2.5 g\n", "Oil 2.0 g\n"), *arrivals)
+
+    two[1].keep("first")
+    exchange(*two)
+
+    assert two[0].read() == {"tea.md": note("", "Oil 2.0 g\n")}
+
+
+def test_a_late_save_does_not_win_over_more_than_a_conflict_can_hold(two):
+    """It is merged instead."""
+    text = "Tea\n" + "".join(sentences(random.Random(0), 3_000))
+    save_late(two, "Today\nTea\n", "Tea\n", text)
+
+    assert two[0].read()["tea.md"] == f"Today\n{text}" == two[1].read()["tea.md"]
