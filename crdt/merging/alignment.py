@@ -21,6 +21,8 @@ _COMPARED: Final = 8192
 _LIST_NUMBER: Final = re.compile(r"^\s*+\d++[.)]\s")
 _SIMILAR: Final = 0.4
 _CORRECTED: Final = 0.6
+_COMPLETED: Final = 0.99
+"""A task's ticked line is its heir, rather than the line of its next recurrence."""
 _MULTILINE: Final = BlockKind.FENCE, BlockKind.TABLE
 _Path: TypeAlias = "tuple[TextBlock, TextBlock, _Path] | None"
 
@@ -71,6 +73,8 @@ class Alignment:
         if old.kind is not new.kind and not {old.kind, new.kind}.isdisjoint(_MULTILINE):
             return 0
         shared = _overlap(self._words_in(old), self._words_in(new))
+        if shared >= _SIMILAR and _is_completed(old.key, new.key):
+            return max(shared, _COMPLETED)
         if old.kind is BlockKind.HEADING and old.key == "#" * new.depth:
             return _SIMILAR  # an empty heading was filled in
         if (
@@ -288,6 +292,11 @@ def _keys(*versions: Sequence[TextBlock]) -> dict[TextBlock, str]:
         for blocks in versions
         for each in blocks
     }
+
+
+def _is_completed(old: str, new: str) -> bool:
+    """Whether a line is an open task that was ticked, and got a date at its end."""
+    return not new.startswith(old) and unticked(new).startswith(f"{old} ")
 
 
 def _header(table: TextBlock) -> str:

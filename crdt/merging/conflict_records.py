@@ -176,6 +176,25 @@ def as_stale(merged: MergedText, saved: str) -> MergedText:
     return merged._replace(conflicts=tuple(sorted(found)))
 
 
+def with_alternative(merged: MergedText, other: MergedText) -> MergedText:
+    """Add a conflict wherever a merge differs from `other`, a merge from another base.
+
+    Where that has a conflict of its own, each of its sides is offered.
+    """
+    if merged.other is not None or other.other is not None:
+        return merged
+    if merged.text == other.text:
+        found = [*other.conflicts]
+    else:
+        choices = (with_side(other.text, other.conflicts, side) for side in (0, 1))
+        found = [e for each in choices for e in differences(merged.text, each)]
+    conflicts = [*merged.conflicts]
+    for each in dict.fromkeys(found):
+        if len(found) > MAX_RECORDS or not any(_meet(each, e) for e in conflicts):
+            conflicts.append(each)
+    return merged._replace(conflicts=tuple(sorted(conflicts)))
+
+
 def base_for_choices(
     base: str, sides: Sequence[str], records: Sequence[ConflictRecord]
 ) -> str:

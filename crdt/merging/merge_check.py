@@ -2,7 +2,8 @@
 
 A line of the result is doubtful unless all of this holds:
 
-1. It occurs in an input, or it joins two edits of what is clearly one line.
+1. It occurs in an input, or it joins two edits of what is clearly one line. Of several
+   likely edits of a line on one side, only a single closest one is clearly that line.
 2. It stands below the heading, label and list item where its author put it, and its
    cells stand below their column names.
 3. It occurs no more often than the two sides wrote it. If it may be an edit on one side
@@ -143,6 +144,20 @@ def _closest(
     return {new: old for old, new in {old: new for new, old in ranked}.items()}
 
 
+def _rivalled(edits: Mapping[LineContent, LineContent]) -> set[LineContent]:
+    """Return the edits of a base line that has another one at least as similar."""
+    heirs = defaultdict[LineContent, list[LineContent]](list)
+    for new, old in edits.items():
+        heirs[old].append(new)
+    found = set[LineContent]()
+    for old, lines in heirs.items():
+        shared = Counter({each: _shared_words(each, old) for each in lines})
+        (best, most), *others = shared.most_common()
+        is_clear = not others or others[0][1] < most
+        found.update(each for each in lines if not is_clear or each != best)
+    return found
+
+
 def _without(
     edits: Mapping[LineContent, LineContent], repeated: Collection[LineContent]
 ) -> dict[LineContent, LineContent]:
@@ -184,11 +199,13 @@ def _joins(
     """
     unwritten = [e.content for e in result if not any(e.content in c for c in counts)]
     ones, twos = (_nearest(unwritten, side - counts[0]) for side in counts[1:])
-    found = {}
+    found, rivalled = {}, [*map(_rivalled, edits)]
     for content in (each for each in ones if each in twos):
         one, two = ones[content], twos[content]
         words, allowed = {*content.words}, {*one.words, *two.words}
         are_edits = one in edits[0] and edits[0][one] == edits[1].get(two)
+        if are_edits and (one in rivalled[0] or two in rivalled[1]):
+            continue
         # Without a common line, such as in a new table, both may only fill in.
         if words <= allowed if are_edits else words == allowed:
             found[content] = one

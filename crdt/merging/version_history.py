@@ -12,7 +12,10 @@ this file:
 3. A merge by older rules loses to one by the current rules. Its device would repeat it,
    so it is corrected by a new version, which every release accepts.
 4. Two texts without a known base are not merged: both stay.
-5. If a version cannot be rebuilt, there is no result; see `late_versions`.
+5. A text that both sides had may have been copied by another program, or typed twice.
+   It is the base, but where the last common version gives another result, that is a
+   conflict.
+6. If a version cannot be rebuilt, there is no result; see `late_versions`.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -23,7 +26,12 @@ from typing import Final, TypeAlias
 import msgspec
 
 from crdt.errors import PeerError
-from crdt.merging.conflict_records import ConflictRecord, ConflictText, base_for_choices
+from crdt.merging.conflict_records import (
+    ConflictRecord,
+    ConflictText,
+    base_for_choices,
+    with_alternative,
+)
 from crdt.merging.conflict_tracking import relocated, rewritten
 from crdt.merging.results import MergedText, SideAuthor, TextConflict
 from crdt.merging.text_merge import merge_texts, without_repeats
@@ -211,13 +219,22 @@ class TextHistory:
     def _merge_two(
         self, sides: tuple[str, str], known: int, others: int, depth: int
     ) -> MergedText:
-        base = self._shared_text(known & ~others, others & ~known)
-        if base is None:
+        shared = self._shared_text(known & ~others, others & ~known)
+        if shared is None:
             if (known ^ others) & self.graph.late and not known & others:
                 return MergedText(sides[0], sides[1] if len({*sides}) > 1 else None)
             if not known & others:
                 return merge_new_notes(*sides)
-            base = self._base(known & others, depth + 1)
+            return self._from_base(self._base(known & others, depth + 1), sides)
+        merged = self._from_base(shared, sides)
+        if known & others and not self._has_copies and len({*sides}) > 1:
+            with suppress(GapError):
+                base = self._base(known & others, depth + 1)
+                if _is_in_doubt(base, shared, sides):
+                    return with_alternative(merged, self._from_base(base, sides))
+        return merged
+
+    def _from_base(self, base: str, sides: tuple[str, str]) -> MergedText:
         return merge_texts(base_for_choices(base, sides, self._conflicts), *sides)
 
     def _in_order_of_yjs(
@@ -286,3 +303,16 @@ class TextHistory:
         if not candidates:
             return SideAuthor()
         return self.author_of(graph.versions[candidates[-1]])
+
+
+def _is_in_doubt(base: str, shared: str, sides: Sequence[str]) -> bool:
+    """Whether a merge from `shared`, a text that both sides made from `base`, may drop
+    a change.
+
+    If only one side went on from there, it must have taken something back. Otherwise
+    each autosave that another sync tool delivers first would be a conflict.
+    """
+    if shared not in sides:
+        return True
+    removed = {*base.splitlines()} - {*shared.splitlines(), ""}
+    return base in sides or any(removed & {*each.splitlines()} for each in sides)

@@ -2,6 +2,7 @@
 
 import ast
 import random
+from itertools import permutations
 from pathlib import Path
 
 import pytest
@@ -170,3 +171,33 @@ def test_the_check_imports_nothing_of_the_merge():
         imported = {e.module for e in ast.walk(tree) if isinstance(e, ast.ImportFrom)}
 
         assert {e for e in imported if e.startswith("crdt.merging")} <= own.keys()
+
+
+TASK = "- [{}] Descale the kettle 🔁 every month when done 📅 2031-{}\n".format
+
+
+def completed(day, *, is_next_above):
+    """Return a recurring task as Obsidian's Tasks leaves it when it is completed."""
+    lines = TASK(" ", f"04-{day:02}"), TASK("x", f"03-03 ✅ 2031-03-{day:02}")
+    return "".join(lines if is_next_above else lines[::-1])
+
+
+@pytest.mark.parametrize("is_next_above", [False, True])
+def test_a_task_that_both_complete_gets_no_line_that_nobody_wrote(is_next_above):
+    """On each side, both of its lines resemble the old one."""
+    for days in permutations((1, 3, 4, 31), 2):
+        sides = [completed(each, is_next_above=is_next_above) for each in days]
+
+        merged = merge_texts(TASK(" ", "03-03"), *sides)
+
+        assert {*merged.text.splitlines()} == {*"".join(sides).splitlines()}
+        assert merged.conflicts
+
+
+def test_a_join_with_the_less_likely_of_two_heirs_is_doubted():
+    """It says that next month's task is done."""
+    sides = [completed(each, is_next_above=True) for each in (3, 4)]
+    joined = TASK("x", "04-03 ✅ 2031-03-04")
+    text = TASK(" ", "04-04") + joined + TASK("x", "03-03 ✅ 2031-03-03")
+
+    assert doubtful_lines(TASK(" ", "03-03"), *sides, text)

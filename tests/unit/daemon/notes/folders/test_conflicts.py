@@ -12,7 +12,7 @@ from crdt.read_model.conflicts import read_conflicts
 from crdt.store import text_versions
 from crdt.store.bodies import load_body
 from crdt.yjs.profile import BODY_TEXT
-from daemon.notes.folders.graph.stale_saves import OPEN_MS
+from daemon.notes.folders.graph.stale_saves import LATE_MS
 from tests.support.replicas.exchanging import missing, running
 from tests.support.replicas.mirrored import Mirrored, exchange
 
@@ -25,7 +25,7 @@ def conflicts(device):
 
 
 def save(device, text):
-    device.device.now_ms += OPEN_MS  # or the save may be taken for stale
+    device.device.now_ms += LATE_MS  # or the save may be taken for stale
     device.write("n.md", text)
     device.settle()
 
@@ -268,3 +268,39 @@ def test_the_later_timestamp_wins(two, times):
     for devices in (two, two[::-1]):
         apart(devices, note("2020-01-01"), *map(note, times))
         assert state(two) == (note(times[1]), 0)
+
+
+TASKS = "# Shop\n\n- [{}] milk\n- [ ] eggs\n- [ ] bread\n- [{}] tea\n".format
+
+
+@pytest.mark.parametrize("tea", [" ", "x"])
+def test_an_undone_change_drops_no_equal_one_in_silence(two, tea):
+    """Another program may have copied the first tick, so both results are offered."""
+    apart(two, TASKS(" ", " "))
+    for device, marks in zip(two, ("  ", f"x{tea}"), strict=True):
+        save(device, TASKS("x", " "))
+        save(device, TASKS(*marks))
+
+    assert state(two) == (TASKS(" ", tea), 1)
+    keep(two[0], "second")
+    assert state(two) == (TASKS("x", tea), 0)
+
+
+def test_two_values_conflict_although_both_devices_deleted_the_line_first(two):
+    """From the text without the line, both would only have added one."""
+    apart(two, NOTE(500))
+    for device, price in zip(two, (600, 450), strict=True):
+        save(device, "# Party\n\nBring a hat.\n")
+        save(device, NOTE(price))
+
+    assert state(two) == (BOTH, 1)
+
+
+def test_typing_on_in_a_text_that_another_program_has_copied_raises_no_conflict(two):
+    """Nor is a line doubled."""
+    apart(two, NOTE(500))
+    for device in two:
+        save(device, NOTE(600) + "Bring\n")
+    save(two[0], text := NOTE(650) + "Bring some cake\n")
+
+    assert state(two) == (text, 0)
