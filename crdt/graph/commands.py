@@ -336,7 +336,7 @@ class ResolveConflict(Command, frozen=True, tag="resolve_conflict", kw_only=True
 
 
 class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
-    """Give a node the open conflicts that its note had in another space.
+    """Give a node open conflicts, such as those that its note had in another space.
 
     Repeating it changes nothing, even if they were settled meanwhile. This command
     never comes from JSON.
@@ -344,7 +344,7 @@ class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
 
     key: str
     moved_ms: int = 0
-    """The time of the move, which distinguishes repeated moves to the same node."""
+    """The time of the move or save, which distinguishes repeated ones of a node."""
     records: Sequence[dict[str, Any]] = ()
     """The note's open conflict records, see `crdt.merging.conflict_records`."""
     disputed: Sequence[str] | None = None
@@ -359,6 +359,8 @@ class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
 
     key: str
     origin: Origin
+    with_folder: bool = False
+    """Whether the item changes only because a folder around it was renamed or moved."""
 
 
 class SetProgramLinks(Command, frozen=True, tag="set_program_links"):

@@ -7,6 +7,7 @@ Rules of this file:
 """
 
 import hashlib
+import posixpath
 from typing import Final
 
 import msgspec
@@ -32,6 +33,8 @@ _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
 _FORMER: Final = ".fractality/former"
 """The `item_tag` of each of a node's recent previous paths."""
+_FOLLOWED: Final = ".fractality/followed"
+"""The `item_tag` of a node's path, and of those that it left only with its folder."""
 _MADE: Final = ".fractality/made/"
 """Prefix of the fields that record where a file was created; a notes folder's id and a
 counter follow. The value has hashes of the key and the path. The key's hash keeps a
@@ -44,6 +47,7 @@ without history recognise a stale copy.
 """
 _BIRTHS: Final = 8
 _MOST_FORMER: Final = 16
+_MOST_FOLLOWED: Final = 8
 _FIRST_REPLACED: Final = 8
 _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
@@ -168,6 +172,45 @@ def item_tag(item: str) -> str:
 def former_items(metadata: Metadata) -> list[str]:
     """Return the `item_tag` of the items that a node had before, the last one first."""
     return _tags(metadata, _FORMER)
+
+
+def as_followed(before: Metadata, item: str) -> Metadata:
+    """Return the metadata that record a new `item` as due to a folder's rename."""
+    tags = item_tag(item), item_tag(item_in(before) or ""), *folder_renames(before)
+    return {_FOLLOWED: [*tags[:_MOST_FOLLOWED]]}
+
+
+def folder_renames(metadata: Metadata) -> tuple[str, ...]:
+    """Return the `item_tag` of the items that a node has left only because a folder
+    around it was renamed or moved. Any other rename or move empties the list.
+    """
+    tags = _tags(metadata, _FOLLOWED)
+    is_current = tags and tags[0] == item_tag(item_in(metadata) or "")
+    return (*tags[1:],) if is_current else ()
+
+
+def joined_path(base: str, one: str, two: str) -> str | None:
+    """Return the path with both changes of `base`, if one side changed only its folder
+    and the other only its name; else None.
+    """
+    folder, name = posixpath.split(base)
+    for moved, renamed in ((one, two), (two, one)):
+        if (posixpath.basename(moved), posixpath.dirname(renamed)) == (name, folder):
+            return posixpath.join(posixpath.dirname(moved), posixpath.basename(renamed))
+    return None
+
+
+def has_only_followed(before: Metadata, after: Metadata) -> bool:
+    """Whether a node's metadata differ by nothing but renames of its folders."""
+
+    def without_path(metadata: Metadata) -> Metadata:
+        names = _FORMER, _FOLLOWED, _MADE
+        rest = {name: e for name, e in metadata.items() if not name.startswith(names)}
+        return rest | {ORIGIN: metadata[ORIGIN] | {"item": ""}}
+
+    item, tags = item_in(before), folder_renames(after)
+    is_followed = None not in (item, item_in(after)) and item_tag(item or "") in tags
+    return is_followed and without_path(before) == without_path(after)
 
 
 def _tags(metadata: Metadata, name: str) -> list[str]:

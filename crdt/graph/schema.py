@@ -358,6 +358,28 @@ def _deleted_ms(
     return max((overlays[each].time_ms for each in found if counts(each)), default=None)
 
 
+def overridden_deletion(
+    entries: Mapping[str, str], deleted: Node, written: int
+) -> int | None:
+    """Return when a node with the fields of `deleted` was deleted, if nobody has since
+    restored it, and its body and edges still add up to `written`.
+    """
+    restore = _overlay(entries.get(TOMBSTONE, ""))
+    found = (
+        _decoded(_decode_tombstone, value)
+        for suffix, value in entries.items()
+        if suffix.startswith(TOMBSTONE) and suffix != TOMBSTONE
+    )
+    state = _hash(_node_fields(deleted))
+    times = (
+        each.time_ms
+        for each in filter(None, found)
+        if each.fields == state and each.written >= written
+        if restore is None or restore.version < each.version
+    )
+    return max(times, default=None)
+
+
 def _tombstone(time_ms: int, version: int, fields: object, written: int = 0) -> Entries:
     """Return the entry that deletes a node or edge with these fields."""
     state = _hash(fields)

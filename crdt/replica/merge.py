@@ -50,6 +50,7 @@ from crdt.graph.shard_content import (
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
 from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
 from crdt.replica.commands.handover import note_merged_node
+from crdt.replica.commands.renamed_folders import note_revival
 from crdt.replica.late_edits import note_late_records
 from crdt.replica.merging_bodies import merge_body
 from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
@@ -348,6 +349,7 @@ def _stage_node(
         if any(each.startswith(f"m.{CONFLICT}") for each in written):
             note_late_records(batch, number, after)
         note_merged_node(batch, (before, after), entries, written)
+        note_revival(batch, before, after)
         created = [each for each in written if written[each] == _Written.NEW]
         note_erasure(batch, (before, after), entries, created)
         was_in_trash = before is not None and before.deleted_ms is not None

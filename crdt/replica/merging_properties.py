@@ -9,7 +9,13 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.graph.limits import check_metadata
-from crdt.graph.origin import ORIGIN, is_program_name, origin_of, shown_metadata
+from crdt.graph.origin import (
+    ORIGIN,
+    is_program_name,
+    joined_path,
+    origin_of,
+    shown_metadata,
+)
 from crdt.graph.records import Metadata, Node
 from crdt.merging.front_merge import merge_fronts
 from crdt.merging.property_merge import ABSENT, merge_values
@@ -88,5 +94,9 @@ def _merged_origin(base: Any, present: Any, own: Any) -> Any:
         name: (own if present.get(name) == base.get(name) else present).get(name)
         for name in {**present, **own}
     }
+    items = [each.get("item") for each in (base, present, own)]
+    is_in_source = base.get("source") == merged.get("source")
+    if is_in_source and all(isinstance(each, str) for each in items):
+        merged["item"] = joined_path(*map(str, items)) or merged["item"]
     merged["front"] = merge_fronts(*map(_front, (base, present, own))).text or None
     return {name: each for name, each in merged.items() if each is not None}

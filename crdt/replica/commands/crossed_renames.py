@@ -29,6 +29,7 @@ from crdt.replica.commands.handover import (
     state_tag,
 )
 from crdt.replica.commands.nodes import revive
+from crdt.replica.commands.renamed_folders import delete_again
 from crdt.replica.commands.renames import merge_node
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.settings import read_unchecked_keys, write_unchecked_key
@@ -50,6 +51,7 @@ def join_crossed(batch: WriteBatch) -> None:
         write_unchecked_key(batch.connection, key, is_unchecked=False)
         _end(batch, batch.handovers.use(key))
         _join_branches(batch, key)
+        delete_again(batch, key)
     for key, taker in list(_edited(batch.connection, batch.index)):
         if batch.is_visible(batch.index.keys.number(key)):
             _pass_edit_on(batch, key, batch.index.keys.key(taker))

@@ -54,6 +54,7 @@ from crdt.graph.commands import (
     Undo,
 )
 from crdt.graph.origin import (
+    as_followed,
     origin_of,
     with_origin,
 )
@@ -176,6 +177,8 @@ def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     if origin_of(before) is None:
         keep_edges(batch, number)  # a note with a file derives no edges from its label
     metadata = with_origin(before.metadata, command.origin)
+    if command.with_folder:
+        metadata |= as_followed(before.metadata, command.origin.item)
     return replace_node(batch, number, before, metadata=metadata)
 
 

@@ -1,11 +1,12 @@
 """Compares files with known notes, to find those that only have new names."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Set
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
-from posixpath import basename
-from typing import TypeGuard
+from posixpath import basename, dirname
+from typing import Final, TypeGuard
 
 from msgspec.structs import replace
 
@@ -23,8 +24,11 @@ from daemon.notes.folders.note_paths import is_synced
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.reconcile.actions import FileAction, RemoveNode, WriteFile
 from daemon.notes.folders.reconcile.states import Scanned
-from daemon.notes.imports.renames import BY_LINES, similar
+from daemon.notes.imports.renames import BY_LINES, own_text, similar, template_lines
 from daemon.sync.store_and_forward.disk import FolderFaultError
+
+_NEIGHBOURS: Final = 16
+"""The number of nearby notes that are searched for the lines of a template."""
 
 
 class RenamedFiles:
@@ -39,7 +43,7 @@ class RenamedFiles:
         """Map new files to the missing notes whose lines they mostly contain."""
         found = [path for path in notes if path not in self._baseline.paths]
         gone = _gone(notes, self._baseline) if found else []
-        return self._likely(self._graph.contents(gone), found) if gone else {}
+        return self._likely(*self._own_texts(gone), found) if gone else {}
 
     def displaced(self, notes: Scanned) -> dict[str, NodeKey]:
         """Return, by new path, the notes that moved while another text took their old
@@ -53,15 +57,15 @@ class RenamedFiles:
         changed = [e for e, file in known if e and file and e.digest != file.digest]
         if not (changed and found):
             return {}
-        before = self._graph.contents(changed)
+        before, template = self._own_texts(changed)
         now = self._disk.contents([each.path for each in changed], MAX_NOTE_BYTES)
         others = {
             each.node: before[each.node]
             for each in changed
             if each.path in now
-            and not BY_LINES.holds(_text(before[each.node]), _text(now[each.path]))
+            if not BY_LINES.holds(before[each.node], _own(now[each.path], template))
         }
-        return self._likely(others, found) if others else {}
+        return self._likely(others, template, found) if others else {}
 
     def with_moves(
         self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
@@ -95,14 +99,29 @@ class RenamedFiles:
 
         return [located(e) if _is_of_missing_file(e) else e for e in actions]
 
+    def _own_texts(
+        self, notes: list[BaselineEntry]
+    ) -> tuple[dict[NodeKey, str], set[str]]:
+        """Return the `own_text` that notes had at their last sync, and the lines of the
+        templates in their folders.
+        """
+        folders = {dirname(each.path) for each in notes}
+        beside = (
+            each
+            for each in self._baseline.entries.values()
+            if dirname(each.path) in folders and is_note(each.path)
+        )
+        contents = self._graph.contents([*notes, *islice(beside, _NEIGHBOURS)])
+        template = template_lines(map(_text, {*contents.values()}))
+        return {e.node: _own(contents[e.node], template) for e in notes}, template
+
     def _likely(
-        self, gone: Mapping[NodeKey, bytes], paths: Iterable[str]
+        self, gone: Mapping[NodeKey, str], template: Set[str], paths: Iterable[str]
     ) -> dict[str, NodeKey]:
-        """Map new `paths` to the `gone` notes whose lines they mostly contain."""
+        """Map new `paths` to the `gone` notes whose own lines they mostly contain."""
         found = self._disk.contents(paths, MAX_NOTE_BYTES)
-        before = {key: _text(content) for key, content in gone.items()}
-        now = {path: _text(content) for path, content in found.items()}
-        return {path: key for key, path in similar(before, now, BY_LINES).items()}
+        now = {path: _own(content, template) for path, content in found.items()}
+        return {path: key for key, path in similar(gone, now, BY_LINES).items()}
 
 
 def _is_of_missing_file(action: FileAction) -> TypeGuard[RemoveNode | WriteFile]:
@@ -139,6 +158,10 @@ def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
         else:
             gone.append(note)
     return gone
+
+
+def _own(content: bytes, template: Set[str]) -> str:
+    return own_text(_text(content), template)
 
 
 def _text(content: bytes) -> str:

@@ -8,11 +8,13 @@ import heapq
 import re
 import zlib
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Set
 from itertools import pairwise
 from typing import Final, TypeVar
 
 import msgspec
+
+from crdt.merging.front_merge import split_front
 
 Gone = TypeVar("Gone", bound=str)
 _WORD: Final = re.compile(r"\w+")
@@ -23,6 +25,8 @@ samples.
 _SAMPLES: Final = 64
 _MOST_WITH_SAMPLE: Final = 16
 _CANDIDATES: Final = 4
+_TEMPLATE_USES: Final = 3
+"""A line that this many notes have counts as a template's."""
 
 
 class Sameness(msgspec.Struct, frozen=True):
@@ -53,6 +57,25 @@ def _lines(text: str) -> list[str]:
 
 BY_WORDS: Final = Sameness(_WORD.findall, 0.8, max, least_parts=8)
 BY_LINES: Final = Sameness(_lines, 0.5, min)
+
+
+def template_lines(texts: Iterable[str]) -> set[str]:
+    """Return the lines that several notes have in common."""
+    counts = Counter(line for text in texts for line in {*_lines(text)})
+    return {line for line, count in counts.items() if count >= _TEMPLATE_USES}
+
+
+def own_text(text: str, template: Set[str]) -> str:
+    """Return the lines that tell a note from others made from the same template.
+
+    Headings and front matter count only in a note that has nothing else.
+    """
+    body = (e for e in _lines(split_front(text)[1]) if not e.startswith("#"))
+    own, whole = (
+        [each for each in lines if each not in template and _WORD.search(each)]
+        for lines in (body, _lines(text))
+    )
+    return "\n".join(own or whole)
 
 
 def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:

@@ -100,7 +100,8 @@ def move(
     commands: list[Executable] = [*marking_redirected(linker, moved, scope)]
     for node in moved:
         before, path = plan.files[node.key]
-        commands.append(SetOrigin(key=node.key, origin=_origin_at(before, path)))
+        origin, follows = _origin_at(before, path), node.key in plan.with_folder
+        commands.append(SetOrigin(key=node.key, origin=origin, with_folder=follows))
         if node.label != before.label:
             commands.append(PatchNode(node.key, label=node.label))
     # These come later, because a changed property changes the origin, too.
@@ -141,6 +142,8 @@ class _MovePlan:
         self._names, self._tree = linker.names, tree
         self._paths = {key: path for path, key in tree.files}
         self.files: dict[NodeKey, tuple[Node, str]] = {}
+        self.with_folder: set[NodeKey] = set()
+        """The `files` that move only because a folder around them does."""
         self._folders: dict[str, str] = {}
         keys, folders = tree.chosen(wanted.keys, wanted.paths)
         if wanted.name is not None and len(keys) + len(folders) != 1:
@@ -160,6 +163,7 @@ class _MovePlan:
                     check_path(new, "to")
                 tree.check_personal(new)
                 self.files[key] = self._node(key), new
+                self.with_folder.add(key)
 
     def follow(self, path: str) -> str:
         """Return where a path is after the folders have moved."""

@@ -13,6 +13,7 @@ from crdt.graph.origin import (
     Origin,
     as_dated,
     file_time,
+    folder_renames,
     is_made_in,
     is_mixture,
     origin_of,
@@ -64,6 +65,7 @@ class AttachmentNodes:
             mode=shared_mode(node.metadata),
             file=file,
             time_ms=file_time(node, bytes.fromhex(file.hash)),
+            folder_renames=folder_renames(node.metadata),
         )
 
     def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:

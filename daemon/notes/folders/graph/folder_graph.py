@@ -209,6 +209,11 @@ class FolderGraph:
     def store_marker_stamp(self, stamp: MarkerStamp) -> None:
         self._update(marker_stamp=stamp)
 
+    def store_inode(self, inode: int) -> None:
+        """Store the inode of the folder itself, if it has changed."""
+        if inode != self._settings.inode:
+            self._update(inode=inode)
+
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
         """Store the subfolders at which disks are mounted, if they have changed."""
         if mounts != self._settings.inner_mounts:
@@ -462,12 +467,17 @@ class FolderGraph:
 
         return self._in_owner(restore) if keys else []
 
-    def rename(self, notes: Sequence[BaselineEntry]) -> None:
-        """Give nodes the items of these entries, and update the links to them."""
+    def rename(
+        self, notes: Sequence[BaselineEntry], with_folder: Collection[NodeKey] = ()
+    ) -> None:
+        """Give nodes the items of these entries, and update the links to them.
+
+        The files of the nodes `with_folder` have only followed a folder around them.
+        """
         items = {each.node: each.item for each in notes}
 
         def rename(replica: Replica) -> None:
-            commands = [*self._names(replica).renaming(items)]
+            commands = [*self._names(replica).renaming(items, with_folder)]
             with self._source.linker(replica).moving(items):
                 self._source.write(replica, notes, commands=commands)
 
@@ -539,7 +549,7 @@ class FolderGraph:
         if node is not None and is_mixture(node):
             is_own = first_meetings.has_own_part(replica, self._settings, node)
             return Absence.MIXED if is_own or not is_text else Absence.DELETED
-        is_moved = node is not None and moved_to(node) and not replica.is_shared
+        is_moved = node is not None and moved_to(node) is not None
         gone = Absence.MOVED if is_moved else Absence.DELETED
         if is_text:
             return gone

@@ -1,6 +1,6 @@
 """Renames notes in the graph, and updates labels and links."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from functools import partial
 from posixpath import basename
 
@@ -57,14 +57,18 @@ class NewNames:
         self._shown = shown
         self._wall_ms = wall_ms
 
-    def renaming(self, items: Mapping[NodeKey, str]) -> Iterator[Executable]:
-        """Yield commands that change the source paths of nodes."""
+    def renaming(
+        self, items: Mapping[NodeKey, str], with_folder: Container[NodeKey] = ()
+    ) -> Iterator[Executable]:
+        """Yield commands that change the source paths of nodes. The nodes `with_folder`
+        only follow a renamed folder.
+        """
         for key, item in items.items():
             node = visible_node(self._replica, key)
             if node is not None:
                 origin = origin_of(node) or Origin(self._notes.source, item)
                 moved = msgspec.structs.replace(origin, item=item)
-                yield SetOrigin(key=key, origin=moved)
+                yield SetOrigin(key=key, origin=moved, with_folder=key in with_folder)
                 label = label_at(self._replica, node, item)
                 if label != node.label:
                     yield PatchNode(key, label=label)

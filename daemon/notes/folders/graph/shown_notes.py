@@ -12,6 +12,7 @@ from crdt.graph.derived import is_derived
 from crdt.graph.file_modes import shared_mode
 from crdt.graph.origin import (
     Origin,
+    folder_renames,
     is_made_in,
     is_mixture,
     is_unused,
@@ -212,6 +213,7 @@ def _state(
         may_name_others=edges is not None or is_new,
         mode=shared_mode(node.metadata),
         has_properties=bool(properties),
+        folder_renames=folder_renames(node.metadata),
     )
 
 

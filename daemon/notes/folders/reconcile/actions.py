@@ -55,6 +55,8 @@ class FileMoved(msgspec.Struct, frozen=True):
     node: NodeKey
     path: str
     item: str | None
+    with_folder: bool = False
+    """Whether a folder around the file was renamed or moved, and not the file."""
 
 
 class NodeRenamed(msgspec.Struct, frozen=True):

@@ -7,7 +7,7 @@ Rules of this file:
 
 1. If only one side has changed, the other follows it. If both have, the file is taken
    first, which merges both changes, and is rewritten in the next round.
-2. An edit wins over a concurrent deletion.
+2. An edit wins over a concurrent deletion. A folder's rename is no edit of its files.
 3. A file that the plan does not know is never overwritten.
 4. An ignored file is not read, written, moved or removed. Ignoring deletes nothing, not
    even later: if one side is gone when the file syncs again, it is restored from the
@@ -18,6 +18,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
+from crdt.graph.origin import item_tag
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry
 from daemon.notes.folders.disk.errors import ERASED, NAME_REFUSED, NO_FILE
@@ -88,7 +89,7 @@ def plan_identities(
     if known.is_read_only:
         return [*renamed_nodes(known, concerned)]
     if known.displaced:
-        return [file_moved(known, key, at) for at, key in known.displaced.items()]
+        return [file_moved(known, e, at, files) for at, e in known.displaced.items()]
     return [*renamed_nodes(known, concerned), *clashes(known.nodes, concerned)]
 
 
@@ -131,7 +132,7 @@ class _Planner:
             if is_moved or (node and self._better_path(node, entry.path) is not None):
                 yield Forget(key)
         elif key in self._moved:
-            yield file_moved(self._known, key, self._moved[key])
+            yield file_moved(self._known, key, self._moved[key], self._files)
         elif file is None and entry.path in self._files:
             yield self._without_file(entry, node)
         elif file is not None and file.digest != entry.digest:
@@ -200,7 +201,9 @@ class _Planner:
     def _without_file(self, entry: BaselineEntry, node: NodeNow | None) -> FileAction:
         if node is None or entry.file == IGNORED:
             return Forget(entry.node)
-        is_same = (node.item, node.state) == (entry.item, entry.state)
+        is_same = node.state == entry.state and (
+            node.item == entry.item or item_tag(entry.item) in node.folder_renames
+        )
         if is_same and not self._known.is_read_only:
             return RemoveNode(entry.node)
         return WriteFile(entry.node, entry.path, is_gone=True)

@@ -1,10 +1,12 @@
 """Detects moved files and rekeyed nodes."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
+from posixpath import basename, split
 from typing import Final
 
+from crdt.graph.origin import item_tag, joined_path
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.formats.markdown.notes import SUFFIX
@@ -28,11 +30,27 @@ from daemon.notes.folders.reconcile.states import (
 _COMPARED: Final = 100
 
 
-def file_moved(known: Known, key: NodeKey, path: str) -> FileMoved:
-    """Return the action for a moved file. A concurrent rename of its node wins."""
-    node = known.nodes.visible.get(key)
-    is_followed = node is not None and node.item == known.baseline.entries[key].item
-    return FileMoved(key, path, item_at(path) if is_followed else None)
+def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMoved:
+    """Return the action for a moved file.
+
+    A concurrent change of its node's path wins, unless one side changed the folder and
+    the other the name, or the node has only followed its folder.
+    """
+    node, entry = known.nodes.visible.get(key), known.baseline.entries[key]
+    if node is None:
+        return FileMoved(key, path, None)
+    # Moving a file sets its change time; moving its folder does not.
+    is_untouched = (file := files.get(path)) is not None and file.mark == entry.file
+    folder, name = split(entry.path)
+    is_left = is_untouched and folder and name == basename(path)
+    item, with_folder = item_at(path), bool(is_left) and not known.has(folder)
+    if with_folder:  # the file may not have got the name of its item yet
+        item = joined_path(item_at(entry.path), item, entry.item) or item
+    if node.item == entry.item:
+        return FileMoved(key, path, item, with_folder)
+    is_stronger = not with_folder and item_tag(entry.item) in node.folder_renames
+    joined = joined_path(entry.item, item, node.item)
+    return FileMoved(key, path, joined or (item if is_stronger else None), with_folder)
 
 
 def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
@@ -86,6 +104,7 @@ def moved_files(
     likely renames in `known`.
 
     Renames may form chains: a new path can be the former path of another renamed file.
+    They may also form cycles, as when two files swap their names.
     """
     entries, keys = known.baseline.entries, known.baseline.paths
     gone: list[BaselineEntry] = []
@@ -121,6 +140,31 @@ def moved_files(
     for path, key in known.likely.items():
         if path in found and key not in moved and path not in reached:
             moved |= chains.get(key, {}) | {key: path}
+    return moved | _swapped(known, passed_on)
+
+
+def _swapped(
+    known: Known, passed_on: Mapping[bytes, Sequence[str]]
+) -> dict[NodeKey, str]:
+    """Return the new paths of known files that have only taken each other's paths.
+
+    `passed_on` has the paths of changed known files, by their present digests.
+    """
+    entries = (known.baseline.at(e[0]) for e in passed_on.values() if len(e) == 1)
+    targets = {
+        entry.path: paths[0]
+        for entry in filter(None, entries)
+        if len(paths := passed_on.get(entry.digest, ())) == 1
+        if kind_at(paths[0]) is kind_at(entry.path)
+    }
+    moved: dict[NodeKey, str] = {}
+    for start in [*targets]:
+        chain, path = dict[NodeKey, str](), start
+        while path in targets:
+            key, path = known.baseline.paths[path], targets.pop(path)
+            chain[key] = path
+        if path == start:
+            moved |= chain
     return moved
 
 

@@ -40,6 +40,8 @@ class NodeNow(msgspec.Struct, frozen=True):
     time_ms: int = 0
     """When the attachment got its current content."""
     has_properties: bool = False
+    folder_renames: tuple[str, ...] = ()
+    """The `item_tag` of each former item that it left only with a renamed folder."""
 
     def has_new_name(self, before: "NodeNow | None") -> bool:
         """Whether its file was renamed, or an existing node got its first file."""
@@ -53,7 +55,7 @@ class Absence(Enum):
 
     DELETED = auto()
     MOVED = auto()
-    """The node was moved to a shared space."""
+    """The node was moved to another space."""
     UNSEEN = auto()
     """It was deleted by a device that had not seen this version of the file."""
     MIXED = auto()

@@ -2,6 +2,7 @@
 
 import pytest
 
+from crdt.graph.commands import RestoreNode
 from crdt.ids import NodeKey
 from daemon.notes.folders.settled_files import SETTLED_MS
 from tests.support.replicas.exchanging import give
@@ -167,3 +168,117 @@ def test_a_new_name_that_is_seen_first_waits_for_the_old_one(two) -> None:
     exchange(*two)
 
     assert laptop.read() == phone.read() == {"milk.md": "Green.\n\nHot.\n"}
+
+
+@pytest.mark.parametrize("count", [2, 3])
+def test_an_edit_follows_its_note_when_names_are_swapped(two, count) -> None:
+    """One scan sees all renames, and no path is new or gone."""
+    laptop, phone = two
+    for number in range(count):
+        laptop.write(f"{number}.md", f"Card {number}.\n")
+    exchange(*two)
+
+    rename(laptop, "0.md", f"{count}.md")
+    for number in range(count):
+        rename(laptop, f"{number + 1}.md", f"{number}.md")
+    phone.write("0.md", "Card 0.\nLearnt.\n")
+    exchange(*two)
+
+    notes = {f"{number - 1}.md": f"Card {number}.\n" for number in range(1, count)}
+    notes[f"{count - 1}.md"] = "Card 0.\nLearnt.\n"
+    assert laptop.read() == notes == phone.read()
+
+
+TEMPLATES = {
+    "headings": ("---\ntype: plant\n---\n## Name\n{}\n## Care\n## Uses\n", 0),
+    "lines that other notes have": ("{}\n- [ ] water\n- [ ] cut\n- [ ] feed\n", 2),
+}
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+@pytest.mark.parametrize("kind", TEMPLATES)
+def test_a_template_is_no_evidence_of_a_rename(two, kind, is_deleted) -> None:
+    """A note is deleted, or filed away, and another is made from its template."""
+    (laptop, phone), (template, others) = two, TEMPLATES[kind]
+    for name in ("Mint", "Sage", "Dill")[: 1 + others]:
+        laptop.write(f"{name}.md", template.format(name))
+    exchange(*two)
+
+    if is_deleted:
+        (laptop.folder / "Mint.md").unlink()
+    else:
+        rename(laptop, "Mint.md", "Old.md")
+    new = "Foxglove.md" if is_deleted else "Mint.md"
+    laptop.write(new, template.format("Foxglove"))
+    phone.write("Mint.md", edited := template.format("Mint") + "Good as a tea.\n")
+    exchange(*two)
+
+    assert laptop.read() == phone.read()
+    assert laptop.read()[new] == template.format("Foxglove")
+    assert edited in laptop.read().values()
+
+
+@pytest.fixture
+def barn(two):
+    for name in ("Hay.md", "Ticks.md", "ticks.png"):
+        two[0].write(f"Barn/{name}", f"About {name}\n")
+    exchange(*two)
+    return two
+
+
+@pytest.mark.parametrize("is_read_first", [False, True])
+@pytest.mark.parametrize("name", ["Ticks.md", "ticks.png"])
+def test_renaming_a_folder_brings_no_deleted_file_back(barn, name, is_read_first):
+    """Whether the daemon first reads the deletion, or first hears of the renames."""
+    laptop, phone = barn
+    for old, new in (("Barn", "Shed"), ("Shed", "Stable")):
+        rename(phone, old, new)
+        phone.settle()
+    (laptop.folder / "Barn" / name).unlink()
+    if is_read_first:
+        laptop.settle()
+    give(phone.device, laptop.device)
+    exchange(*barn)
+
+    left = {"Stable/Hay.md", "Stable/Ticks.md", "Stable/ticks.png"} - {f"Stable/{name}"}
+    assert laptop.read().keys() == left == phone.read().keys()
+
+
+@pytest.mark.parametrize("act", ["edit", "move", "rename", "restore"])
+def test_any_other_act_beside_the_folders_rename_keeps_the_note(barn, act):
+    """It wins over the concurrent deletion, or follows it."""
+    laptop, phone = barn
+    (laptop.folder / "Barn/Ticks.md").unlink()
+    laptop.settle()
+    if act == "restore":
+        exchange(*barn)
+        phone.do(RestoreNode("Barn/Ticks"))
+    elif act == "edit":
+        phone.write("Barn/Ticks.md", "About Ticks.md\nMore.\n")
+    else:
+        (phone.folder / "Barn/Keep").mkdir()
+        to = "Barn/Keep/Ticks.md" if act == "move" else "Barn/Mites.md"
+        rename(phone, "Barn/Ticks.md", to)
+    phone.settle()
+    rename(phone, "Barn", "Stable")
+    exchange(*barn)
+
+    assert laptop.read() == phone.read()
+    assert "About Ticks.md" in str(laptop.read())
+
+
+@pytest.mark.parametrize("is_read_first", [False, True])
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_rename_survives_the_rename_of_its_folder(barn, order, is_read_first):
+    """Whichever device's path wins, and whichever change a daemon learns first."""
+    one, other = barn[::order]
+    rename(other, "Barn", "Stable")
+    other.settle()
+    rename(one, "Barn/Ticks.md", "Barn/Mites.md")
+    if is_read_first:
+        one.settle()
+    give(other.device, one.device)
+    exchange(*barn)
+
+    paths = {"Stable/Hay.md", "Stable/Mites.md", "Stable/ticks.png"}
+    assert one.read().keys() == paths == other.read().keys()
