@@ -36,6 +36,7 @@ from crdt.replica.staging.joined_texts import JoinedText
 from crdt.replica.staging.mass_deletions import Deletion, MassDeletions
 from crdt.replica.staging.real_deletions import real_deletions, without_moved
 from crdt.replica.staging.write_batch import WriteBatch
+from crdt.roster.member_names import member_names
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.store.editors import TakenClientError
@@ -73,7 +74,8 @@ class Inbox:
         self._chains = chains
         self._early = EarlyEnvelopes()
         self._is_shared = is_shared
-        self.mass_deletions = MassDeletions(connection, is_shared=is_shared)
+        self._membership: Membership | None = None
+        self.mass_deletions = MassDeletions(connection, self._is_own)
         self.joined = list[JoinedText]()
         """Texts in which a merge ran words or lines together."""
         self.backlog: VersionVector = {}
@@ -112,6 +114,7 @@ class Inbox:
         `judge` is called again with a new validator if a document refuses an envelope.
         """
         known_faults: dict[Place, EnvelopeFault] = {}
+        self._membership = membership
         while True:
             validator = EnvelopeValidator(
                 own_device=self._own_device,
@@ -180,6 +183,13 @@ class Inbox:
         """Drop all buffered envelopes; other devices send them again."""
         self._early = EarlyEnvelopes()
 
+    def _is_own(self, device: DeviceId) -> bool:
+        """Whether a device is known to belong to the same person as this one."""
+        if not self._is_shared or self._membership is None:
+            return not self._is_shared
+        names = member_names(self._membership.roster, self._membership.keys)
+        return device in names and names[device] == names.get(self._own_device)
+
     def _heads(self, own_head: ChainHead) -> dict[DeviceId, ChainHead]:
         return {**self._chains.heads, self._own_device: own_head}
 
@@ -236,7 +246,7 @@ class Inbox:
                     first = len(batch.deletions)
                     self._merge(each, batch)
                     deleted = real_deletions(batch, batch.deletions[first:])
-                    if not self._is_shared:
+                    if deleted and self._is_own(each.member.device):
                         deleted = without_moved(batch, deleted)
                     if deleted:
                         deletions.append((each.member.device, deleted))

@@ -10,11 +10,12 @@ follows it. Rules of this file:
 3. What other devices have accepted is accepted, as everybody builds on it.
 4. Questions, answers and what is still to be restored are stored, so that a restart
    changes nothing.
-5. Only what a person deleted counts, see `real_deletions`.
+5. Only what a person deleted counts, see `real_deletions`. Nor do the moves to another
+   space by one's own devices. Those of other members do: their notes are gone here.
 """
 
 from collections import deque
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from typing import Final
 
 import apsw
@@ -78,8 +79,11 @@ class _Stored(msgspec.Struct, frozen=True, array_like=True):
 class MassDeletions:
     """Detects mass deletions that need confirmation, and stores the answers."""
 
-    def __init__(self, connection: apsw.Connection, *, is_shared: bool) -> None:
-        self._is_shared = is_shared
+    def __init__(
+        self, connection: apsw.Connection, is_own: Callable[[DeviceId], bool]
+    ) -> None:
+        """`is_own` says whether a device belongs to the same person as this one."""
+        self._is_own = is_own
         self._connection = connection
         row = connection.execute(
             "SELECT value FROM setting WHERE name = ?", (_SETTING,)
@@ -166,7 +170,7 @@ class MassDeletions:
         self._change(answers={**self._stored.answers, device: answer})
         if is_kept:
             # Only the memory knows of texts that were emptied.
-            found = *self._read(number, since_ms), *self._known.get(device, ())
+            found = *self._read(device, number, since_ms), *self._known.get(device, ())
             keys = {each.key: None for each in found if each.time_ms >= since_ms}
             self._change(to_restore=(*self._stored.to_restore, *keys))
             self._known.pop(device, None)  # they are not deleted any more
@@ -210,10 +214,10 @@ class MassDeletions:
         Only the first call reads the store; `note` then maintains that sliding window.
         """
         if device not in self._known:
-            self._known[device] = self._read(number, first_ms - WITHIN_MS)
+            self._known[device] = self._read(device, number, first_ms - WITHIN_MS)
         return self._known[device]
 
-    def _read(self, number: int, since_ms: int) -> deque[Deletion]:
+    def _read(self, device: DeviceId, number: int, since_ms: int) -> deque[Deletion]:
         """Return the nodes in the trash that a device put there since a time.
 
         `number` is its local number. What another device changed or deleted later is
@@ -223,7 +227,7 @@ class MassDeletions:
             "SELECT deleted_ms, key FROM node WHERE state = ?1 AND updated_ms >= ?2"
             f" AND deleted_ms >= ?2 AND changed_by = ?3 AND {DELETED_BY_SOMEBODY}"
             " AND (?4 OR instr(coalesce(metadata, ''), ?5) = 0) ORDER BY deleted_ms",
-            (TRASHED, since_ms, number, self._is_shared, f'"{MOVED}":'),
+            (TRASHED, since_ms, number, not self._is_own(device), f'"{MOVED}":'),
         )
         found = (Deletion(time_ms, NodeKey(key)) for time_ms, key in rows)
         return deque(found, maxlen=_MAX_KNOWN)

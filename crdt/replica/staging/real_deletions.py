@@ -28,12 +28,12 @@ def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Delet
 
 
 def without_moved(batch: WriteBatch, deleted: Iterable[Deletion]) -> list[Deletion]:
-    """Return a personal space's deletions, except moves to shared spaces.
+    """Return the deletions of an own device, except moves to other spaces.
 
     A move cannot be verified here, so those nodes stay listed in the trash.
     """
     nodes = ((each, batch.node(batch.index.keys.number(each.key))) for each in deleted)
-    return [each for each, node in nodes if not (node and moved_to(node))]
+    return [each for each, node in nodes if not node or moved_to(node) is None]
 
 
 def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:

@@ -1,6 +1,6 @@
 """Replicas of a shared space, whose members have different roles."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from functools import partial
 
@@ -17,7 +17,9 @@ from tests.support.replicas.replicas import (
 
 
 @contextmanager
-def members(*roles: Role, is_shared: bool = True) -> Iterator[list[Device]]:
+def members(
+    *roles: Role, is_shared: bool = True, names: Sequence[str] = ()
+) -> Iterator[list[Device]]:
     """Run the founder of a space, and a device that it has added for each role."""
     first = identity(0)
     with scratch_folder() as folder, ExitStack() as stack:
@@ -30,7 +32,7 @@ def members(*roles: Role, is_shared: bool = True) -> Iterator[list[Device]]:
                 first.person_public_key,
                 first.person_secret,
                 bytes([number]) * 64,
-                f"Member {number}, laptop",
+                names[number - 1] if names else f"Member {number}, laptop",
             )
             device = Device(
                 folder / f"{number}",

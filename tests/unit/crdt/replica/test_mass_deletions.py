@@ -20,13 +20,16 @@ from crdt.graph.commands import (
     RenameNode,
     RestoreNode,
     SetAside,
+    TrashMoved,
     Undo,
 )
 from crdt.ids import edge_id
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.staging.mass_deletions import AT_LEAST, WITHIN_MS
+from crdt.roster.roster import Role
 from tests.support.replicas.exchanging import check_equal, give, running, settle
+from tests.support.replicas.members import members
 from tests.support.replicas.replicas import Device, content, next_undo, scratch_folder
 
 NODES = 4 * AT_LEAST
@@ -437,3 +440,21 @@ def test_an_undo_deals_with_links_and_their_placeholders_follow() -> None:
         undo()
         assert content(here).counts == (1, 0)
         assert listed(here, in_trash=True) == []
+
+
+@pytest.mark.parametrize("is_own", [False, True])
+def test_moves_out_of_a_shared_space_are_held_only_for_other_members(is_own) -> None:
+    """Nor do the moves of an own device count beside its next deletion."""
+    names = "Bob, laptop", "Bob, desk" if is_own else "Eve, desk"
+    with members(Role.WRITER, Role.WRITER, names=names) as (_, here, there):
+        nodes = [PutNode(f"n{number}", "a") for number in range(NODES)]
+        here.replica.apply(nodes, here.now_ms)
+        settle((here, there))
+        moves = [TrashMoved(f"n{number}", "") for number in range(1, NODES)]
+        there.replica.apply(moves, there.now_ms)
+        there.replica.seal()
+        delete(there, 0, 1)
+
+        give(there, here)
+
+        assert bool(here.replica.state.held_deletions) != is_own
