@@ -36,6 +36,7 @@ from crdt.store.settings import (
     write_waiting_joins,
 )
 from crdt.store.sources.notes_folders import (
+    forget_removed,
     read_notes_folders,
     write_notes_folder,
 )
@@ -100,6 +101,7 @@ def pause_outside(connection: Connection) -> None:
         write_restore_pause(connection)
         shared = read_folders(connection)
         write_folders(connection, [replace(each, access="none") for each in shared])
+        forget_removed(connection)  # those folders may have synced again since
         for number, folder in read_notes_folders(connection).items():
             # Its baseline stays, but counts only for files that prove to be the same.
             paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)

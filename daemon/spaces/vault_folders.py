@@ -88,9 +88,15 @@ class VaultFolders:
         """Reconcile a space's folders; return the remaining problems."""
         if self._personal.owner.replica.installation is not None:
             return []  # a record may have come before the deletions of its twins
+        recorded_sources = {
+            e.source for e in self._person.folders if e.space == space_id
+        }
         for folder in space.notes_folders.reports() if space else ():
             vault = vault_around(self._personal, Path(folder.path))
-            is_missing = vault and folder.is_missing and not vault.is_missing
+            # If a recorded folder is missing with its vault, that may have been moved.
+            is_missing = folder.is_missing and (
+                not vault.is_missing if vault else folder.source in recorded_sources
+            )
             if space and is_missing and (to := await self._find_renamed(space, folder)):
                 await self._relocate(space, folder, to, bool)
         ended = set[str]()

@@ -25,7 +25,7 @@ from crdt.store.circles.match_vectors import delete_note_vectors
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
 from crdt.store.sources.merge_bases import forget_bases
-from crdt.store.sources.notes_folders import read_notes_folders
+from crdt.store.sources.notes_folders import read_with_removed
 from crdt.store.sources.replaced_contents import forget_replaced
 from crdt.store.text_versions import forget_versions
 from crdt.yjs.text_difference import common_lines
@@ -53,7 +53,7 @@ def scrub_node(
     last = None if is_erased(node) else pending.last_change
     forget_changes_of(connection, number, last)
     forget_versions(connection, number)
-    for folder in read_notes_folders(connection):
+    for folder in read_with_removed(connection):
         forget_replaced(connection, folder, [node.key])
     for table in ("property_change", "replaced_property"):
         connection.execute(f"DELETE FROM {table} WHERE node = ?", (number,))

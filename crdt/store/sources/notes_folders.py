@@ -32,6 +32,7 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     mount: str | None = None
     """Where the disk of the folder is mounted, if it can be taken away."""
     inode: int = 0
+    """That of the folder itself when it last synced; 0 if that is not known."""
     has_new_thoughts: bool = False
     """Whether nodes without a source also get a file here."""
     is_paused: bool = False
@@ -57,6 +58,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """The subfolders at which disks were mounted. Without its disk, one is not read."""
     was_paused: bool = False
     """Of a restored folder: whether the person had paused it before the backup."""
+    is_removed: bool = False
+    """Whether only its baseline is kept, in case the person adds it again."""
 
 
 YOUNG: Final = -1
@@ -139,6 +142,11 @@ def content_digest(content: bytes) -> bytes:
 
 def read_notes_folders(connection: apsw.Connection) -> dict[int, NotesFolder]:
     """Return the folders of this device by their numbers."""
+    return {n: e for n, e in read_with_removed(connection).items() if not e.is_removed}
+
+
+def read_with_removed(connection: apsw.Connection) -> dict[int, NotesFolder]:
+    """Return all folders that have a baseline here, by their numbers."""
     rows = connection.execute("SELECT id, settings FROM notes_folder ORDER BY id")
     return {
         int(number): msgspec.msgpack.decode(settings, type=NotesFolder)
@@ -174,6 +182,13 @@ def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
         connection.execute(f"DELETE FROM {table} WHERE folder = ?", (number,))
 
 
+def forget_removed(connection: apsw.Connection, source: str | None = None) -> None:
+    """Delete the baselines of the removed folders of a source, or of all sources."""
+    for number, each in read_with_removed(connection).items():
+        if each.is_removed and source in (None, each.source):
+            delete_notes_folder(connection, number)
+
+
 def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]:
     """Return the baseline entries of a notes folder."""
     rows = connection.execute(
@@ -184,10 +199,9 @@ def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]
 
 def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> bool:
     """Whether any folder's baseline has the attachment with this description."""
-    rows = connection.execute(
-        "SELECT state FROM agreed_note"
-        " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?",
-        (node,),
+    rows = connection.executemany(
+        "SELECT state FROM agreed_note WHERE folder = ? AND node = ?",
+        [(folder, node) for folder in read_notes_folders(connection)],
     )
     hashes = [_decode(node, state).digest.hex() for (state,) in rows]
     return isinstance(file, dict) and file.get("hash") in hashes

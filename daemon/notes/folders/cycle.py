@@ -235,7 +235,7 @@ class FolderCycle:
         """
         is_complete = False
         try:
-            self._disk.check()
+            self._graph.store_inode(self._disk.check())
             has_new_rules = self._disk.ignore.follow(self._deps.awake_ms())
             if not self._marker.is_current():
                 self.save()

@@ -149,7 +149,7 @@ class NotesDisk:
         if self._space is not None and not is_marked_for(self._root, self._space):
             # Without the marker, these may be files of an enclosing personal folder.
             raise FolderFaultError(FolderFault.UNMARKED)
-        return found.st_ino
+        return found.st_ino % 2**64
 
     def marker_stamp(self) -> MarkerStamp | None:
         """Return the stamp of a shared folder's marker; None for a personal folder."""

@@ -36,7 +36,9 @@ from crdt.store.sources.ignored_files import (
 from crdt.store.sources.notes_folders import (
     NotesFolder,
     delete_notes_folder,
+    forget_removed,
     read_notes_folders,
+    read_with_removed,
     update_notes_folder,
     write_agreed,
     write_notes_folder,
@@ -192,9 +194,10 @@ class NotesFolders(RunningPart):
         file.
 
         It takes the place of a restored folder that has its path, or that has its
-        source and is shared or not there. `others` are the folders of the other spaces.
-        Inside one of those it must be empty, unless it `shares_existing` files. `bases`
-        is the baseline with which it begins. Raises `InvalidError` or `ConflictError`.
+        source and is shared or not there. A personal folder that was moved or removed
+        keeps its baseline. `others` are the folders of the other spaces. Inside one of
+        those it must be empty, unless it `shares_existing` files. `bases` is the
+        baseline with which it begins. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
         from daemon.notes.folders.sources import sampled_notes, source_of
@@ -218,6 +221,8 @@ class NotesFolders(RunningPart):
         self._check_new(found.path)
         if source is None and found.path in self._used:
             source = self._used[found.path].folder.source
+        if former := await self._former(found.path, source):
+            source = former.source
         if source is None:
             is_first = not await self._owner.run(lambda e: e.read_store(has_notes))
             items = [] if is_first else await asyncio.to_thread(sampled_notes, found)
@@ -239,12 +244,56 @@ class NotesFolders(RunningPart):
             plugins_since_ms=now_ms,
             has_status_note=has_status_note,
         )
+        if former is not None:
+            return await self._store_continued(former, folder)
         if self.space is None:
             return await self._store_new(folder, bases)
         async with AsyncExitStack() as halted:
             for each in others:
                 await halted.enter_async_context(each.halted_around(found.path))
             return await self._store_marked(folder, self.space, bases)
+
+    async def _former(self, path: str, source: str | None) -> NotesFolder | None:
+        """Return the moved or removed personal folder that is now at `path`."""
+        from daemon.notes.folders.former_folders import former_folder
+
+        if self.space is not None or path in self._used:
+            return None
+        stored = await self._owner.run(lambda e: e.read_store(read_with_removed))
+        fitting = {
+            n: each for n, each in stored.items() if source in (None, each.source)
+        }
+        number = await asyncio.to_thread(former_folder, self.in_owner, path, fitting)
+        return None if number is None else stored[number]
+
+    async def _store_continued(
+        self, former: NotesFolder, added: NotesFolder
+    ) -> NotesFolderReport:
+        """Store a folder with the baseline of the `former` one, which it replaces."""
+        from daemon.notes.folders.former_folders import continuing
+
+        def store(connection: Connection) -> _Used:
+            for number, each in read_with_removed(connection).items():
+                if (each.mark, each.path) == (former.mark, former.path):
+                    folder = continuing(each, added)
+                    return _Used(write_notes_folder(connection, folder, number), folder)
+            return _Used(write_notes_folder(connection, added), added)
+
+        async with self._changing:
+            self._check_new(added.path)  # another request may have added it meanwhile
+            missing = [e for e in self._used.values() if e.folder.mark == former.mark]
+            for each in missing:
+                await self._end(each)
+            try:
+                used = await self._owner.run(lambda e: e.write_store(store))
+            except StoreError:
+                for each in missing:
+                    self._begin(each)
+                raise
+            for each in missing:
+                del self._used[each.folder.path]
+            self._begin(used)
+        return report_of(used.folder, used.kept)
 
     async def _store_marked(
         self, folder: NotesFolder, space: str, bases: "Sequence[BasedFile]"
@@ -318,6 +367,7 @@ class NotesFolders(RunningPart):
                 for each in gone:
                     if each is not kept:
                         delete_notes_folder(connection, each.number)
+                forget_removed(connection, folder.source)
                 number = write_notes_folder(
                     connection, folder, kept.number if kept else None
                 )
@@ -340,9 +390,18 @@ class NotesFolders(RunningPart):
             raise ConflictError(_ALREADY_SYNCED)
 
     async def remove(self, path: str) -> None:
-        """Stop syncing a folder; its files stay. Raises `NotFoundError`."""
+        """Stop syncing a folder; its files stay. A personal folder leaves its baseline
+        for when it is added again. Raises `NotFoundError`.
+        """
         used = await self._find(path)
-        delete = partial(delete_notes_folder, number=used.number)
+
+        def delete(store: Connection) -> None:
+            forget_removed(store, used.folder.source)
+            if self.space is None and not used.folder.is_restored:
+                update_notes_folder(store, used.number, is_paused=True, is_removed=True)
+            else:
+                delete_notes_folder(store, used.number)
+
         async with self._changing:
             await self._end(used)
             try:

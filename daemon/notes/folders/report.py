@@ -43,7 +43,8 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         ),
         Message(
             "notes_folder.absent.fix",
-            "Connect its disk, or put the folder back; syncing then continues.",
+            "Connect its disk, or put the folder back; syncing then continues. If you"
+            " moved or renamed it, add it at its new place.",
         ),
     ),
     FolderFault.FULL: (

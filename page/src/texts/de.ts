@@ -2584,7 +2584,7 @@ export const messages: MessageTable = {
   "note.was_ignored": "sie wurde ignoriert und fällt unter kein Muster mehr",
   "note.unreadable": "dieses Gerät darf die Datei nicht lesen",
   "notes_folder.absent": "der Ordner ist gerade nicht da; deine Notizen sind in Fractality sicher",
-  "notes_folder.absent.fix": "Schließ seinen Datenträger an, oder leg den Ordner zurück; die Synchronisierung läuft dann weiter.",
+  "notes_folder.absent.fix": "Schließ seinen Datenträger an, oder leg den Ordner zurück; die Synchronisierung läuft dann weiter. Hast du ihn verschoben oder umbenannt, füg ihn am neuen Ort hinzu.",
   "notes_folder.absent_on_resume": "Der Ordner ist nicht da und bleibt pausiert. Schließ seinen Datenträger an, oder nenne einen Ordner für diese Notizen, auch einen neuen: {command}",
   "notes_folder.already_synced": "Dieses Gerät synchronisiert den Ordner schon.",
   "notes_folder.around_other_space": "Er darf kein Notizordner eines anderen Bereichs sein und keinen enthalten: {path}",

@@ -1,0 +1,107 @@
+"""A vault that is moved, or removed and added again, keeps the record of its files."""
+
+import shutil
+
+import pytest
+
+from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.households import (
+    files_of,
+    household,
+    run,
+    save,
+    share,
+    vault,
+    wait_calm,
+    wait_listed,
+)
+
+FILES = {
+    "Rent.md": "Rent is 700.\n",
+    "Idea.md": "An old idea.\n",
+    "Draft.md": "Dear bank,\n",
+    "Tea.md": "Green.\n",
+    "family/Roof.md": "400.\n",
+}
+
+
+@pytest.fixture
+def two():
+    with household() as house:
+        ada = house.first("ada")
+        desk = house.further(ada, "desk")
+        save(ada, FILES)
+        run(ada, "folder", "add", vault(ada), "--with-new-thoughts")
+        wait_calm(ada, desk)
+        house.keep_vaults(desk)
+        wait_until(lambda: files_of(desk) == FILES)
+        yield ada, desk
+
+
+def work_in(folder):
+    """Edit, delete and rename; return the files that result."""
+    (folder / "Rent.md").write_text("Rent is 750.\n")
+    (folder / "family/Roof.md").write_text("450.\n")
+    (folder / "Idea.md").unlink()
+    (folder / "Draft.md").rename(folder / "Letter.md")
+    edited = {"Rent.md": "Rent is 750.\n", "family/Roof.md": "450.\n"}
+    return edited | {"Letter.md": FILES["Draft.md"], "Tea.md": FILES["Tea.md"]}
+
+
+def folders(daemon):
+    return daemon.api.get("/v1/notes-folders")["items"]
+
+
+def test_a_moved_vault_goes_on_with_its_options_and_its_shared_folder(two):
+    """The person works in it before naming its new path."""
+    ada, desk = two
+    share(ada)
+    wait_calm(ada, desk)
+    wait_until(lambda: files_of(desk) == FILES)
+    with ada.standing_still():
+        moved = vault(ada).rename(vault(ada).with_name("Renamed"))
+    assert wait_listed(ada, vault(ada)) == "notes_folder.absent"
+    wanted = work_in(moved)
+
+    run(ada, "folder", "add", moved)
+
+    wait_until(lambda: files_of(desk) == wanted)
+    wait_calm(ada, desk)
+    assert [(e["path"], e["new_thoughts"]) for e in folders(ada)] == [
+        (str(moved), True)
+    ]
+    assert not ada.api.get("/v1/conflicts")["items"]
+
+
+def test_what_is_done_while_a_folder_is_removed_counts_as_edits(two):
+    """Deleted files stay away, and nothing is a conflict."""
+    ada, desk = two
+    run(ada, "folder", "remove", vault(ada))
+    assert not folders(ada)
+    wanted = work_in(vault(ada))
+
+    run(ada, "folder", "add", vault(ada))
+
+    wait_until(lambda: files_of(desk) == wanted)
+    assert not ada.api.get("/v1/conflicts")["items"]
+
+
+@pytest.mark.parametrize("way", ["copied", "partly moved"])
+def test_another_folder_with_some_of_the_files_deletes_nothing(two, way):
+    """Not even at the same path, where it may get the same inodes."""
+    ada, desk = two
+    run(ada, "folder", "remove", vault(ada))
+    former = vault(ada).rename(vault(ada).with_name("former"))
+    if way == "copied":
+        copy = shutil.copytree(former, former.with_name("copy"))
+        shutil.rmtree(former)
+        shutil.copytree(copy, vault(ada), ignore=lambda *_: ["Idea.md"])
+    else:
+        vault(ada).mkdir()
+        (former / "family").rename(vault(ada) / "family")
+
+    run(ada, "folder", "add", vault(ada), "--source", "notes")
+
+    wait_until(lambda: files_of(ada) == FILES)
+    wait_calm(ada, desk)
+    assert files_of(desk) == FILES
