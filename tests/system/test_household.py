@@ -32,11 +32,10 @@ MANUAL = "docs/reference/known-faults.md"
 PAIRS = all_pairs()
 SAMPLE = tomllib.loads((STORIES / "sampled_pairs.toml").read_text())
 SYMPTOMS = {
-    4: "text: a line is lost",
     "moved-after-a-kill": "quiet: a needless conflict",
     "moved-by-two-computers": "quiet: a needless conflict",
 }
-"""Of the seeds and mended stories that meet a known fault."""
+"""Of the mended stories that meet a known fault."""
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +63,7 @@ def check(simulators, request):
 @pytest.mark.parametrize("seed", [2, 4])
 def test_a_seeded_story_breaks_no_law(check, seed):
     """As with the pairs, CI has seeds whose results do not depend on the schedule."""
-    check(new_story(seed, 12, WEIGHTS), SYMPTOMS.get(seed))
+    check(new_story(seed, 12, WEIGHTS), None)
 
 
 @pytest.mark.parametrize("name", SAMPLE)

@@ -4,7 +4,6 @@ docs/reference/known-faults.md has a section for each. No law depends on this ta
 """
 
 ROOTS = {
-    "reused names": ("swap_names", "reuse_name", "delete_and_create"),
     "moves between spaces": (
         "move_note",
         "move_renamed",
@@ -15,7 +14,7 @@ ROOTS = {
         "move_folder",
         "move_all_files",
     ),
-    "moved vaults and restores": ("move_vault", "restore"),
+    "restores": ("restore",),
     "stale saves": ("save_stale", "save_stale_twice", "save_stale_late"),
     "erasing": ("erase",),
     "sharing and joining again": (
@@ -25,8 +24,7 @@ ROOTS = {
         "remove_member",
         "remove_member_now",
     ),
-    "repeated texts": ("undo_change", "retype_line", "git_stash"),
-    "renamed folders": ("rename_folder",),
+    "retyped lines": ("retype_line",),
 }
 
 
