@@ -26,7 +26,7 @@ _PATIENCE_MS: Final = 60_000
 _AXE: Final = Path(__file__).parents[3] / "page/node_modules/axe-core/axe.min.js"
 IS_IDLE: Final = "document.documentElement.hasAttribute('data-idle')"
 EVENTS_WERE_LOST: Final = (
-    'new BroadcastChannel("fractality-events").postMessage({type: "lost"})'
+    'new BroadcastChannel("fractality-all-events").postMessage({type: "lost"})'
 )
 _BOXES: Final = """(elements) => elements
     .filter((each) => each.getClientRects().length > 0)
