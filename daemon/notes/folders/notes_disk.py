@@ -592,6 +592,7 @@ class NotesDisk:
     def _make_folder(self, folder: str) -> None:
         if os.path.isdir(self._at(folder)):
             return
+        self.check()  # if the notes folder was just renamed, it must not be made anew
         try:
             (self._root / folder).mkdir(parents=True, exist_ok=True)
         except FileNotFoundError as error:  # see `_rename_to_new`

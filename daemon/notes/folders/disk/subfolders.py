@@ -60,7 +60,7 @@ class Subfolders:
     def make(self, path: str) -> bool:
         """Make a folder; return whether it is there now."""
         with suppress(OSError):
-            if self._is_direct(path):
+            if self._is_direct(path) and self._root.is_dir():
                 (self._root / path).mkdir(parents=True, exist_ok=True)
                 return not self.is_gone(path)
         return False

@@ -280,3 +280,17 @@ def test_a_folder_that_may_not_be_listed_is_unreadable(tmp_path, monkeypatch):
             with pytest.raises(FolderFaultError) as raised:
                 look()
             assert raised.value.fault is FolderFault.UNREADABLE
+
+
+@pytest.mark.parametrize("path", ["tea.md", "drinks/tea.md"])
+def test_a_notes_folder_that_was_just_renamed_is_not_made_anew(tmp_path, path) -> None:
+    """A note in there would count as synced, and then as moved out of its space."""
+    (root := tmp_path / "family").mkdir()
+    disk = NotesDisk(NotesFolder(str(root), "family", "0"))
+    root.rename(tmp_path / "Home")
+
+    with pytest.raises(FolderFaultError):
+        disk.prepare(path, [b"Green."])
+
+    assert not disk.folders.make("drinks")
+    assert not root.exists()
