@@ -207,7 +207,8 @@ def test_a_damaged_or_missing_file_is_an_error(home: Path) -> None:
         path = archive_path(home, 1)
         content = path.read_bytes()
         assert platform.is_private(path)
-        for change in (content[:-1] + b"x", content[: len(content) // 2], b"", None):
+        flipped = content[:-1] + bytes([content[-1] ^ 1])
+        for change in (flipped, content[: len(content) // 2], b"", None):
             if change is None:
                 path.unlink()
             else:

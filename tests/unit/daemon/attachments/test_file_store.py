@@ -193,7 +193,7 @@ def test_a_wrong_piece_is_not_kept(home: Path) -> None:
     content, proof = giver.piece(file.hash, 1)
 
     with pytest.raises(ForgedError):
-        taker.keep(file, 1, proof, content[:-1] + b"?")
+        taker.keep(file, 1, proof, content[:-1] + bytes([content[-1] ^ 1]))
     with pytest.raises(ForgedError):
         taker.keep(file, 2, proof, content)
 

@@ -93,7 +93,8 @@ def test_the_archive_is_opened(home: Path) -> None:
         assert replica.maintenance.archive(NOW_MS + 200 * DAY_MS)
     assert "all 1 files" in found(home)["archive"].detail
     path = archive_path(home, 1)
-    path.write_bytes(path.read_bytes()[:-1] + b"x")
+    content = path.read_bytes()
+    path.write_bytes(content[:-1] + bytes([content[-1] ^ 1]))
     assert amiss(home) == ["archive"]
     path.unlink()
     assert amiss(home) == ["archive"]
