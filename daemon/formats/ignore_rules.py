@@ -10,7 +10,7 @@ import os
 import re
 import stat
 import unicodedata
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
@@ -140,6 +140,10 @@ class IgnoreRules:
                     depth = "" if "/" in line.rstrip("/ ") else "**/"
                     yield f"/{literal(folder)}/{depth}{line.removeprefix('/')}"
 
+    def add_inner(self, folder: str, rules: "IgnoreRules") -> None:
+        """Add the rules of a subfolder's ignore file, before any path is checked."""
+        self._inner[unicodedata.normalize("NFC", folder)] = rules
+
     def _read_inner(self, folder: str) -> None:
         if self._root is None or folder in self._visited:
             return
@@ -150,7 +154,7 @@ class IgnoreRules:
                 rules = read_rules(self._root / folder)
             except IgnoreFileError as error:
                 rules, self.unreadable[folder] = IgnoreRules("*"), error.reason
-            self._inner[unicodedata.normalize("NFC", folder)] = rules
+            self.add_inner(folder, rules)
 
     def _is_marked(self, folder: str) -> bool:
         return unicodedata.normalize("NFC", folder) in self.reserved or (
@@ -239,6 +243,16 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
     # As git does, where the disk takes `Tea` and `tea` for one name.
     is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
     return IgnoreRules(text + _addition(text, more), is_folding=is_folding, root=folder)
+
+
+def rules_in(files: Mapping[str, bytes]) -> IgnoreRules:
+    """Return the rules of a folder that is not on a disk. `files` has the contents of
+    its ignore files, by the paths of their folders; "" is the top.
+    """
+    rules = IgnoreRules(decoded(files.get("", b"")))
+    for folder in filter(None, files):
+        rules.add_inner(folder, IgnoreRules(decoded(files[folder])))
+    return rules
 
 
 def flattened(rules: IgnoreRules) -> str:

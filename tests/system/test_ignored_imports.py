@@ -100,7 +100,21 @@ def test_a_client_is_told_which_files_to_send(daemon: Daemon) -> None:
     assert answer == {"paths": [".fractalityignore", "tea.md"]}
 
 
-def test_the_ignore_file_of_a_subfolder_holds_and_trashes_nothing(daemon, tmp_path):
+def test_a_client_gets_one_ignore_file_for_all_subfolders(daemon):
+    """It uploads that one, so that what was imported before is not trashed."""
+    inner = {"Life": base64.b64encode(b"diary/\n").decode()}
+    asked = {"paths": ["Life/diary/a.md", "diary/b.md"], "inner_ignore_files": inner}
+
+    answer = daemon.api.request("POST", "/v1/import/paths", asked).document
+
+    assert answer["paths"] == ["diary/b.md"]
+    assert base64.b64decode(answer["ignore_file"]).split() == [b"/Life/**/diary/"]
+
+
+@pytest.mark.parametrize("is_zipped", [False, True])
+def test_the_ignore_file_of_a_subfolder_holds_and_trashes_nothing(
+    daemon, tmp_path, is_zipped
+):
     """Its patterns do not reach beyond that subfolder."""
     line, folder = CommandLine(daemon.home), tmp_path / "notes"
     fill(folder, *(f"{key}.md" for key in KEPT), "Life [1]/old/diary/a.md")
@@ -108,7 +122,8 @@ def test_the_ignore_file_of_a_subfolder_holds_and_trashes_nothing(daemon, tmp_pa
     before = keys(daemon)
     (folder / "Life [1]/.fractalityignore").write_text("diary/\n")
     fill(folder, "Life [1]/diary/b.md", "diary/c.md")
+    path = shutil.make_archive(str(folder), "zip", folder) if is_zipped else folder
 
-    assert line.run("import", str(folder), "--source", "notes").exit_code == 0
+    assert line.run("import", str(path), "--source", "notes").exit_code == 0
 
     assert keys(daemon) == {*before, "diary/c"}

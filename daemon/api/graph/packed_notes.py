@@ -14,7 +14,7 @@ from crdt.errors import InvalidError, RefusedError
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.formats.chunks import gathered
-from daemon.formats.ignore_rules import IgnoreRules, decoded
+from daemon.formats.ignore_rules import flattened, rules_in
 from daemon.notes.imports.packing.folder import Notes, has_markdown, is_ignored, is_sent
 from fractality_client.messages import Message
 
@@ -42,25 +42,36 @@ class PathsToChoose(FolderPaths, frozen=True):
 
     ignore_file: bytes = b""
     """The content of `.fractalityignore`, in Base64."""
+    inner_ignore_files: dict[str, bytes] = msgspec.field(default_factory=dict)
+    """Those of its subfolders, by the subfolder's path."""
+
+
+class ChosenPaths(FolderPaths, frozen=True, omit_defaults=True):
+    """The paths of the files that an import takes."""
+
+    ignore_file: bytes | None = None
+    """If subfolders have patterns: the `.fractalityignore` to upload, which has all."""
 
 
 @route(
     "POST /v1/import/paths",
     "Choose the files of a folder that an import takes",
-    {200: FolderPaths},
+    {200: ChosenPaths},
 )
 async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
     """Filter paths to import: drop hidden and ignored files, and other
     tools' copies.
     """
 
-    def choose() -> list[str]:
-        rules = IgnoreRules(decoded(body.ignore_file))
+    def choose() -> ChosenPaths:
+        rules = rules_in({**body.inner_ignore_files, "": body.ignore_file})
         may_be_keep = not has_markdown(map(Path, body.paths))
         sent = (e for e in body.paths if is_sent(Path(e), may_be_keep=may_be_keep))
-        return [each for each in sent if not is_ignored(Path(each), rules)]
+        paths = [each for each in sent if not is_ignored(Path(each), rules)]
+        whole = flattened(rules).encode(errors="replace")
+        return ChosenPaths(paths, whole if any(rules.inner_patterns()) else None)
 
-    return json_response(FolderPaths(await asyncio.to_thread(choose)))
+    return json_response(await asyncio.to_thread(choose))
 
 
 async def read_zip(request: web.Request, query: shapes.ImportQuery) -> Notes:

@@ -10,6 +10,7 @@ import { type Parcel, folderParcel, parcelsOf } from "./parcels.ts";
 import { type Packed, tarOf } from "./tar.ts";
 import { words } from "./texts.ts";
 
+const IGNORE_FILE = ".fractalityignore";
 const PATHS_AT_ONCE = 500;
 
 /** What has become of a parcel so far. */
@@ -127,13 +128,30 @@ async function bodyOf(parcel: Exclude<Parcel, { kind: "unknown" }>, change: (mor
 
 async function wanted(files: readonly Packed[]): Promise<Packed[]> {
   const taken = new Set<string>();
-  const rules = await files.find(({ path }) => path === ".fractalityignore")?.file.arrayBuffer();
-  const ignore_file = btoa(Array.from(new Uint8Array(rules ?? new ArrayBuffer(0)), (byte) => String.fromCharCode(byte)).join(""));
+  const { "": ignore_file = "", ...inner_ignore_files } = await ignoreFiles(files);
+  let whole: string | null | undefined;
   for (let at = 0; at < files.length; at += PATHS_AT_ONCE) {
     const paths = files.slice(at, at + PATHS_AT_ONCE).map(({ path }) => path);
-    (await ask("POST /v1/import/paths", { space: null, body: { paths, ignore_file } })).paths.forEach((path) => taken.add(path));
+    const answer = await ask("POST /v1/import/paths", { space: null, body: { paths, ignore_file, inner_ignore_files } });
+    answer.paths.forEach((path) => taken.add(path));
+    whole = answer.ignore_file;
   }
-  return files.filter(({ path }) => taken.has(path));
+  const found = files.filter(({ path }) => taken.has(path));
+  if (!whole) {
+    return found;
+  }
+  const file = new File([Uint8Array.from(atob(whole), (letter) => letter.charCodeAt(0))], IGNORE_FILE);
+  return [{ path: IGNORE_FILE, file }, ...found.filter(({ path }) => path !== IGNORE_FILE)];
+}
+
+/** Returns the ignore files in Base64, by the paths of their folders. */
+async function ignoreFiles(files: readonly Packed[]): Promise<Record<string, string>> {
+  const found = files.filter(({ path }) => `/${path}`.endsWith(`/${IGNORE_FILE}`));
+  const read = async ({ path, file }: Packed) => {
+    const letters = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte));
+    return [path.split("/").slice(0, -1).join("/"), btoa(letters.join(""))] as const;
+  };
+  return Object.fromEntries(await Promise.all(found.map(read)));
 }
 
 async function lastStep(space: SpaceId): Promise<number | null> {

@@ -18,8 +18,8 @@ from daemon.formats.ignore_rules import (
     IGNORE_FILE,
     MAX_IGNORE_BYTES,
     IgnoreFileError,
-    IgnoreRules,
-    decoded,
+    flattened,
+    rules_in,
 )
 from daemon.formats.zip_members import DAMAGED, check_members, open_member, open_zip
 from daemon.notes.imports.packing.folder import (
@@ -53,6 +53,9 @@ class _ZippedNotes(Notes, weakref=True):
     @contextlib.contextmanager
     def open(self, file: Path) -> Iterator[OpenedFile]:
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
+        if self.ignore_file is not None and file.as_posix() == IGNORE_FILE:
+            yield OpenedFile(io.BytesIO(self.ignore_file), len(self.ignore_file), 0)
+            return
         archive, member = self.members[file]
         year, month, day, *time = member.date_time
         changed = calendar.timegm((year, min(month, 12) or 1, day or 1, *time))
@@ -84,7 +87,17 @@ def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) ->
     if files and all(file.suffix.lower() == ".zip" for file in files):
         files = _inner_files(notes, [*files.values()], encoding, size)
         check_members([member for _, member in files.values()], size)
-    rules = _rules(files.get(Path(IGNORE_FILE)))
+    rules = rules_in(
+        {
+            "/".join(file.parts[:-1]): _ignore_bytes(member)
+            for file, member in files.items()
+            if file.name == IGNORE_FILE
+        }
+    )
+    if any(rules.inner_patterns()):
+        notes.ignore_file = flattened(rules).encode(errors="replace")
+        notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
+        files.pop(Path(IGNORE_FILE), None)
     may_be_keep = not has_markdown(files)
     for file in sorted(files, key=_order):
         member = files[file]
@@ -104,12 +117,10 @@ def _order(file: Path) -> tuple[bool, bool, str]:
     return not path.startswith("."), not path.lower().endswith(NOTE), path
 
 
-def _rules(member: _Member | None) -> IgnoreRules:
-    if member is None:
-        return IgnoreRules()
+def _ignore_bytes(member: _Member) -> bytes:
     try:
         with open_member(*member) as file:
-            return IgnoreRules(decoded(file.read(MAX_IGNORE_BYTES + 1)))
+            return file.read(MAX_IGNORE_BYTES + 1)
     except OSError as error:
         raise IgnoreFileError(str(error.strerror)) from error
 
