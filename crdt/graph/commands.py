@@ -392,6 +392,10 @@ class TrashMoved(Command, frozen=True, tag="trash_moved"):
     space: str
     """The target space's id; empty in a shared space, to hide it from members."""
     with_topics: bool = False
+    forwarded: Sequence[str] = ()
+    """The `device_tag` of each device whose late edit has followed the note."""
+    unless_restored: bool = False
+    """Whether a node stays, as a note of its own, if it was taken out of the trash."""
 
 
 class SetAside(Command, frozen=True, tag="set_aside"):

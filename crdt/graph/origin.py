@@ -22,7 +22,13 @@ ORIGIN: Final = ".fractality/origin"
 CONFLICT: Final = ".fractality/conflict/"
 """Prefix of a conflict record's id, see `crdt.merging.conflict_records`."""
 MOVED: Final = ".fractality/moved"
-"""[space, time of the deletion] of a node that was moved. It stays after a restore."""
+"""[space, time of the deletion] of a node that was moved. It stays if an edit revives
+the node.
+"""
+FORWARDED: Final = ".fractality/forwarded"
+"""The `device_tag` of each device whose edit followed a moved note."""
+_RETURNS: Final = ".fractality/returns"
+"""How often a node was restored or made anew after a move."""
 _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
@@ -48,6 +54,7 @@ without history recognise a stale copy.
 _BIRTHS: Final = 8
 _MOST_FORMER: Final = 16
 _MOST_FOLLOWED: Final = 8
+_MOST_RETURNS: Final = 2**31
 _FIRST_REPLACED: Final = 8
 _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
@@ -360,6 +367,56 @@ def moved_to(node: Node) -> str | None:
             return space
         case _:
             return None
+
+
+def has_left(node: Node) -> bool:
+    """Whether a node was moved to another space, even if an edit has revived it."""
+    return isinstance(node.metadata.get(MOVED), list) and _ERASED not in node.metadata
+
+
+def moved_space(node: Node) -> str:
+    """Return the shared space for which a personal node has left; else ""."""
+    match node.metadata.get(MOVED):
+        case [str(space), _]:
+            return space
+        case _:
+            return ""
+
+
+def is_erased_unaware(node: Node) -> bool:
+    """Whether a node was erased, by a device that knew of no move of it."""
+    return _ERASED in node.metadata and node.metadata.get(MOVED) is not True
+
+
+def as_returned(before: Metadata) -> Metadata:
+    """Return the metadata that make a moved node a note of its own again."""
+    if not before.get(MOVED):
+        return {}
+    cleared = dict.fromkeys(before.keys() & {MOVED, FORWARDED}, "")
+    return {**cleared, _RETURNS: _returns(before) + 1}
+
+
+def incarnations(node: Node) -> tuple[str, ...]:
+    """Return tags that tell a node's present note from earlier ones with its key.
+
+    A note that several devices created has one for each.
+    """
+    makers = sorted(_makers(node.metadata)) or [""]
+    return tuple(item_tag(f"{each} {_returns(node.metadata)}") for each in makers)
+
+
+def _returns(metadata: Metadata) -> int:
+    count = metadata.get(_RETURNS)
+    return count % _MOST_RETURNS if isinstance(count, int) else 0
+
+
+def device_tag(device: bytes) -> str:
+    return device.hex()[:_DIGITS]
+
+
+def forwarded_from(node: Node) -> list[str]:
+    """Return the `device_tag` of each device whose edit followed a moved note."""
+    return _tags(node.metadata, FORWARDED)
 
 
 def was_moved(node: Node) -> bool:

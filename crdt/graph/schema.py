@@ -358,6 +358,15 @@ def _deleted_ms(
     return max((overlays[each].time_ms for each in found if counts(each)), default=None)
 
 
+def is_restored(entries: Mapping[str, str]) -> bool:
+    """Whether a node was taken out of the trash since it was last put there."""
+    found = (
+        _overlay(e) for suffix, e in entries.items() if suffix.startswith(TOMBSTONE)
+    )
+    last = max(filter(None, found), key=lambda each: each.version, default=None)
+    return last is not None and last.value is False
+
+
 def overridden_deletion(
     entries: Mapping[str, str], deleted: Node, written: int
 ) -> int | None:

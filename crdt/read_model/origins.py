@@ -8,7 +8,7 @@ import msgspec
 
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
-from crdt.graph.origin import MOVED, SAVED_MS, Origin, became, moved_to, origin_of
+from crdt.graph.origin import SAVED_MS, Origin, became, origin_of
 from crdt.graph.records import MINOR_TYPES, SHARED_STATE_KEY, Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED
@@ -263,33 +263,16 @@ def keys_below(connection: apsw.Connection, source: str, folder: str) -> list[No
     return [NodeKey(key) for (key,) in rows]
 
 
-def moved_nodes(connection: apsw.Connection) -> list[Node]:
-    """Return the nodes in the trash that were moved to other spaces."""
+def trashed_at(
+    connection: apsw.Connection, source: str, items: Sequence[str]
+) -> list[Node]:
+    """Return the nodes in the trash that have one of some items of a source."""
     rows = connection.execute(
-        f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND instr(metadata, ?)",
-        (TRASHED, f'"{MOVED}":'),
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ?"
+        f" AND {_ITEM} IN (SELECT value FROM json_each(?)) AND +state = {TRASHED}",
+        (source, msgspec.json.encode(items).decode()),
     )
-    return [node for node in map(to_node, rows) if moved_to(node) is not None]
-
-
-def revived_after_move(
-    connection: apsw.Connection, after: int | None, known: Sequence[NodeKey]
-) -> dict[NodeKey, str]:
-    """Return the items of visible nodes that had left for another space, by key.
-
-    It reads the `known` nodes and those in the feed `after` a sequence; None means all.
-    """
-    query = (
-        f"SELECT {_ITEM}, key FROM node WHERE +state = 1"
-        " AND (instr(metadata, ?) OR instr(metadata, ?)) AND"
-    )
-    marks = f'"{MOVED}":[', f'"{MOVED}":true'  # an erasure leaves the second
-    if after is None:
-        rows = [*connection.execute(f"{query} {_HAS_ORIGIN}", marks)]
-    else:
-        rows = [*connection.execute(f"{query} feed_sequence > ?", (*marks, after))]
-        rows += connection.executemany(f"{query} key = ?", [(*marks, e) for e in known])
-    return {NodeKey(key): item for item, key in rows if isinstance(item, str)}
+    return [*map(to_node, rows)]
 
 
 def count_minor(connection: apsw.Connection) -> int:

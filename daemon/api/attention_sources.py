@@ -49,6 +49,7 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
         yield Attention("problem", "space", "", *explain(Removed(is_here=True)))
     for folder in service.notes_folders.reports():
         yield from _notes_folder(folder)
+        yield from _forwarded_saves(folder)
 
 
 async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
@@ -163,6 +164,21 @@ def _shared_folders(service: ScopedService) -> Iterator[Attention]:
             yield Attention(
                 "waiting", "shared_folder", each.path, cause, each.fix, each.is_restored
             )
+
+
+def _forwarded_saves(folder: NotesFolderReport) -> Iterator[Attention]:
+    fix = Message(
+        "attention.saved_after_move.fix",
+        "Open that file in your editor. If the note belongs here, move the file back.",
+    )
+    for path, to in folder.forwarded.items():
+        cause = Message(
+            "attention.saved_after_move",
+            "it was saved here after it had been moved or renamed, so its changes went"
+            " to {path}",
+            path=to,
+        )
+        yield Attention("notice", "conflict", path, cause, fix)
 
 
 def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:

@@ -5,7 +5,7 @@ from collections.abc import Container, Iterator
 from pathlib import Path
 
 from crdt.graph.origin import moved_to
-from crdt.read_model.origins import moved_nodes
+from crdt.read_model.moved_notes import moved_nodes
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.replica import Replica
 from crdt.replica.staging.arrived_erasures import GRACE_MS

@@ -90,7 +90,6 @@ async def post_share(call: Call, body: ShareContent) -> web.Response:
         await sharing.await_scans([space])
         is_pending = partial(sharing.is_unrecorded, person, folder, space)
         await coordinator.wait_settled(_SETTLE_SECONDS, is_pending)
-        await sharing.carry_conflicts(person)
     return _answer(plan, space)
 
 
@@ -122,17 +121,21 @@ async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:
     """Move a vault's files on disk, also between spaces; embeds keep working."""
     from daemon.spaces import sharing
 
-    person = call.service.coordinator.person
+    coordinator = call.service.coordinator
+    person = coordinator.person
     await person.spaces.all()
     paths = [await sharing.disk_path(person, each, "paths") for each in body.paths]
     to = await sharing.disk_path(person, body.to, "to")
     plan = await sharing.plan_move(person, paths, to)
     if not body.dry_run:
-        await asyncio.to_thread(plan.vault.move, plan.moves)
-        # A file is known as moved only while it is unchanged.
-        await sharing.await_scans(call.service.covered_spaces())
-        await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
-        await sharing.carry_conflicts(person)
+        spaces = call.service.covered_spaces()
+        # Conflicts follow the notes only once their embeds are rewritten.
+        async with coordinator.changing():
+            await asyncio.to_thread(plan.vault.move, plan.moves)
+            await sharing.await_scans(spaces)
+            await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
+            await sharing.await_scans(spaces)
+        await coordinator.wait_settled(_SETTLE_SECONDS)
     return _answer(plan, sharing.space_at(person, to))
 
 

@@ -10,13 +10,14 @@ Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Final
 
 from crdt.errors import FractalityError, StoreError
-from crdt.graph.records import SHARED_STATE_KEY, UNLISTED
+from crdt.graph.moves import PERSONAL
+from crdt.graph.records import SHARED_STATE_KEY, UNLISTED, Node
 from crdt.replica.results import Committed
 from crdt.store.space_state import read_local_spaces
 from daemon.core.faults import logged
@@ -49,6 +50,7 @@ from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
     from crdt.graph.folder_records import FolderRecord, UnshareRecord
+    from daemon.notes.folders.late_saves import SaveOutcome
     from daemon.spaces.vault_folders import VaultFolders
 
 logger = logging.getLogger(__name__)
@@ -70,6 +72,8 @@ class SpaceCoordinator(MeshListener):
         self._news = self._commits = 0
         self._seen: object = None
         self._reported: dict[str, list[Attention]] = {}
+        self._left = frozenset[str]()
+        """The spaces that notes have moved out of, whose changes may have to follow."""
 
     async def begin(self, personal: RunningSpace, spaces: SharedSpaces[Any]) -> None:
         """Load the person's records and this device's state of their shared spaces."""
@@ -154,9 +158,18 @@ class SpaceCoordinator(MeshListener):
         """Return warnings of stray folders and notes left in the personal space."""
         person = self.person
         found = await stray_folders(person, person.personal)
+        found += self._reported.get(PERSONAL, ())
         if any(each.notes_folders.paths for each in person.spaces.opened):
             found += await self._folders.left_behind(person.personal)
         return found
+
+    async def forward_save(
+        self, space: str, node: Node, versions: Sequence[bytes], saved: bytes
+    ) -> "SaveOutcome":
+        """Decide on a file that was saved at the former path of a moved `node`."""
+        from daemon.spaces.late_saves import forward_save
+
+        return await forward_save(self._folders.changes, space, node, versions, saved)
 
     @cached_property
     def _folders(self) -> "VaultFolders":
@@ -173,7 +186,8 @@ class SpaceCoordinator(MeshListener):
         folders = (e for each in spaces for e in each.notes_folders.reports())
         return (
             self._news,
-            self._commits if person.folders else 0,
+            self._commits if person.folders or self._left else 0,
+            [e.owner.replica.totals.events for e in spaces if e.space in self._left],
             self._awake_ms() // _RETRY_MS,
             person.state.recovery_seed and has_caught_up(person.personal),
             person.outdated_devices(),
@@ -208,6 +222,7 @@ class SpaceCoordinator(MeshListener):
             if self._state() != state:
                 self._news += 1  # a busy folder is skipped, and may be idle again soon
             await _guarded(self._arrange(space, found), found)
+        await _guarded(self._follow_moves(), reported.setdefault(PERSONAL, []))
         with suppress(FractalityError):  # the next step tries again
             await self._reserve_paths()
         if is_recovering:
@@ -255,6 +270,13 @@ class SpaceCoordinator(MeshListener):
         has_folders = is_recorded or (space and space.notes_folders.paths)
         if has_folders and is_admitted(person.personal):
             found += await self._folders.step(space_id, space)
+
+    async def _follow_moves(self) -> None:
+        person = self.person
+        has_folders = any(each.notes_folders.paths for each in person.spaces.opened)
+        if has_folders and is_admitted(person.personal):
+            await self._folders.changes.step()
+            self._left = self._folders.changes.records.graph.spaces
 
     async def _reserve_paths(self) -> None:
         """Make each vault skip its shared folders' paths, until their records change.

@@ -1,80 +1,97 @@
-"""Reports text that stayed behind when its note moved to another space.
+"""Reports what did not simply follow when a note moved to another space.
 
-Rule: only the text that a file shows moves with it. An edit from another computer
-revives the note in its former space, and the hidden side of a conflict stays in the
-trash. Both are listed until the person deals with them.
+That is an edit that would get new readers, the hidden side of a conflict, a second
+move to another space, an erasure, and an edit of this device that a member's move took
+away.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from posixpath import basename
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from crdt.errors import StoreError
-from crdt.graph.origin import Origin, item_in, moved_to
+from crdt.graph.moves import PERSONAL, NoteRef
+from crdt.graph.origin import Origin, device_tag, forwarded_from, item_in, moved_to
 from crdt.ids import NodeKey
 from crdt.read_model.conflicts import moved_with_conflicts
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.origins import read_origins, revived_after_move
+from crdt.read_model.moved_notes import with_late_changes
+from crdt.read_model.origins import read_origins
+from crdt.read_model.past.node_past import MONTH_MS, WEEK_MS
 from crdt.replica.replica import Replica
 from crdt.store.change_feed import LAST_SEQUENCE
+from crdt.store.sources.departures import read_erased_departures
+from daemon.notes.folders.graph.departures import present_node
+from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.moved_conflicts import NodeWithText, has_hidden_sides
 from daemon.spaces.open_space import RunningSpace
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
 from fractality_client.platform import quote
 
-_EDITED: Final = Message(
-    "attention.edited_while_moved",
-    "it was changed while it was moved to another space, so both spaces have it",
-)
+if TYPE_CHECKING:
+    from crdt.graph.records import Node
+
 _EDITED_FIX: Final = Message(
     "attention.edited_while_moved.fix",
-    "Copy what belongs into the moved note. Then delete or rename this one.",
+    "Copy what belongs into the moved note. Then delete this one.",
+)
+_MOVED_TWICE_FIX: Final = Message(
+    "attention.moved_twice.fix", "Compare the two notes, and delete one."
 )
 _HIDDEN: Final = Message(
     "attention.conflict_not_shared",
     "a conflict of this note has text that its file lacks, and that was not shared",
 )
+_ERASED: Final = Message(
+    "attention.erased_while_moved",
+    "another computer erased it in its former space while you moved it",
+)
+_ERASED_FIX: Final = Message(
+    "attention.erased_while_moved.fix", "If it should be gone, erase it here too."
+)
+_FORWARDED: Final = Message(
+    "attention.edit_moved_out",
+    "a member moved it out of this space while you edited it. Your edit went with it",
+)
 
 
 class NotesLeftBehind:
-    """Finds notes whose edits or conflicts did not move with them to another space."""
+    """Finds the notes of one space that need attention after a move."""
 
-    def __init__(self) -> None:
+    def __init__(self, changes: LateChanges) -> None:
+        self._changes = changes
         self._events = -1
         self._hidden: list[Attention] = []
         self._sequence: int | None = None
         """The last position read in the feed of changes."""
-        self._revived: dict[NodeKey, str] = {}
-        self._doubled: tuple[object, list[str]] = None, []
-        """A cache key, and the revived notes whose file names another space has."""
+        self._nodes: list[Node] = []
+        """The moved notes that are visible again, or whose edits were forwarded."""
+        self._namesakes: tuple[object, dict[str, str]] = None, {}
+        """A cache key, and the paths that other spaces have for some file names."""
 
-    async def attention(
-        self, space: RunningSpace, others: Sequence[RunningSpace]
-    ) -> list[Attention]:
-        counts = [e.notes for each in others for e in each.notes_folders.reports()]
+    async def attention(self, space: RunningSpace) -> list[Attention]:
+        found: list[Attention] = []
+        name = space.space if space.owner.replica.is_shared else PERSONAL
         with suppress(StoreError, RuntimeError):  # a space closes, and takes no work
             if (events := space.owner.replica.totals.events) != self._events:
                 self._hidden = await space.owner.run(self._read)
                 self._events = events
-            state = [*self._revived.values()], counts
-            if state != self._doubled[0]:
-                names = await _file_names(others) if self._revived else ()
-                self._doubled = state, [e for e in state[0] if basename(e) in names]
-        return self._hidden + [
-            Attention("notice", "conflict", each, _EDITED, _EDITED_FIX)
-            for each in self._doubled[1]
-        ]
+            await self._changes.records.read()
+            found += await self._revived(name)
+            found += await self._diverged(name, since_ms := space.wall_ms() - MONTH_MS)
+            found += await self._erased(space, since_ms)
+        return [*self._hidden, *found, *self._forwarded(name, space)]
 
     def _read(self, replica: Replica) -> list[Attention]:
-        """Update the moved notes that an edit revived; return the conflicts that stayed
+        """Update the moved notes with late changes; return the conflicts that stayed
         behind.
         """
-        after, known = self._sequence, [*self._revived]
-        self._revived = replica.read_store(
-            lambda store: revived_after_move(store, after, known)
+        after, known = self._sequence, [each.key for each in self._nodes]
+        self._nodes = replica.read_store(
+            lambda store: with_late_changes(store, after, known)
         )
         self._sequence = replica.read_store(lambda e: e.execute(LAST_SEQUENCE).get)
         return [
@@ -84,19 +101,113 @@ class NotesLeftBehind:
             if has_hidden_sides(NodeWithText(node, body_text(replica, node.key)))
         ]
 
+    async def _revived(self, space: str) -> list[Attention]:
+        """Return a notice for each moved note that is visible beside its successor."""
+        graph, pairs, unrecorded = self._changes.records.graph, [], list[str]()
+        for node in self._nodes:
+            note, path = NoteRef.of(space, node), item_in(node.metadata)
+            if path is None or node.deleted_ms is not None:
+                continue
+            if graph.moves_of(note):
+                others = await self._paths(graph.successors(note))
+                pairs += [(path, to) for _, to in others[:1]]
+            else:
+                unrecorded.append(path)
+        namesakes = await self._find_namesakes(space, unrecorded)
+        pairs += ((e, to) for e in unrecorded if (to := namesakes.get(basename(e))))
+        return [_edited(*each) for each in pairs]
 
-async def _file_names(spaces: Sequence[RunningSpace]) -> set[str]:
-    """Return the names of the files that this device syncs with some spaces."""
-    return {
-        basename(origin.item)
-        for space in spaces
-        for folder in space.notes_folders.reports()
-        for _, origin in await space.owner.run(partial(_origins, folder.source))
-    }
+    async def _diverged(self, space: str, since_ms: int) -> list[Attention]:
+        """Return a notice for each note here that a device also moved elsewhere."""
+        graph, found = self._changes.records.graph, list[Attention]()
+        for move in (each for each in graph.diverged if each.time_ms > since_ms):
+            ends = await self._paths(graph.successors(move.source))
+            found += (_moved_twice(at, ends[0][1]) for e, at in ends[1:] if e == space)
+        return found
+
+    async def _erased(self, space: RunningSpace, since_ms: int) -> list[Attention]:
+        """Return a notice for each successor of a note that was erased meanwhile."""
+        erased = await space.owner.run(lambda e: e.read_store(read_erased_departures))
+        graph = self._changes.records.graph
+        return [
+            Attention("notice", "conflict", path, _ERASED, _ERASED_FIX)
+            for each in erased.values()
+            if each.target and each.time_ms > since_ms
+            for _, path in await self._paths(graph.successors(each.target))
+        ]
+
+    def _forwarded(self, name: str, space: RunningSpace) -> Iterator[Attention]:
+        """Yield a notice for each edit of this device that another member took away."""
+        device, since_ms = device_tag(space.identity.device), space.wall_ms() - WEEK_MS
+        for node in self._nodes:
+            is_recent = moved_to(node) is not None and node.updated_ms > since_ms
+            is_own_move = self._changes.records.graph.moves_of(NoteRef.of(name, node))
+            if is_recent and device in forwarded_from(node) and not is_own_move:
+                fix = Message(
+                    "attention.edit_moved_out.fix",
+                    "The trash has the note with your edit. To bring it back for all"
+                    " members: 'fractality restore-node {key} --space {space}'.",
+                    key=quote(node.key),
+                    space=space.space,
+                )
+                path = item_in(node.metadata) or node.key
+                yield Attention("notice", "conflict", path, _FORWARDED, fix)
+
+    async def _paths(self, notes: Sequence[NoteRef]) -> list[tuple[str, str]]:
+        """Return (space, path) of each of these notes that is visible."""
+        found: list[tuple[str, str]] = []
+        for each in notes:
+            space = self._changes.spaces.get(each.space)
+            if space and (
+                node := await space.owner.run(partial(present_node, note=each))
+            ):
+                found.append((each.space, item_in(node.metadata) or node.label))
+        return found
+
+    async def _find_namesakes(self, space: str, paths: list[str]) -> dict[str, str]:
+        """Return the other spaces' paths of files with the names of `paths`.
+
+        A device of 0.9.0 records no successor, so only the name hints at it.
+        """
+        others = [each for name, each in self._changes.spaces.items() if name != space]
+        folders = [(each, e) for each in others for e in each.notes_folders.reports()]
+        state, names = (paths, [e.notes for _, e in folders]), {*map(basename, paths)}
+        if state != self._namesakes[0]:
+            self._namesakes = (
+                state,
+                {
+                    basename(origin.item): origin.item
+                    for each, folder in (folders if paths else ())
+                    for _, origin in await each.owner.run(
+                        partial(_origins, folder.source)
+                    )
+                    if basename(origin.item) in names
+                },
+            )
+        return self._namesakes[1]
 
 
 def _origins(source: str, replica: Replica) -> list[tuple[NodeKey, Origin]]:
     return replica.read_store(partial(read_origins, source=source))
+
+
+def _edited(path: str, successor: str) -> Attention:
+    cause = Message(
+        "attention.edited_while_moved",
+        "it was changed while it was moved to another space, so both spaces have it."
+        " There it is {path}",
+        path=successor,
+    )
+    return Attention("notice", "conflict", path, cause, _EDITED_FIX)
+
+
+def _moved_twice(path: str, other: str) -> Attention:
+    cause = Message(
+        "attention.moved_twice",
+        "two of your computers moved it to different places. The other is {path}",
+        path=other,
+    )
+    return Attention("notice", "conflict", path, cause, _MOVED_TWICE_FIX)
 
 
 def _hidden_conflict(key: NodeKey, path: str) -> Attention:

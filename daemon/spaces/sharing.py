@@ -19,7 +19,7 @@ from crdt.errors import ConflictError, InvalidError
 from crdt.graph.ancestry import Ancestry
 from crdt.graph.origin import Origin, origin_of
 from crdt.ids import has_control_characters
-from crdt.read_model.conflicts import copies_with_originals, moved_with_conflicts
+from crdt.read_model.conflicts import copies_with_originals
 from crdt.read_model.origins import source_names
 from daemon.access.programs import NotGrantedError
 from daemon.formats.folder_marker import is_marked_for, marked_around
@@ -34,7 +34,6 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.other_spaces import check_apart
 from daemon.notes.imports.naming import free_name
-from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.person import PersonSpaces
 from fractality_client.messages import Message
@@ -242,17 +241,6 @@ async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Cr
         )
 
     return await asyncio.to_thread(plan)
-
-
-async def carry_conflicts(person: PersonSpaces) -> None:
-    """Copy the conflicts of notes that moved to another space; call it after
-    `Crossing.finish`.
-    """
-    spaces = [person.personal, *person.spaces.opened]
-    for each in spaces:
-        if await each.owner.run(lambda e: e.read_store(moved_with_conflicts)):
-            await await_scans(spaces)
-            await MovedConflicts().carry(each, spaces)
 
 
 async def await_scans(spaces: Sequence[RunningSpace]) -> None:

@@ -19,6 +19,7 @@ from functools import partial
 from pathlib import Path
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import FractalityError
 from crdt.graph.folder_records import FolderRecord, decode_unshare_records
@@ -48,8 +49,8 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.report import NotesFolderReport
+from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.left_behind import NotesLeftBehind
-from daemon.spaces.moved_conflicts import MovedConflicts
 from daemon.spaces.open_space import (
     CATCH_UP_SECONDS,
     RunningSpace,
@@ -72,8 +73,10 @@ class VaultFolders:
         self._person = person
         self._personal = person.personal
         self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}
-        self._conflicts = MovedConflicts()
-        self._left_behind = defaultdict[DeviceId, NotesLeftBehind](NotesLeftBehind)
+        self.changes = changes = LateChanges(person)
+        self._left_behind = defaultdict[DeviceId, NotesLeftBehind](
+            partial(NotesLeftBehind, changes)
+        )
         """One finder per space, keyed by this device's id there, which changes with its
         store.
         """
@@ -116,22 +119,16 @@ class VaultFolders:
                 record = records.pop(folder.source, None)
                 found.append(await self._reconcile_folder(space, folder, vault, record))
         for record in records.values():
-            await self._clear(SharedPath(space_id, record.vault, record.path), {})
+            await self._clear(_place_in(record), {})
             if space is not None and is_admitted(space):
                 found.append(await self._place(space, record))
-        if space is not None:
-            await self._conflicts.carry(self._personal, [space])
-            others = [self._personal, *self._person.spaces.opened]
-            await self._conflicts.carry(space, others)
         recorded = [each for each in self._person.folders if each.space == space_id]
         found += [await self._not_shared(each) for each in recorded]
         return [*filter(None, found)]
 
     async def left_behind(self, space: RunningSpace) -> list[Attention]:
         """Return the notes of a space with text that did not follow them to another."""
-        spaces = self._personal, *self._person.spaces.opened
-        others = [each for each in spaces if each is not space]
-        return await self._left_behind[space.identity.device].attention(space, others)
+        return await self._left_behind[space.identity.device].attention(space)
 
     async def missing_embeds(self, space: RunningSpace) -> AsyncIterator[Attention]:
         """Yield the folders whose notes embed attachments that members do not get."""
@@ -178,7 +175,7 @@ class VaultFolders:
         if record is None and (outdated := self._person.outdated_devices()):
             return _waits_for_upgrade(folder.path, outdated)
         agreed = self._person.state.of(space.space).paths
-        place = SharedPath(space.space, vault.source, path)
+        place = SharedPath(space.space, folder.source, vault.source, path)
         before = agreed.get(folder.source)
         if (
             record
@@ -188,7 +185,7 @@ class VaultFolders:
             # Another device has renamed it, and may use the former name by now.
             if before is None:
                 await self._retire(place, folder, vault)
-            await self._clear(SharedPath(space.space, record.vault, record.path), {})
+            await self._clear(_place_in(record), {})
             to = await asyncio.to_thread(_place_of, vault, record.path)
             if to is None or to.exists():
                 return _occupied(vault, record)
@@ -382,7 +379,7 @@ class VaultFolders:
             await run(partial(clear, keys=keys))
 
     async def _not_shared(self, record: FolderRecord) -> Attention | None:
-        place = SharedPath(record.space, record.vault, record.path + NOT_SHARED)
+        place = replace(_place_in(record), path=record.path + NOT_SHARED)
         if not await self._personal.owner.run(partial(twin_items, place=place)):
             return None
         cause = Message(
@@ -397,6 +394,10 @@ class VaultFolders:
         return Attention(
             "notice", "conflict", f"{place.vault}/{place.path}", cause, fix
         )
+
+
+def _place_in(record: FolderRecord) -> SharedPath:
+    return SharedPath(record.space, record.source, record.vault, record.path)
 
 
 def _place_of(vault: NotesFolderReport, path: str) -> Path | None:

@@ -31,11 +31,6 @@ KNOWN_FAULTS = sorted((STORIES / "known_faults").iterdir())
 MANUAL = "docs/reference/known-faults.md"
 PAIRS = all_pairs()
 SAMPLE = tomllib.loads((STORIES / "sampled_pairs.toml").read_text())
-SYMPTOMS = {
-    "moved-after-a-kill": "quiet: a needless conflict",
-    "moved-by-two-computers": "quiet: a needless conflict",
-}
-"""Of the mended stories that meet a known fault."""
 
 
 @pytest.fixture(scope="module")
@@ -77,7 +72,7 @@ def test_a_pair_of_acts_breaks_no_law(check, name):
 )
 def test_a_story_that_once_failed_breaks_no_law(check, path):
     """They are kept as steps, because a new kind of step changes every seed."""
-    check(parse(path.read_text()), SYMPTOMS.get(path.stem))
+    check(parse(path.read_text()), None)
 
 
 def as_case(path):

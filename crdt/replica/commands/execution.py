@@ -7,6 +7,7 @@ Invariant: every function in this package either stages its whole command, or ra
 commands of its batch.
 """
 
+from posixpath import basename
 from typing import Any
 
 import msgspec
@@ -55,6 +56,9 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import (
     as_followed,
+    as_returned,
+    item_in,
+    moved_space,
     origin_of,
     with_origin,
 )
@@ -179,6 +183,10 @@ def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     metadata = with_origin(before.metadata, command.origin)
     if command.with_folder:
         metadata |= as_followed(before.metadata, command.origin.item)
+    former, item = item_in(before.metadata) or "", command.origin.item
+    if moved_space(before) and basename(former) != basename(item):
+        # The person has seen that a moved note is back, and keeps both.
+        metadata |= as_returned(before.metadata)
     return replace_node(batch, number, before, metadata=metadata)
 
 

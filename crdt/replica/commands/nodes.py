@@ -29,10 +29,13 @@ from crdt.graph.commands import (
     TrashMoved,
 )
 from crdt.graph.origin import (
+    FORWARDED,
     MOVED,
     ORIGIN,
+    as_returned,
     as_unused,
     as_used,
+    forwarded_from,
     is_erased,
     is_unused,
     origin_of,
@@ -47,7 +50,7 @@ from crdt.graph.records import (
     is_same,
     is_same_node,
 )
-from crdt.graph.schema import body_stamp, next_version
+from crdt.graph.schema import body_stamp, is_restored, next_version
 from crdt.ids import NodeKey, check_key
 from crdt.merging.conflict_records import records_in
 from crdt.merging.stored_fronts import front_of
@@ -154,6 +157,12 @@ def delete_node(
     # through another device's edit.
     metadata = as_used(before.metadata)
     if isinstance(command, TrashMoved):
+        if command.unless_restored and is_restored(batch.node_entries(before.key)):
+            metadata = before.metadata | as_returned(before.metadata)
+            return replace_node(batch, number, before, metadata=metadata)
+        if command.forwarded:
+            devices = sorted({*forwarded_from(before), *command.forwarded})
+            metadata = {**metadata, FORWARDED: devices}
         deleted_ms = max(before.updated_ms, batch.now_ms)
         metadata = {**metadata, MOVED: [command.space, deleted_ms]}
     return to_trash(batch, number, before, metadata)
@@ -191,7 +200,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
             key=command.key,
         )
         raise NotFoundError(message)
-    return from_trash(batch, number, before)
+    return from_trash(batch, number, before, as_returned(before.metadata))
 
 
 def revive(batch: WriteBatch, number: int, before: Node) -> None:
@@ -319,9 +328,14 @@ def made_node(
     )
 
 
-def from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
-    """Restore a node, and the unused placeholders and tags that it links to."""
-    outcome = replace_node(batch, number, before, metadata=as_used(before.metadata))
+def from_trash(
+    batch: WriteBatch, number: int, before: Node, own: Metadata | None = None
+) -> Outcome:
+    """Restore a node, and the unused placeholders and tags that it links to. `own` are
+    internal metadata to add.
+    """
+    metadata = as_used(before.metadata) | (own or {})
+    outcome = replace_node(batch, number, before, metadata=metadata)
     edges = batch.index.edges
     waiting = list(edges.outgoing(number))
     while waiting:

@@ -8,7 +8,7 @@ import apsw
 
 from crdt.graph.commands import text_tag
 from crdt.graph.items import ItemFields
-from crdt.graph.origin import is_erased, shown_metadata
+from crdt.graph.origin import is_erased, is_erased_unaware, shown_metadata
 from crdt.graph.records import Metadata, Node
 from crdt.index.adjacency import REMOVED
 from crdt.index.graph_index import GraphIndex
@@ -23,6 +23,7 @@ from crdt.store.base_texts import erase_bases
 from crdt.store.bodies import compact_body, load_text
 from crdt.store.circles.match_vectors import delete_note_vectors
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
+from crdt.store.sources.departures import end_departure
 from crdt.store.sources.given_items import pack_fields
 from crdt.store.sources.merge_bases import forget_bases
 from crdt.store.sources.notes_folders import read_with_removed
@@ -50,6 +51,8 @@ def scrub_node(
         connection.execute(
             "UPDATE given_text SET text = NULL WHERE node = ?", (number,)
         )
+    is_unaware = pending.kind is not ErasureKind.EXPIRED and is_erased_unaware(node)
+    end_departure(connection, node.key, is_erased=is_unaware)
     last = None if is_erased(node) else pending.last_change
     forget_changes_of(connection, number, last)
     forget_versions(connection, number)

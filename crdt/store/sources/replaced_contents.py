@@ -13,8 +13,13 @@ from typing import Final
 import apsw
 
 from crdt.ids import NodeKey
-from crdt.store.base_texts import decompress
-from crdt.store.sources.notes_folders import DIGEST_BYTES, NOTE_ID, BaselineEntry
+from crdt.store.base_texts import compress, decompress
+from crdt.store.sources.notes_folders import (
+    DIGEST_BYTES,
+    NOTE_ID,
+    BaselineEntry,
+    content_digest,
+)
 
 _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
@@ -43,6 +48,26 @@ def keep_replaced(
     if size > _MOST_BYTES:
         rows = connection.execute(f"SELECT rowid {_OF_NOTE} ORDER BY rowid", place)
         delete_replaced(connection, [row for (row,) in rows][1:-2:2])
+
+
+def add_replaced(
+    connection: apsw.Connection,
+    folder: int,
+    node: NodeKey,
+    content: bytes,
+    time_ms: int,
+) -> None:
+    """Save a content that a note's file had until a time, if the note has an entry."""
+    connection.execute(
+        "INSERT OR IGNORE INTO agreed_content (note, digest, content)"
+        " SELECT id, ?, ? FROM agreed_note WHERE folder = ? AND node = ?",
+        (
+            content_digest(content) + _time(time_ms),
+            compress(connection, 0, content),
+            folder,
+            node,
+        ),
+    )
 
 
 def read_replaced(

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from crdt.graph.scope import NodeScope
-from crdt.read_model.origins import has_folder, moved_nodes
+from crdt.read_model.moved_notes import moved_nodes
+from crdt.read_model.origins import has_folder
 from crdt.store.database import Connection
 from crdt.store.programs import Program
 from daemon.api.service import ScopedService

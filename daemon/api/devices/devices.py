@@ -23,6 +23,7 @@ from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 
 _REVOKE_SECONDS: Final = 20.0
+_SETTLE_SECONDS: Final = 2.0
 
 
 class NamedId(msgspec.Struct, frozen=True):
@@ -318,6 +319,8 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
     handed, read = (
         await handover.for_person(rescan=body.rescan) if body.wait else ([], [])
     )
+    if body.wait:  # the changes of moved notes follow them
+        await call.service.coordinator.wait_settled(_SETTLE_SECONDS)
     notes = [SyncNotesFolder(e.path, e.is_read, e.is_busy, *e.trouble) for e in read]
     places = [
         SyncPlace(each.kind, each.name, each.has_all, each.is_busy, *each.trouble)

@@ -33,6 +33,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.conflict_copies import copy_mark
 from crdt.graph.derived import is_derived
+from crdt.graph.moves import PERSONAL, NoteRef
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.placements import without_claims
 from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, TOPIC_TYPE, Edge, Node
@@ -45,6 +46,8 @@ from crdt.read_model.map_topics import own_topics
 from crdt.read_model.past.undo_plan import StoredGraph
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.sources.departures import write_departure
 from daemon.access.programs import NotGrantedError
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.vaults import update_personal_links, vault_links
@@ -148,7 +151,8 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
             new, text = keys[note.node.key], f"{note.node.label}\n{note.text}"
             await target.wikilinks.link_new(new, text, request, placeholders=False)
     to = "" if source.is_shared else body.to
-    await source.owner.run(lambda replica: _trash(replica, found, to, source.wall_ms()))
+    successor = NoteRef.of(body.to if target.is_shared else PERSONAL, copy)
+    await source.owner.run(lambda e: _trash(e, found, to, successor, source.wall_ms()))
     if vault and before and after and before.part.vault == after.part.vault:
         from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
@@ -359,7 +363,11 @@ def _write(
     return keys
 
 
-def _trash(replica: Replica, copied: _Map, space: str, now_ms: int) -> None:
+def _trash(
+    replica: Replica, copied: _Map, space: str, successor: NoteRef, now_ms: int
+) -> None:
+    from daemon.notes.folders.graph.departures import departure_of, version_of  # slow
+
     key = copied.notes[0].node.key
     now = _read_map(replica, key)
     if now is None:
@@ -370,6 +378,15 @@ def _trash(replica: Replica, copied: _Map, space: str, now_ms: int) -> None:
         *(TrashMoved(copy.node.key, space) for _, copy in copied.copies),
         TrashMoved(key, space, with_topics=True),
     ]
-    for outcome in replica.apply(commands, now_ms, os.urandom(REQUEST_BYTES)):
+    version = version_of(replica, key)
+
+    def depart(store: Connection, _: object) -> None:
+        if version is not None:
+            left = msgspec.structs.replace(
+                departure_of(version, now_ms), target=successor
+            )
+            write_departure(store, key, left, is_pending=True)
+
+    for outcome in replica.apply(commands, now_ms, os.urandom(REQUEST_BYTES), depart):
         if isinstance(outcome, RefusedError):
             raise outcome

@@ -15,13 +15,12 @@ Rules of this file:
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
-from functools import partial
-from typing import Final
+from typing import Final, Protocol
 
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.records import SHARED_STATE_KEY
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.markdown.notes import is_note
@@ -43,10 +42,12 @@ from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
+from daemon.notes.folders.late_saves import LateSaves, SaveOutcome
 from daemon.notes.folders.marker_check import MarkerCheck
+from daemon.notes.folders.moved_files import MovedFiles, Neighbour, RecentFiles
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import FileAction
+from daemon.notes.folders.reconcile.actions import FileAction, MoveFile, TakeFile
 from daemon.notes.folders.reconcile.guard import (
     DeletionGuard,
     GoneFiles,
@@ -72,6 +73,21 @@ _WORKER_MS: Final = 100
 """The interval at which the worker's results are collected and applied together."""
 
 
+class OtherSpaces(Protocol):
+    """The person's other spaces, to which files can move. All methods block."""
+
+    def neighbours(self) -> Sequence[Neighbour]:
+        """Return their notes folders on this device."""
+
+    def forward_save(
+        self, node: Node, versions: Sequence[bytes], saved: bytes
+    ) -> SaveOutcome:
+        """Decide on bytes that were `saved` at the former path of a moved `node`.
+
+        `versions` are the contents that its file had, the newest first.
+        """
+
+
 class CycleDeps(msgspec.Struct, frozen=True):
     """The dependencies of a cycle, other than the disk and the graph."""
 
@@ -81,10 +97,7 @@ class CycleDeps(msgspec.Struct, frozen=True):
     awake_ms: Callable[[], int]
     is_read_only: Callable[[], bool]
     """Whether the graph is read-only, so that only files can be changed."""
-    neighbours: Callable[[], Mapping[str, str]] = dict
-    """Returns the other spaces' folder paths, each with the `RemoveNode.moved_to` value
-    for files moved there.
-    """
+    others: OtherSpaces | None = None
 
 
 class FolderCycle:
@@ -113,6 +126,10 @@ class FolderCycle:
         self._writes = self._applier.to_disk
         self._folders = EmptyFolders(disk, graph.folders, baseline)
         self._marker = MarkerCheck(disk, graph)
+        self.saves: Final = LateSaves(disk, graph, baseline)
+        self._moved = MovedFiles(baseline, self._renames, deps.awake_ms)
+        self.arrivals: Final = RecentFiles(deps.awake_ms)
+        """The new files that were just read. The folder that had them may be slower."""
         self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
@@ -215,6 +232,10 @@ class FolderCycle:
             self._rejected = held
         else:
             self._accepted.update(held)
+            for key in self._baseline.keys_at(held):  # the file is a new one now
+                self._baseline.forget(key)
+                self._touched.add(key)
+            self.save()
         self._files.add(held)
 
     def share_withheld(self) -> None:
@@ -387,15 +408,18 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
+        if self._take_late_saves(files, keys):
+            return True
         known = self._known(files, keys)
-        apply = partial(self._applier.apply, is_read_only=known.is_read_only)
         if pairing := plan_identities(known, files, keys):
             self._postpone(files, keys)
-            self._queue(apply(pairing, files, ()))
+            self._queue(
+                self._applier.apply(pairing, files, (), is_read_only=known.is_read_only)
+            )
             return True
         actions = plan(known, files, keys)
-        if not known.is_read_only:
-            actions = self._renames.with_moves(actions, self._deps.neighbours)
+        if (others := self._deps.others) and not known.is_read_only:
+            actions = self._moved.with_moves(actions, others.neighbours)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():
@@ -415,11 +439,39 @@ class FolderCycle:
                 self._accepted.update(filter(self._disk.has, removals))
             return self.gone is None
 
+        self._apply(actions, files, keys, is_read_only=known.is_read_only)
+        return decision is GuardDecision.ALLOW or bool(actions)
+
+    def _apply(
+        self,
+        actions: Sequence[FileAction],
+        files: Scanned,
+        keys: set[NodeKey],
+        *,
+        is_read_only: bool,
+    ) -> None:
         if actions and (self._are_folders_due or self._folders.are_affected(actions)):
             self._sync_folders(actions)
         keys |= self._baseline.keys_at(files)
-        self._queue(apply(actions, files, keys), files)
-        return decision is GuardDecision.ALLOW or bool(actions)
+        self.arrivals.add(
+            e.path for e in actions if isinstance(e, TakeFile) and e.node is None
+        )
+        self.saves.note_renamed(e.node for e in actions if isinstance(e, MoveFile))
+        then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
+        self._queue(then, files)
+        held = (path for path, why in then.left_out.items() if why == ERASED)
+        self._erased |= {path: file for path in held if (file := files.get(path))}
+
+    def _take_late_saves(self, files: Scanned, keys: set[NodeKey]) -> bool:
+        """Take the saves at former paths of notes. If there are any, queue the
+        `files` and `keys` for the next round, and return True.
+        """
+        others = self._deps.others
+        forward = others.forward_save if others and others.neighbours() else None
+        nodes = () if self._deps.is_read_only() else self.saves.take(files, forward)
+        if nodes:
+            self._queue(Followup(nodes={*keys, *nodes}, settled=[*files]))
+        return bool(nodes)
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
         # A missing folder may be part of a mass deletion, so unlist none while files
@@ -494,7 +546,6 @@ class FolderCycle:
             if file and path not in baseline.paths and path not in self._accepted
         }
         erased = self._graph.erased({path: file.mark for path, file in new.items()})
-        self._erased |= {path: new[path] for path in erased}
         has_new = any(e in nodes.visible and e not in baseline.entries for e in keys)
         return Known(
             baseline,

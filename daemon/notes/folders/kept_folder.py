@@ -2,7 +2,7 @@
 
 import queue
 import threading
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Final, TypeAlias
 
@@ -13,7 +13,7 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.ignored_files import IgnoreRecord
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.clocks import Clocks
-from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle, OtherSpaces
 from daemon.notes.folders.disk.ignored_files import OtherRecords
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
@@ -101,7 +101,7 @@ def kept_folder(
     get_linker: GetLinker,
     space: str | None,
     is_read_only: Callable[[], bool],
-    neighbours: Callable[[], Mapping[str, str]] = dict,
+    others: OtherSpaces | None = None,
     ignored: tuple[IgnoreRecord, OtherRecords],
 ) -> KeptFolder:
     """Start syncing a folder; `number` is its number in the store.
@@ -120,6 +120,6 @@ def kept_folder(
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
     disk.ignored.record, disk.ignored.others = ignored
     disk.ignored.is_unsaved = disk.ignored.record != IgnoreRecord()
-    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, neighbours)
+    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, others)
     cycle = FolderCycle(disk, graph, deps)
     return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

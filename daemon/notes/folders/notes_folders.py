@@ -60,6 +60,7 @@ if TYPE_CHECKING:
     from daemon.notes.folders.graph.folder_graph import FolderGraph
     from daemon.notes.folders.graph.old_copies import BasedFile
     from daemon.notes.folders.kept_folder import KeptFolder
+    from daemon.notes.folders.neighbour_folders import ForwardInLoop
     from daemon.notes.folders.runner import Scan
     from daemon.notes.links.linker import GetLinker
 
@@ -103,12 +104,13 @@ class NotesFolders(RunningPart):
         self._owner = owner
         self._clocks = clocks
         self._files = files
-        self._get_linker = get_linker
+        self.linker: Final = get_linker
         self._used: dict[str, _Used] = {}
         self._changing = asyncio.Lock()
         self._ignored: dict[str, IgnoreRecord] = {}
         self.other_spaces: Callable[[], Sequence[NotesFolders]] = tuple
         """Returns the folders of the other open spaces; any thread may call it."""
+        self.forward_save: ForwardInLoop | None = None
         self.wants_status_note: Final = asyncio.Event()
         """Set once any folder has a status note."""
 
@@ -350,7 +352,7 @@ class NotesFolders(RunningPart):
 
         used, wall_ms = self._used[path], self._clocks.wall_ms
         return FolderGraph(
-            self.in_owner, self._get_linker, used.number, used.folder, wall_ms
+            self.in_owner, self.linker, used.number, used.folder, wall_ms
         )
 
     async def _store_new(
@@ -360,10 +362,12 @@ class NotesFolders(RunningPart):
             self._check_new(folder.path)  # another request may have added it meanwhile
             gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
 
+            # A restored folder at the same path leaves its baseline to this one.
+            same = (e for e in gone if e.folder.path == folder.path)
+            kept = next((e for e in same if e.folder.source == folder.source), None)
+            folder = replace(folder, inode=kept.folder.inode if kept else 0)
+
             def store(connection: Connection) -> int:
-                # A restored folder at the same path leaves its baseline to this one.
-                same = (e for e in gone if e.folder.path == folder.path)
-                kept = next((e for e in same if e.folder.source == folder.source), None)
                 for each in gone:
                     if each is not kept:
                         delete_notes_folder(connection, each.number)
@@ -602,6 +606,7 @@ class NotesFolders(RunningPart):
         if used.folder.is_paused:
             return
         from daemon.notes.folders.kept_folder import kept_folder
+        from daemon.notes.folders.neighbour_folders import NeighbourFolders
 
         used.kept = kept_folder(
             used.number,
@@ -609,22 +614,12 @@ class NotesFolders(RunningPart):
             self.in_owner,
             self._clocks,
             self._files,
-            get_linker=self._get_linker,
+            get_linker=self.linker,
             space=self.space,
             is_read_only=self._is_read_only,
-            neighbours=self._neighbours,
+            others=NeighbourFolders(self, self._loop),
             ignored=(self._ignore_record(used.folder), self._other_ignore_records),
         )
-
-    def _neighbours(self) -> dict[str, str]:
-        """Map the folders of other spaces to their space ids. The ids are empty unless
-        this is the personal space.
-        """
-        return {
-            path: "" if self.space else each.space or ""
-            for each in self.other_spaces()
-            for path in each.paths
-        }
 
     def _ignore_record(self, folder: NotesFolder) -> IgnoreRecord:
         return self._ignored.setdefault(folder.source, IgnoreRecord())

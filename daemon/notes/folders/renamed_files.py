@@ -1,31 +1,21 @@
 """Compares files with known notes, to find those that only have new names."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Set
-from contextlib import suppress
+from collections.abc import Iterable, Mapping, Set
 from itertools import islice
-from pathlib import Path
-from posixpath import basename, dirname
-from typing import Final, TypeGuard
-
-from msgspec.structs import replace
+from posixpath import dirname
+from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import (
-    UNMARKED,
     BaselineEntry,
-    FileMark,
-    content_digest,
 )
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.note_paths import is_synced
-from daemon.notes.folders.notes_disk import NotesDisk, disk_at
-from daemon.notes.folders.reconcile.actions import FileAction, RemoveNode, WriteFile
+from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text, similar, template_lines
-from daemon.sync.store_and_forward.disk import FolderFaultError
 
 _NEIGHBOURS: Final = 16
 """The number of nearby notes that are searched for the lines of a template."""
@@ -67,37 +57,11 @@ class RenamedFiles:
         }
         return self._likely(others, template, found) if others else {}
 
-    def with_moves(
-        self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
-    ) -> list[FileAction]:
-        """Return `actions` with the removals marked whose files moved to another
-        space's folder.
-        """
-        if not any(map(_is_of_missing_file, actions)):
-            return actions
-        spaces: dict[object, str] = {}
-        missing = (
-            self._baseline.entries[e.node] for e in actions if _is_of_missing_file(e)
-        )
-        # After a kill, the baseline may lack the marks of the last files it wrote.
-        unmarked = {basename(each.path) for each in missing if each.file == UNMARKED}
-        for root, space in neighbours().items():
-            with suppress(FolderFaultError):
-                marks = (disk := disk_at(Path(root))).scan(is_synced)
-                for path, mark in marks.items():
-                    spaces |= dict.fromkeys(_identities(path, mark), space)
-                named = [e for e in marks if is_note(e) and basename(e) in unmarked]
-                for path, content in disk.contents(named, MAX_NOTE_BYTES).items():
-                    spaces[content_digest(content), basename(path)] = space
-
-        def located(action: RemoveNode | WriteFile) -> FileAction:
-            entry = self._baseline.entries[action.node]
-            by_content = entry.digest, basename(entry.path)
-            identities = *_identities(entry.path, entry.file), by_content
-            known = (each for each in identities if each in spaces)
-            return next((RemoveNode(action.node, spaces[e]) for e in known), action)
-
-        return [located(e) if _is_of_missing_file(e) else e for e in actions]
+    def successors(
+        self, gone: list[BaselineEntry], new: Mapping[str, bytes]
+    ) -> dict[str, NodeKey]:
+        """Map `new` files of another folder to the missing notes that they resemble."""
+        return _similar(*self._own_texts(gone), new)
 
     def _own_texts(
         self, notes: list[BaselineEntry]
@@ -119,20 +83,14 @@ class RenamedFiles:
         self, gone: Mapping[NodeKey, str], template: Set[str], paths: Iterable[str]
     ) -> dict[str, NodeKey]:
         """Map new `paths` to the `gone` notes whose own lines they mostly contain."""
-        found = self._disk.contents(paths, MAX_NOTE_BYTES)
-        now = {path: _own(content, template) for path, content in found.items()}
-        return {path: key for key, path in similar(gone, now, BY_LINES).items()}
+        return _similar(gone, template, self._disk.contents(paths, MAX_NOTE_BYTES))
 
 
-def _is_of_missing_file(action: FileAction) -> TypeGuard[RemoveNode | WriteFile]:
-    is_rewrite = isinstance(action, WriteFile) and action.is_gone
-    return is_rewrite or isinstance(action, RemoveNode)
-
-
-def _identities(path: str, mark: FileMark) -> list[object]:
-    """Return the keys that identify a moved file: its stat, and (inode, name)."""
-    by_name = [(mark.inode, basename(path))] if mark.inode else []
-    return [replace(mark, touched_ns=0), *by_name]
+def _similar(
+    gone: Mapping[NodeKey, str], template: Set[str], new: Mapping[str, bytes]
+) -> dict[str, NodeKey]:
+    now = {path: _own(content, template) for path, content in new.items()}
+    return {path: key for key, path in similar(gone, now, BY_LINES).items()}
 
 
 def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:

@@ -180,6 +180,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """The subfolders that are skipped because they belong to shared spaces."""
     shared_paths: Sequence[str] = ()
     has_status_note: bool = False
+    forwarded: Mapping[str, str] = {}
+    """Former paths at which notes were just saved, with their present paths."""
 
     @property
     def has_question(self) -> bool:
@@ -243,6 +245,7 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         marked=() if kept is None else kept.runner.marked,
         shared_paths=folder.shared_paths,
         has_status_note=folder.has_status_note,
+        forwarded={} if kept is None else kept.cycle.saves.forwarded,
     )
 
 

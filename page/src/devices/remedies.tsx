@@ -105,6 +105,7 @@ function stepOf({ kind, space, messages }: AttentionDocument): Step {
     ],
     "attention.closed.fix": help,
     "attention.conflict_not_shared.fix": open("trash"),
+    "attention.edit_moved_out.fix": open("trash"),
     "attention.unmatched.fix": section("devices"),
   };
   const byKind: Record<typeof kind, Step> = {

@@ -24,6 +24,7 @@ ROOTS = {
         "remove_member",
         "remove_member_now",
     ),
+    "renames": ("swap_names",),
     "retyped lines": ("retype_line",),
 }
 

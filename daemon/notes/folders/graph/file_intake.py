@@ -14,7 +14,7 @@ from typing import Final, TypeAlias
 import msgspec
 from msgspec.structs import replace
 
-from crdt.errors import RefusedError
+from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
     AdoptConflicts,
     DeriveTime,
@@ -25,7 +25,13 @@ from crdt.graph.commands import (
     SaidItem,
     SetOrigin,
 )
-from crdt.graph.origin import as_dated, became, origin_of
+from crdt.graph.origin import (
+    as_dated,
+    became,
+    has_outlived_erasure,
+    is_erased,
+    origin_of,
+)
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
@@ -41,6 +47,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.formats.markdown import reader
 from daemon.formats.markdown.note_names import folded
 from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.disk.errors import ERASED
 from daemon.notes.folders.graph import first_meetings
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_source import FolderSource
@@ -244,6 +251,7 @@ class FileIntake:
         """Return a file's changes, or the key of the other node that now has it."""
         notes, agreed = self._source.notes(replica), read.agreed
         if agreed is not None:
+            self._check_base(replica, agreed)
             self._revive(replica, agreed.node)
         item, mixed = _item_of(replica, read), None
         if agreed and first_meetings.was_deleted_with(replica, agreed, read.content):
@@ -324,6 +332,19 @@ class FileIntake:
         ):
             return msgspec.structs.replace(found, state=now.state)
         return found
+
+    def _check_base(self, replica: Replica, agreed: BaselineEntry) -> None:
+        """Raise `ConflictError` if an erasure has taken the base of a file. Its edit
+        cannot be told from the erased text then, which must not return unasked.
+        """
+        node = any_node(replica, agreed.node)
+        if node is None or became(node):
+            return
+        is_revived = has_outlived_erasure(node)
+        if is_erased(node) or (
+            is_revived and not self._source.content(replica, agreed)
+        ):
+            raise ConflictError(ERASED)
 
     def _revive(self, replica: Replica, key: NodeKey) -> None:
         """Revive a node that was renamed or merged, so that it can take a file edit.

@@ -32,9 +32,9 @@ from crdt.graph.commands import (
     TakeItem,
 )
 from crdt.graph.origin import (
-    MOVED,
     as_made,
     as_replaced,
+    as_returned,
     former_items,
     has_more_makers,
     is_made_in,
@@ -78,7 +78,7 @@ def birth_marks(
         return {}
     before = {} if node is None else node.metadata
     # These are about the file that the node had before.
-    cleared = dict.fromkeys(before.keys() & {MOVED, ANCESTRY}, "")
+    cleared = dict.fromkeys(before.keys() & {ANCESTRY}, "") | as_returned(before)
     return as_made(before, folder.mark, key, item) | cleared
 
 
@@ -250,10 +250,15 @@ def was_deleted_with(replica: Replica, entry: BaselineEntry, content: bytes) -> 
 
 def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
     """Yield a note's current and former file contents, newest first."""
+    return (content for content, _ in past_versions(replica, key))
+
+
+def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]:
+    """Yield each of the `past_contents` with the device that replaced it, by number."""
     if (node := any_node(replica, key)) is None:
         return
     text, last = body_text(replica, key), None
-    for before in (Before(), *(each.before for each in _past(replica, key))):
+    for before, device in _changes(replica, key):
         if before.was_absent:
             return
         if before.fields is not None:
@@ -261,7 +266,13 @@ def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
         text = text if before.text is None else before.text
         form = msgspec.structs.replace(form_of(origin_of(node)), front=front_of(node))
         if (content := content_of(form, text)) != last:
-            yield (last := content)
+            yield (last := content), device
+
+
+def _changes(replica: Replica, key: NodeKey) -> Iterator[tuple[Before, int]]:
+    """Yield an empty change, and only then read those of a node's history."""
+    yield Before(), OWN_DEVICE
+    yield from ((each.before, each.device) for each in _past(replica, key))
 
 
 def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:

@@ -17,11 +17,17 @@ from crdt.graph.commands import (
     Executable,
     KeepSubtopics,
     RestoreNode,
+    Revive,
     SaidItem,
-    TrashMoved,
 )
 from crdt.graph.conflict_copies import original_name
-from crdt.graph.origin import became, file_time, is_erased, is_mixture, moved_to
+from crdt.graph.origin import (
+    became,
+    file_time,
+    is_erased,
+    is_mixture,
+    moved_to,
+)
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import item_keys
@@ -29,9 +35,9 @@ from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.agreed_files import convert_agreed_files
+from crdt.store.sources.departures import Departure, Destination
 from crdt.store.sources.ignored_files import write_ignore_record
 from crdt.store.sources.notes_folders import (
-    UNMARKED,
     BaselineEntry,
     FileMark,
     NotesFolder,
@@ -50,6 +56,13 @@ from daemon.notes.folders.graph import first_meetings, old_copies
 from daemon.notes.folders.graph.attached_files import adopted
 from daemon.notes.folders.graph.attachment_intake import AttachmentIntake
 from daemon.notes.folders.graph.attachment_nodes import AttachmentNodes
+from daemon.notes.folders.graph.departures import (
+    Edit,
+    Successors,
+    departure_of,
+    trashing,
+    version_of,
+)
 from daemon.notes.folders.graph.editor_entries import EditorEntries
 from daemon.notes.folders.graph.exported_thoughts import adopt_exported
 from daemon.notes.folders.graph.file_contents import RenderedFile
@@ -57,6 +70,9 @@ from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.graph.note_names import NewNames
+from daemon.notes.folders.graph.restored_baseline import (
+    RestoredBaseline,
+)
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -119,36 +135,13 @@ class FolderGraph:
         """On a folder's first sync, pair old copies and exports with their nodes."""
         if not self._settings.is_joining:
             return
-        # Restored entries have a file stat, unless the file was being written during
-        # the backup. Entries that were supplied as merge bases have none.
-        backed_up = [
-            each
-            for each in self.load()
-            if each.file != UNMARKED or (each.planned and not disk.mark(each.path))
-        ]
-        self._drop_outdated(disk, backed_up)
+        restored = RestoredBaseline(self, disk, self._settings.inode)
+        restored.drop_outdated()
         if not self._is_read_only():
             adopt_exported(self._in_owner, self._source, disk)
         self.pair_old_copies(disk, disk.scan(is_synced))
-        self._update(is_joining=False)
-
-    def _drop_outdated(self, disk: NotesDisk, entries: Sequence[BaselineEntry]) -> None:
-        """Delete baseline entries restored from a backup, unless they are still the
-        merge base.
-
-        An entry stays only in the original folder, and only if its node is unchanged
-        since.
-        """
-        marks = {each.node: disk.mark(each.path) for each in entries}
-        is_same_folder = any(each.file.is_renamed(marks[each.node]) for each in entries)
-        edited = [
-            each
-            for each in entries
-            if (mark := marks[each.node]) and mark.time_ns > each.file.time_ns
-            if is_note(each.path) and (is_same_folder or mark.inode == each.file.inode)
-        ]
-        kept = {e.node for group in in_groups(edited) for e in self.unchanged(group)}
-        self.save([], gone=[key for key in marks if key not in kept])
+        restored.complete(self._source.folder)
+        self._update(is_joining=False, inode=disk.check())
 
     def pair_old_copies(
         self,
@@ -198,6 +191,11 @@ class FolderGraph:
 
         self._in_owner(delete)
 
+    def merge(self, key: NodeKey, edit: Edit) -> bool:
+        """Merge an edit into a note; return whether that was possible."""
+        linker, now_ms = self._source.linker, self.wall_ms()
+        return self._in_owner(lambda e: Successors(linker(e), now_ms).merge(key, edit))
+
     def read(self, question: Callable[[Replica], Answer]) -> Answer:
         return self._in_owner(question)
 
@@ -210,8 +208,10 @@ class FolderGraph:
         self._update(marker_stamp=stamp)
 
     def store_inode(self, inode: int) -> None:
-        """Store the inode of the folder itself, if it has changed."""
-        if inode != self._settings.inode:
+        """Store the inode of the folder itself, if it has changed. Until `join`, the
+        stored one is that of a backup.
+        """
+        if inode != self._settings.inode and not self._settings.is_joining:
             self._update(inode=inode)
 
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
@@ -418,7 +418,9 @@ class FolderGraph:
             )
 
     def remove(
-        self, notes: Sequence[BaselineEntry], moved: Mapping[NodeKey, str | None]
+        self,
+        notes: Sequence[BaselineEntry],
+        moved: Mapping[NodeKey, Destination | None],
     ) -> set[NodeKey]:
         """Move the nodes of deleted files to the trash, and delete their entries.
 
@@ -430,24 +432,39 @@ class FolderGraph:
         def remove(replica: Replica) -> set[NodeKey]:
             changed: set[NodeKey] = set()
             commands: list[Executable] = []
+            departures: dict[NodeKey, Departure] = {}
             for each in notes:
-                now = self._now(replica, each.node)
+                key, now = each.node, self._now(replica, each.node)
                 is_changed = now is not None and now.state != each.state
-                if is_changed and (space := moved[each.node]) is not None:
-                    commands += TrashMoved(each.node, space), RestoreNode(each.node)
+                said = SaidItem(source=self._source.name, item=each.item)
+                if (to := moved[key]) and (version := version_of(replica, key)):
+                    is_same = now is not None and not is_changed
+                    departure = departures[key] = replace(
+                        departure_of(
+                            version, self.wall_ms(), None if is_same else each
+                        ),
+                        item=each.item,
+                        destination=to,
+                    )
+                    trash = trashing(key, departure, is_shared=replica.is_shared)
+                    if is_changed:
+                        commands += trash, Revive(key)
+                    elif now is not None:
+                        commands += said, KeepSubtopics(key), trash
                 elif is_changed:
                     changed.add(each.node)
+                elif to and now is None:
+                    continue
                 elif is_editor_key(each.node):
                     commands += self._editor.deleting(
                         replica, each.node, self.wall_ms()
                     )
                 else:
-                    said = SaidItem(source=self._source.name, item=each.item)
-                    key, space = each.node, moved[each.node]
-                    trash = DeleteNode(key) if space is None else TrashMoved(key, space)
-                    commands += said, KeepSubtopics(key), trash
+                    commands += said, KeepSubtopics(key), DeleteNode(key)
             gone = [each.node for each in notes if each.node not in changed]
-            self._source.write(replica, gone=gone, commands=commands)
+            self._source.write(
+                replica, gone=gone, commands=commands, departures=departures
+            )
             return changed
 
         return self._in_owner(remove)

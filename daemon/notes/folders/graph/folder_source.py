@@ -1,7 +1,8 @@
 """The source of one folder: its cached notes, and the single write path to them."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
+from types import MappingProxyType
 from typing import Any, Final
 
 from crdt.errors import RefusedError
@@ -21,6 +22,7 @@ from crdt.merging.settings_merge import MAX_SETTINGS_BYTES
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
+from crdt.store.sources.departures import Departure, write_departure
 from crdt.store.sources.merge_bases import keep_base
 from crdt.store.sources.notes_folders import (
     BaselineEntry,
@@ -88,6 +90,7 @@ class FolderSource:
         *,
         gone: Sequence[NodeKey] = (),
         commands: Iterable[Executable] = (),
+        departures: Mapping[NodeKey, Departure] = MappingProxyType({}),
     ) -> None:
         """Write baseline entries and graph changes in one transaction.
 
@@ -105,6 +108,8 @@ class FolderSource:
             write_agreed(store, self.folder, notes, contents)
             for each in notes:
                 self._keep_former(store, each)
+            for key, departure in departures.items():
+                write_departure(store, key, departure, is_pending=True)
 
         if not asked:
             replica.write_store(agree)

@@ -20,7 +20,7 @@ from crdt.graph.origin import (
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, body_text
-from crdt.read_model.origins import item_key, item_keys
+from crdt.read_model.origins import changed_here, item_key, item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
     UNMARKED,
@@ -35,6 +35,7 @@ from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX, is_note, key_of
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.first_meetings import former_owners, is_version_of
+from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -161,7 +162,8 @@ def may_be_erased(
     """Whether a new file may be an old copy of an erased node.
 
     An erasure leaves no hash. So it must have the first or last name of such a node,
-    and be older than the erasure, or have been in the folder when that was added.
+    and be older than the erasure, or have been in the folder when that was added. If
+    another device erased it, an editor here may still save it for some time.
     """
     item, source = item_at(path), folder.source
     name = item[: -len(SUFFIX)] if is_note(item) else item
@@ -172,6 +174,11 @@ def may_be_erased(
             continue
         origin = origin_of(node)
         if origin.source == source if origin else node.type in (NOTE_TYPE, FILE_TYPE):
-            until_ms = max(node.deleted_ms or 0, folder.added_ms)
+            is_remote = origin and not replica.read_store(
+                partial(changed_here, keys=[node.key])
+            )
+            until_ms = max(
+                (node.deleted_ms or 0) + LATE_MS * bool(is_remote), folder.added_ms
+            )
             return mark.size > 0 and mark.time_ns // 1_000_000 <= until_ms
     return False

@@ -21,6 +21,8 @@ from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import keys_below
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.sources.departures import Departure, Destination, write_departure
 from crdt.store.sources.notes_folders import (
     BaselineEntry,
     content_digest,
@@ -30,6 +32,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.attachments.described import described_file
 from daemon.formats.folder_marker import NOT_SHARED
 from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.departures import NoteVersion, departure_of, version_of
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.links.placeholders import unneeded
@@ -39,6 +42,8 @@ class SharedPath(msgspec.Struct, frozen=True):
     """A folder of a shared space in a vault."""
 
     space: str
+    source: str
+    """Its source name in that space."""
     vault: str
     """The source name of the enclosing personal notes folder."""
     path: str
@@ -86,6 +91,7 @@ def clear_twins(
     """
     shown = ShownNotes(place.vault, has_new_thoughts=False)
     commands: list[Executable] = []
+    departures: dict[NodeKey, Departure] = {}
     for node in filter(None, (visible_node(replica, key) for key in keys)):
         origin = origin_of(node)
         if origin is None or not origin.item.startswith(f"{place.path}/"):
@@ -95,16 +101,33 @@ def clear_twins(
             known = None  # it had no file, so somebody took it out of the trash
         if known and _has_crossed(replica, shown, node, *known):
             commands.append(TrashMoved(node.key, place.space))
+            if version := version_of(replica, node.key):
+                departures[node.key] = _departure(place, version, known[1], now_ms)
         else:
             item = place.path + NOT_SHARED + origin.item[len(place.path) :]
             commands.append(SetOrigin(key=node.key, origin=replace(origin, item=item)))
-    replica.apply(commands, now_ms, UNDO_REQUEST)
+
+    def depart(store: Connection, _: object) -> None:
+        for key, each in departures.items():
+            write_departure(store, key, each, is_pending=True)
+
+    replica.apply(commands, now_ms, UNDO_REQUEST, depart)
     # Else their tags and placeholders would stay.
     index = replica.index
     moved = (index.keys.number(e.key) for e in commands if isinstance(e, TrashMoved))
     edges = (each for number in moved for each in index.edges.outgoing(number))
     targets = {index.keys.key(index.edges.targets[each]) for each in edges}
     replica.apply(unneeded(replica, targets), now_ms, UNDO_REQUEST)
+
+
+def _departure(
+    place: SharedPath, version: NoteVersion, entry: BaselineEntry | None, now_ms: int
+) -> Departure:
+    """Return the departure of a node whose file stays where its baseline has it."""
+    item = entry.item if entry else version.item
+    to = Destination(place.space, place.source, item.removeprefix(f"{place.path}/"))
+    departure = departure_of(version, now_ms)
+    return replace(departure, item=item, destination=to, shared_folder=place.path)
 
 
 def _has_crossed(

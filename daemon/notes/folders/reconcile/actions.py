@@ -5,6 +5,7 @@ from typing import TypeAlias
 import msgspec
 
 from crdt.ids import NodeKey
+from crdt.store.sources.departures import Destination
 from crdt.store.sources.notes_folders import BaselineEntry
 
 
@@ -43,10 +44,8 @@ class RemoveNode(msgspec.Struct, frozen=True):
     """Move the node of a file that is gone to the trash."""
 
     node: NodeKey
-    moved_to: str | None = None
-    """The id of the space whose folder now has the file, if it moved there. Empty in a
-    shared space, to hide it from members.
-    """
+    moved_to: Destination | None = None
+    """Where the file is now, if it moved to another space."""
 
 
 class FileMoved(msgspec.Struct, frozen=True):
@@ -87,6 +86,8 @@ class Forget(msgspec.Struct, frozen=True):
     """Remove a baseline entry. A remaining file or node then counts as new."""
 
     node: NodeKey
+    is_gone: bool = False
+    """Whether both the file and the node are gone."""
 
 
 class LeaveOut(msgspec.Struct, frozen=True):

@@ -200,7 +200,7 @@ class _Planner:
 
     def _without_file(self, entry: BaselineEntry, node: NodeNow | None) -> FileAction:
         if node is None or entry.file == IGNORED:
-            return Forget(entry.node)
+            return Forget(entry.node, is_gone=entry.file != IGNORED)
         is_same = node.state == entry.state and (
             node.item == entry.item or item_tag(entry.item) in node.folder_renames
         )

@@ -1,0 +1,74 @@
+"""Finds the notes that left for other spaces, and the records of their moves."""
+
+from collections.abc import Collection
+from typing import Final
+
+import apsw
+
+from crdt.graph.moves import RECORD_PREFIX, Move, moves_in
+from crdt.graph.origin import FORWARDED, MOVED, NOT_ERASED, moved_to
+from crdt.graph.records import Node
+from crdt.ids import KEY_END, NodeKey
+from crdt.index.graph_index import TRASHED, VISIBLE
+from crdt.read_model.rows import NODE_COLUMNS, to_node
+from crdt.store.devices import OWN_DEVICE
+
+_HAS_MARK: Final = f"instr(metadata, '\"{MOVED}\":[')"
+_RECORDS: Final = "FROM node WHERE key > ?1 AND key < ?1 || ?2"
+
+
+def count_records(connection: apsw.Connection) -> int:
+    """Return the number of nodes that hold records of moves. It never falls."""
+    query = f"SELECT count(*) {_RECORDS} AND +state > 0"
+    return int(connection.execute(query, (RECORD_PREFIX, KEY_END)).get)
+
+
+def read_moves(connection: apsw.Connection) -> list[Move]:
+    query = f"SELECT {NODE_COLUMNS} {_RECORDS} AND +state > 0"
+    rows = connection.execute(query, (RECORD_PREFIX, KEY_END))
+    return [each for node in map(to_node, rows) for each in moves_in(node)]
+
+
+def moved_nodes(connection: apsw.Connection) -> list[Node]:
+    """Return the nodes in the trash that were moved to other spaces."""
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND {_HAS_MARK}", (TRASHED,)
+    )
+    return [node for node in map(to_node, rows) if moved_to(node) is not None]
+
+
+def changed_after_move(connection: apsw.Connection, after: int | None) -> list[NodeKey]:
+    """Return the nodes that were once moved or erased, and are visible again or were
+    last changed by another device.
+
+    It reads the feed of changes `after` a sequence; None means all nodes.
+    """
+    was_moved = f"(instr(metadata, '\"{MOVED}\":') OR NOT ({NOT_ERASED}))"
+    where = f"{was_moved} AND (+state = {VISIBLE} OR +changed_by != {OWN_DEVICE})"
+    return [each.key for each in _in_feed(connection, where, after)]
+
+
+def with_late_changes(
+    connection: apsw.Connection, after: int | None, known: Collection[NodeKey]
+) -> list[Node]:
+    """Return the moved nodes that are visible again, or whose edits were forwarded.
+
+    It reads the `known` nodes and those in the feed `after` a sequence; None means all.
+    """
+    # An erasure leaves `true` as the mark.
+    where = (
+        f"({_HAS_MARK} OR instr(metadata, '\"{MOVED}\":true'))"
+        f" AND (+state = {VISIBLE} OR instr(metadata, '\"{FORWARDED}\":['))"
+    )
+    query = f"SELECT {NODE_COLUMNS} FROM node WHERE {where} AND key = ?"
+    rows = [*connection.executemany(query, [(each,) for each in known])]
+    found = *map(to_node, rows), *_in_feed(connection, where, after)
+    return [*{each.key: each for each in found}.values()]
+
+
+def _in_feed(connection: apsw.Connection, where: str, after: int | None) -> list[Node]:
+    query = f"SELECT {NODE_COLUMNS} FROM node WHERE +state > 0 AND {where}"
+    if after is None:
+        return [*map(to_node, connection.execute(query))]
+    rows = connection.execute(f"{query} AND feed_sequence > ?", (after,))
+    return [*map(to_node, rows)]

@@ -1,0 +1,202 @@
+"""Reads and writes the two ends of a move between spaces, in their owner threads.
+
+A *late change* is an edit or rename that a note gets in its former space, from a device
+that did not know of the move.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from posixpath import basename, dirname, join
+from typing import Final
+
+import msgspec
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import Executable, TrashMoved
+from crdt.graph.moves import NoteRef
+from crdt.graph.origin import (
+    became,
+    incarnations,
+    is_erased_unaware,
+    item_in,
+    origin_of,
+)
+from crdt.graph.records import Node
+from crdt.ids import DeviceId, NodeKey
+from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.origins import item_key
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.replica import Replica
+from crdt.store.devices import OWN_DEVICE, device_ids
+from crdt.store.sources.departures import Departure
+from crdt.store.sources.notes_folders import BaselineEntry, content_digest
+from daemon.attachments.described import described_file
+from daemon.formats.markdown.notes import is_note
+from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.graph.first_meetings import past_contents, past_versions
+from daemon.notes.folders.graph.note_names import NewNames
+from daemon.notes.folders.graph.shown_notes import ShownNotes
+from daemon.notes.imports.changed_notes import SourceNotes
+from daemon.notes.links.linker import Linker
+
+_MAX_RENAMES: Final = 100
+
+
+class NoteVersion(msgspec.Struct, frozen=True):
+    """The present state of a note or an attachment, which may be in the trash."""
+
+    node: Node
+    item: str
+    digest: bytes
+    content: bytes | None
+    """The bytes of a note's file; None for an attachment."""
+    text: str
+
+
+class Edit(msgspec.Struct, frozen=True):
+    """A change of a note's file, from `base` to `content`."""
+
+    base: bytes
+    content: bytes
+    editors: Sequence[DeviceId] = ()
+    """The other devices that have a part in it."""
+
+
+class NewPath(msgspec.Struct, frozen=True):
+    """A change of a note's path. It holds for each part that is still as `before`."""
+
+    before: str
+    after: str
+    with_folder: bool = False
+    """Whether the folder changes too, and not only the name."""
+
+    def applied(self, item: str) -> str:
+        folder, name = dirname(item), basename(item)
+        if self.with_folder and folder == dirname(self.before):
+            folder = dirname(self.after)
+        is_unchanged = name == basename(self.before)
+        return join(folder, basename(self.after) if is_unchanged else name)
+
+
+def version_of(replica: Replica, key: NodeKey) -> NoteVersion | None:
+    """Return the present state of a node; None if it has no file."""
+    node = any_node(replica, key)
+    if node is None or (item := item_in(node.metadata)) is None:
+        return None
+    if (file := described_file(node)) is not None:
+        return NoteVersion(node, item, bytes.fromhex(file.hash), None, "")
+    if not is_note(item):
+        return None
+    content = next(past_contents(replica, key))
+    text = body_text(replica, key)
+    return NoteVersion(node, item, content_digest(content), content, text)
+
+
+def departure_of(
+    now: NoteVersion, now_ms: int, older: BaselineEntry | None = None
+) -> Departure:
+    """Return the departure of a note whose successor gets its present version, or that
+    of an `older` file.
+    """
+    digest = b"" if is_erased_unaware(now.node) else (older or now).digest
+    return Departure(incarnations(now.node), now_ms, now.item, digest)
+
+
+def present_node(replica: Replica, note: NoteRef) -> Node | None:
+    """Return the visible node of a note, also if it has got another key."""
+    node = any_node(replica, note.key)
+    if node is None or not note.is_same(NoteRef.of(note.space, node)):
+        return None
+    for _ in range(_MAX_RENAMES):
+        if node is None or (key := became(node)) is None:
+            break
+        node = any_node(replica, key)
+    return node if node and node.deleted_ms is None else None
+
+
+def edit_since(replica: Replica, now: NoteVersion, digest: bytes) -> Edit | None:
+    """Return how a note has changed since a version; None if its history lacks that."""
+    numbers = set[int]()
+    for content, device in (
+        past_versions(replica, now.node.key) if now.content is not None else ()
+    ):
+        numbers.add(device)
+        if content_digest(content) == digest:
+            ids = replica.read_store(device_ids)
+            others = (ids.get(each) for each in sorted(numbers - {OWN_DEVICE}))
+            return Edit(content, now.content or b"", [*filter(None, others)])
+    return None
+
+
+def has_lines_of(replica: Replica, keys: Sequence[NodeKey], edit: Edit) -> bool:
+    """Whether each line that an edit adds is in the history of one of some notes."""
+    added = {*edit.content.splitlines()} - {*edit.base.splitlines()}
+    contents = (each for key in keys for each in past_contents(replica, key))
+    return not added.difference(*(each.splitlines() for each in contents))
+
+
+def trashing(key: NodeKey, departure: Departure, *, is_shared: bool) -> TrashMoved:
+    """Return the command that trashes a moved note. Members learn no target."""
+    place = departure.target or departure.destination
+    return TrashMoved(key, "" if is_shared or place is None else place.space)
+
+
+class Successors:
+    """Applies late changes to the successors in one space."""
+
+    def __init__(self, linker: Linker, now_ms: int) -> None:
+        self._linker, self._replica, self._now_ms = linker, linker.replica, now_ms
+        self._notes: dict[str, SourceNotes] = {}
+
+    def merge(self, key: NodeKey, edit: Edit) -> bool:
+        """Merge an edit into a note, as if its file had got it; return whether that
+        was possible. Repeating it changes nothing.
+        """
+        node = visible_node(self._replica, key)
+        origin = None if node is None else origin_of(node)
+        if origin is None or not is_note(origin.item):
+            return False
+        notes = self._notes_of(origin.source)
+        try:
+            taken = notes.take(ArchivedFile(origin.item, edit.content))
+            said = notes.said(ArchivedFile(origin.item, edit.base), taken)
+        except RefusedError:
+            return False
+        if taken.key != key:  # its path is disputed just now
+            return False
+        commands = [said, *taken.edited_from(edit.base, is_stale=False).commands]
+        outcomes = self._replica.apply(commands, self._now_ms, UNDO_REQUEST)
+        notes.follow([key])
+        return not isinstance(outcomes[1], RefusedError)
+
+    def rename(self, paths: Mapping[NodeKey, NewPath]) -> None:
+        """Give notes new paths, except those that other notes keep."""
+        commands: list[Executable] = []
+        for key, source, item in self._renames(paths):
+            shown = ShownNotes(source, has_new_thoughts=False)
+            names = NewNames(self._replica, self._notes_of(source), shown, int)
+            commands += names.renaming({key: item})
+        with self._linker.moving(paths):
+            self._replica.apply(commands, self._now_ms, UNDO_REQUEST)
+
+    def _renames(
+        self, paths: Mapping[NodeKey, NewPath]
+    ) -> Iterator[tuple[NodeKey, str, str]]:
+        """Yield (key, source, new item) for each note whose new path will be free."""
+        for key, path in paths.items():
+            node = visible_node(self._replica, key)
+            if node is None or (origin := origin_of(node)) is None:
+                continue
+            item = path.applied(origin.item)
+            find = partial(item_key, source=origin.source, item=item)
+            holder = self._replica.read_store(find)
+            is_taken = (
+                holder and holder not in paths and visible_node(self._replica, holder)
+            )
+            if item != origin.item and not is_taken:
+                yield key, origin.source, item
+
+    def _notes_of(self, source: str) -> SourceNotes:
+        if source not in self._notes:
+            self._notes[source] = SourceNotes(self._linker, source)
+        return self._notes[source]

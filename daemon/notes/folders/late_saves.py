@@ -1,0 +1,194 @@
+"""Recognises a note that an editor has saved at a path which the note has left.
+
+Rule: such a file is an edit of that note. So it neither doubles a renamed note, nor
+replaces the one that has the path now, nor shares again what has left a shared folder.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+from enum import Enum, auto
+from functools import partial
+from itertools import islice
+from typing import Final, TypeAlias
+
+from msgspec.structs import replace
+
+from crdt.graph.ancestry import MAX_VERSIONS
+from crdt.graph.origin import item_in, moved_to
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.origins import trashed_at
+from crdt.read_model.past.node_past import DAY_MS
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import UNMARKED, content_digest
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.departures import Edit
+from daemon.notes.folders.graph.first_meetings import past_contents
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.old_copies import based_file
+from daemon.notes.folders.graph.stale_saves import LATE_MS
+from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.reconcile.states import Scanned
+from daemon.notes.imports.renames import BY_LINES, own_text
+
+_SAME_NOTE: Final = replace(BY_LINES, of=max)
+
+
+class KeptSave(Enum):
+    """What a file at the former path of a moved note is, if it stays in its space."""
+
+    EDIT = auto()
+    """An edit of the former note."""
+    NEW = auto()
+    """A note of its own: the successor is gone, or was moved back."""
+
+
+SaveOutcome: TypeAlias = KeptSave | str
+"""A text is the path of the successor that has got the save."""
+ForwardSave: TypeAlias = Callable[[Node, Sequence[bytes], bytes], SaveOutcome]
+"""Takes a moved node, the contents that its file had from the newest, and the save."""
+
+
+class LateSaves:
+    """Takes the saves at former paths in one folder. All methods block."""
+
+    def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
+        self._disk, self._graph, self._baseline = disk, graph, baseline
+        self._renamed: dict[str, tuple[NodeKey, int]] = {}
+        """The paths that notes have left because of other devices, with the times."""
+        self._paired: set[NodeKey] = set()
+        self._forwarded: dict[str, tuple[str, int]] = {}
+
+    @property
+    def forwarded(self) -> dict[str, str]:
+        """Where the last day's saves went, by their paths. Any thread may ask."""
+        since_ms, found = self._graph.wall_ms() - DAY_MS, [*self._forwarded.items()]
+        return {path: to for path, (to, time_ms) in found if time_ms > since_ms}
+
+    def note_renamed(self, keys: Iterable[NodeKey]) -> None:
+        """Record that the daemon is about to move the files of some notes."""
+        now_ms, entries = self._graph.wall_ms(), self._baseline.entries
+        if new := {
+            entries[e].path: (e, now_ms) for e in keys if is_note(entries[e].path)
+        }:
+            recent = self._renamed.items()
+            self._renamed = {at: e for at, e in recent if e[1] > now_ms - LATE_MS} | new
+
+    def take(self, files: Scanned, forward: ForwardSave | None) -> set[NodeKey]:
+        """Pass late saves among `files` on to their notes; return the nodes concerned.
+
+        Without `forward`, there is no other space to which a note may have moved.
+        """
+        known = self._baseline.paths
+        saved = [path for path, file in files.items() if file and is_note(path)]
+        keys = {
+            key
+            for path in saved
+            if path in self._renamed
+            for key in self._take_renamed(path)
+        }
+        new = {item_at(path): path for path in saved if path not in known}
+        return keys or (self._take_moved(new, forward) if new and forward else keys)
+
+    def _take_renamed(self, path: str) -> list[NodeKey]:
+        key, time_ms = self._renamed[path]
+        graph, there = self._graph, self._baseline.at(path)
+        entry, saved = self._baseline.entries.get(key), self._content(path)
+        if entry is None or entry is there or time_ms < graph.wall_ms() - LATE_MS:
+            return []
+        if not self._disk.has(entry.path) or (
+            there and there.digest == content_digest(saved)
+        ):
+            return []  # it was renamed back, or is the other note's own file
+        versions = graph.read(partial(last_contents, key=key))
+        held = graph.contents([there])[there.node] if there else b""
+        # An unchanged text may be a copy that was made on purpose.
+        is_copy = saved in versions and there is None and path not in self._forwarded
+        if is_copy or not _is_save_of(saved, versions) or _resembles(saved, held):
+            return []
+        if not graph.merge(key, Edit(closest(saved, versions), saved)):
+            return []
+        self._forwarded[path] = entry.path, graph.wall_ms()
+        if there is None:
+            self._remove(path, saved)
+            return [key]
+        # The file counts as an outdated one of its own note, and is written again.
+        outdated = replace(
+            there, file=UNMARKED, digest=content_digest(saved), state=b""
+        )
+        graph.save([outdated], [(there.node, saved)])
+        self._baseline.put(outdated, is_stored=True)
+        return [key, there.node]
+
+    def _take_moved(
+        self, paths: Mapping[str, str], forward: ForwardSave
+    ) -> set[NodeKey]:
+        """Take the new files at the `paths`, by item, of notes in other spaces."""
+        graph, keys = self._graph, set[NodeKey]()
+        find = partial(trashed_at, source=graph.source, items=[*paths])
+        for node in graph.read(lambda replica: replica.read_store(find)):
+            is_recent = node.updated_ms > graph.wall_ms() - LATE_MS
+            if moved_to(node) is None or not is_recent:
+                continue
+            saved = self._content(path := paths[item_in(node.metadata) or ""])
+            versions = graph.read(partial(last_contents, key=node.key))
+            if node.key in self._baseline.entries or not _is_save_of(saved, versions):
+                continue
+            outcome = forward(node, versions, saved)
+            is_copy = saved in versions and node.key not in self._paired
+            if isinstance(outcome, str):
+                self._forwarded[path] = outcome, graph.wall_ms()
+                self._remove(path, saved)
+                keys.add(node.key)
+            elif outcome is KeptSave.EDIT and not is_copy:
+                based = based_file(node, path, closest(saved, versions))
+                graph.save_bases([based])
+                self._baseline.put(based[0], is_stored=True)
+                self._paired.add(node.key)
+                keys.add(node.key)
+        return keys
+
+    def _content(self, path: str) -> bytes:
+        return self._disk.contents([path], MAX_NOTE_BYTES).get(path, b"")
+
+    def _remove(self, path: str, saved: bytes) -> None:
+        with suppress(NoteChangedError):  # the next round takes the new save
+            self._disk.remove(path, content_digest(saved))
+
+
+def last_contents(replica: Replica, key: NodeKey) -> list[bytes]:
+    """Return the files of a note that an editor may still hold, the newest first."""
+    return [*islice(past_contents(replica, key), MAX_VERSIONS)]
+
+
+def closest(saved: bytes, versions: Sequence[bytes]) -> bytes:
+    """Return the version from which a save differs least; of equal ones, the last."""
+    lines = Counter(saved.splitlines())
+
+    def distance(version: bytes) -> int:
+        other = Counter(version.splitlines())
+        return ((lines - other) + (other - lines)).total()
+
+    return min(reversed(versions), key=distance)
+
+
+def _is_save_of(saved: bytes, versions: Sequence[bytes]) -> bool:
+    """Whether a file is a note's last version, edited or not.
+
+    Any other one without a new line is more likely the next note from its template.
+    """
+    new, *old = ({*_own(each).splitlines()} for each in (saved, *versions))
+    is_old = [new] != old[:1] and not new.difference(*old)
+    return bool(versions) and _resembles(saved, versions[0]) and not is_old
+
+
+def _resembles(one: bytes, other: bytes) -> bool:
+    return _SAME_NOTE.holds(_own(one), _own(other))
+
+
+def _own(content: bytes) -> str:
+    return own_text(content.decode(errors="replace"), frozenset())

@@ -1,0 +1,165 @@
+"""Finds a folder's missing files in the folders of other spaces."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from posixpath import basename
+from typing import Final, TypeGuard
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import StoreError
+from crdt.ids import NodeKey
+from crdt.store.sources.departures import Destination
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    BaselineEntry,
+    FileMark,
+    content_digest,
+)
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.note_paths import is_synced, item_at
+from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.folders.reconcile.actions import (
+    FileAction,
+    Forget,
+    RemoveNode,
+    WriteFile,
+)
+from daemon.notes.folders.renamed_files import RenamedFiles
+from daemon.sync.store_and_forward.disk import FolderFaultError
+
+_RECENT_MS: Final = 60_000
+
+
+class Neighbour(msgspec.Struct, frozen=True):
+    """A notes folder of another space on this device."""
+
+    path: str
+    space: str
+    source: str
+    settled: Callable[[], Collection[str]]
+    """Returns the paths of its files, except those that are new or have just come."""
+
+
+class RecentFiles:
+    """The paths that were added within the last minute."""
+
+    def __init__(self, awake_ms: Callable[[], int]) -> None:
+        self._awake_ms = awake_ms
+        self._batches: list[tuple[int, list[str]]] = []
+
+    def add(self, paths: Iterable[str]) -> None:
+        new = [*paths]
+        self._batches = self._recent() + [(self._awake_ms(), new)] * bool(new)
+
+    def paths(self) -> set[str]:
+        """Return the paths of the files. Any thread may call it."""
+        return {path for _, paths in self._recent() for path in paths}
+
+    def _recent(self) -> list[tuple[int, list[str]]]:
+        since_ms = self._awake_ms() - _RECENT_MS
+        return [each for each in self._batches if each[0] > since_ms]
+
+
+class MovedFiles:
+    """Distinguishes files that moved to another space from deleted ones."""
+
+    def __init__(
+        self, baseline: Baseline, renames: RenamedFiles, awake_ms: Callable[[], int]
+    ) -> None:
+        self._baseline, self._renames = baseline, renames
+        self._claimed = RecentFiles(awake_ms)
+        """The files that were found: each is the successor of one note only."""
+
+    def with_moves(
+        self, actions: list[FileAction], neighbours: Callable[[], Sequence[Neighbour]]
+    ) -> list[FileAction]:
+        """Return `actions` with a `RemoveNode` for each file that another space has."""
+        entries = self._baseline.entries
+        missing = [entries[each.node] for each in actions if _is_of_missing_file(each)]
+        found: dict[NodeKey, Destination] = {}
+        scans: list[tuple[Neighbour, dict[str, FileMark]]] = []
+        for each in neighbours() if missing else ():
+            with suppress(FolderFaultError):
+                marks = disk_at(Path(each.path)).scan(is_synced)
+                found = self._claim(_by_identity(missing, each, marks)) | found
+                scans.append((each, marks))
+        for each, marks in scans:
+            # An editor that replaces a file leaves only its text to know it by.
+            if notes := [e for e in missing if e.node not in found and is_note(e.path)]:
+                with suppress(FolderFaultError, StoreError):
+                    found |= self._claim(self._by_text(notes, each, marks))
+        return [
+            RemoveNode(each.node, found[each.node])
+            if _is_of_missing_file(each) and each.node in found
+            else each
+            for each in actions
+        ]
+
+    def _claim(self, found: dict[NodeKey, Destination]) -> dict[NodeKey, Destination]:
+        self._claimed.add(_place(each.source, each.item) for each in found.values())
+        return found
+
+    def _by_text(
+        self,
+        missing: list[BaselineEntry],
+        folder: Neighbour,
+        marks: Mapping[str, FileMark],
+    ) -> dict[NodeKey, Destination]:
+        claimed, notes = (
+            self._claimed.paths(),
+            filter(is_note, marks.keys() - folder.settled()),
+        )
+        new = sorted(
+            e for e in notes if _place(folder.source, item_at(e)) not in claimed
+        )
+        found = self._renames.successors(missing, _contents(folder, new)) if new else {}
+        return {key: _destination(folder, at, marks[at]) for at, key in found.items()}
+
+
+def _place(source: str, item: str) -> str:
+    return f"{source}/{item}"
+
+
+def identities(path: str, mark: FileMark) -> list[object]:
+    """Return the keys that identify a moved file: its stat, and (inode, name)."""
+    by_name = [(mark.inode, basename(path))] if mark.inode else []
+    return [replace(mark, touched_ns=0), *by_name] if mark.size >= 0 else []
+
+
+def _by_identity(
+    missing: Sequence[BaselineEntry], folder: Neighbour, marks: Mapping[str, FileMark]
+) -> dict[NodeKey, Destination]:
+    paths = {e: path for path, mark in marks.items() for e in identities(path, mark)}
+    # After a kill, the baseline may lack the marks of the last files it wrote.
+    unmarked = {basename(each.path) for each in missing if each.file == UNMARKED}
+    named = [each for each in marks if is_note(each) and basename(each) in unmarked]
+    for path, content in _contents(folder, named).items():
+        paths[content_digest(content), basename(path)] = path
+    found: dict[NodeKey, Destination] = {}
+    for entry in missing:
+        known = (
+            *identities(entry.path, entry.file),
+            (entry.digest, basename(entry.path)),
+        )
+        if at := next((paths[each] for each in known if each in paths), None):
+            found[entry.node] = _destination(folder, at, marks[at])
+    return found
+
+
+def _contents(folder: Neighbour, paths: Iterable[str]) -> dict[str, bytes]:
+    return disk_at(Path(folder.path)).contents(paths, MAX_NOTE_BYTES)
+
+
+def _destination(folder: Neighbour, path: str, mark: FileMark) -> Destination:
+    return Destination(folder.space, folder.source, item_at(path), mark)
+
+
+def _is_of_missing_file(
+    action: FileAction,
+) -> TypeGuard[RemoveNode | WriteFile | Forget]:
+    is_gone = isinstance(action, WriteFile | Forget) and action.is_gone
+    return is_gone or isinstance(action, RemoveNode)

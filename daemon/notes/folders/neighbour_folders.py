@@ -1,0 +1,68 @@
+"""Gives the sync cycle of a folder access to the person's other spaces."""
+
+import asyncio
+from collections.abc import Callable, Coroutine, Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from crdt.errors import StoreError
+from crdt.graph.moves import PERSONAL
+from crdt.graph.records import Node
+from daemon.notes.folders.graph.twins import baseline_of
+from daemon.notes.folders.kept_folder import KeptFolder
+from daemon.notes.folders.late_saves import KeptSave, SaveOutcome
+from daemon.notes.folders.moved_files import Neighbour
+from fractality_client.messages import Message
+
+if TYPE_CHECKING:
+    from daemon.notes.folders.notes_folders import NotesFolders
+
+_CLOSED: Final = Message("space.store_failed", "Its store has failed.")
+ForwardInLoop: TypeAlias = Callable[
+    [str, Node, Sequence[bytes], bytes], Coroutine[Any, Any, SaveOutcome]
+]
+"""`OtherSpaces.forward_save` in the event loop. It first takes the node's space."""
+
+
+class NeighbourFolders:
+    """The `OtherSpaces` of one space's folders."""
+
+    def __init__(self, own: "NotesFolders", loop: asyncio.AbstractEventLoop) -> None:
+        self._own, self._loop = own, loop
+
+    def neighbours(self) -> list[Neighbour]:
+        return [
+            Neighbour(
+                folder.path,
+                space.space or PERSONAL,
+                folder.source,
+                partial(_settled, space, folder.path, kept),
+            )
+            for space in self._own.other_spaces()
+            for folder, kept in space.running()
+        ]
+
+    def forward_save(
+        self, node: Node, versions: Sequence[bytes], saved: bytes
+    ) -> SaveOutcome:
+        if (forward := self._own.forward_save) is None:
+            return KeptSave.NEW
+        asked = forward(self._own.space or PERSONAL, node, versions, saved)
+        with _closing():
+            return asyncio.run_coroutine_threadsafe(asked, self._loop).result()
+
+
+@contextmanager
+def _closing() -> Iterator[None]:
+    """Raise `StoreError` if another space closes, and so takes no more work."""
+    try:
+        yield
+    except RuntimeError as error:
+        raise StoreError(_CLOSED) from error
+
+
+def _settled(space: "NotesFolders", path: str, kept: KeptFolder | None) -> set[str]:
+    with _closing():
+        entries = space.in_owner(partial(baseline_of, folder=path))
+    return {e.path for e in entries} - (kept.cycle.arrivals.paths() if kept else set())
