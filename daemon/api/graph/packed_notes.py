@@ -31,10 +31,12 @@ _TOO_LARGE: Final = Message(
 )
 
 
-class FolderPaths(shapes.Request, frozen=True):
+class FolderPaths(shapes.Request, frozen=True, omit_defaults=True):
     """Paths of files in a folder, separated by `/`."""
 
     paths: Annotated[list[str], msgspec.Meta(max_length=1_000)]
+    ignore_file: bytes = b""
+    """If subfolders have patterns: the `.fractalityignore` to upload, which has all."""
 
 
 class PathsToChoose(FolderPaths, frozen=True):
@@ -46,30 +48,23 @@ class PathsToChoose(FolderPaths, frozen=True):
     """Those of its subfolders, by the subfolder's path."""
 
 
-class ChosenPaths(FolderPaths, frozen=True, omit_defaults=True):
-    """The paths of the files that an import takes."""
-
-    ignore_file: bytes | None = None
-    """If subfolders have patterns: the `.fractalityignore` to upload, which has all."""
-
-
 @route(
     "POST /v1/import/paths",
     "Choose the files of a folder that an import takes",
-    {200: ChosenPaths},
+    {200: FolderPaths},
 )
 async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
     """Filter paths to import: drop hidden and ignored files, and other
     tools' copies.
     """
 
-    def choose() -> ChosenPaths:
+    def choose() -> FolderPaths:
         rules = rules_in({**body.inner_ignore_files, "": body.ignore_file})
         may_be_keep = not has_markdown(map(Path, body.paths))
         sent = (e for e in body.paths if is_sent(Path(e), may_be_keep=may_be_keep))
         paths = [each for each in sent if not is_ignored(Path(each), rules)]
         whole = flattened(rules).encode(errors="replace")
-        return ChosenPaths(paths, whole if any(rules.inner_patterns()) else None)
+        return FolderPaths(paths, whole if any(rules.inner_patterns()) else b"")
 
     return json_response(await asyncio.to_thread(choose))
 

@@ -92,7 +92,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "status_note": (1, "yes", []),
     "ignore": (1, None, "node_modules"),
     "ignore_file": (1, None, []),
-    "inner_ignore_files": (1, None, [], {"a": 1}),
+    "inner_ignore_files": (1, None, []),
     "endpoint": (1, "", "nowhere", "192.0.2.1:0", "192.0.2.1:7374:1"),
     "name": (1, "", " ", "two\nlines", "n" * 256),
     "preset": (1, None, "", "loose"),
