@@ -13,6 +13,7 @@ ASSISTING := $(VENV)/.installed-for-assisting
 MEANING := $(VENV)/.installed-for-meaning
 ENGLISH := $(VENV)/share/fractality/models/english
 MULTILINGUAL := $(VENV)/share/fractality/models/multilingual
+NTFY := $(VENV)/ntfy/bin/ntfy
 YJS := tests/interop/node_modules/.package-lock.json
 COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
@@ -184,10 +185,14 @@ compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Test the current program
 	scripts/tests $(PYTHON_HERE) tests/compat --variants $(PYTEST)
 
 .PHONY: networks
-networks: ## Test connections through NAT routers in network namespaces; needs root.
+networks: ## Test connections through NAT routers in network namespaces; needs root and micromamba.
 	@CI=true scripts/system-packages test networks
-	@$(MAKE) --no-print-directory --silent $(DEVELOPING) $(SITE) postgresql
+	@$(MAKE) --no-print-directory --silent $(DEVELOPING) $(SITE) postgresql $(NTFY)
 	CI=true scripts/tests $(PYTHON_HERE) tests/networks --variants --dist load $(PYTEST)
+
+$(NTFY): | $(DEVELOPING)
+	micromamba create --yes --quiet --no-rc --prefix $(CURDIR)/$(VENV)/ntfy \
+		--override-channels --channel conda-forge "ntfy>=2.21,<3" > /dev/null
 
 # A service account cannot read a Python in a home folder, so the units use Debian's.
 .PHONY: systemd

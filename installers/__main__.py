@@ -8,16 +8,18 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from crdt.errors import InvalidError
+from daemon.access.phone_server.app_files import app_address
 from installers import formats, staging
 from installers.project import BUILD, DIST, BuildError
 
 
-def build(options: formats.PackOptions) -> list[Path]:
+def build(options: formats.PackOptions, phone_app: str | None = None) -> list[Path]:
     """Build the three packages, and return their paths."""
     BUILD.mkdir(exist_ok=True)
     options.output.mkdir(exist_ok=True)
     with TemporaryDirectory(dir=BUILD) as work, ThreadPoolExecutor() as pool:
-        linux, windows = staging.stage(Path(work))
+        linux, windows = staging.stage(Path(work), phone_app)
         jobs = [
             pool.submit(formats.deb, linux, options),
             pool.submit(formats.archive, linux, options),
@@ -32,11 +34,17 @@ def main() -> None:
     parser.add_argument(
         "--revision", type=int, default=1, help="number of the build of this version"
     )
+    parser.add_argument(
+        "--phone-app", metavar="URL", help="the HTTPS address that serves the phone app"
+    )
     arguments = parser.parse_args()
     os.umask(0o022)
     try:
-        files = build(formats.PackOptions(DIST, arguments.revision, arguments.fast))
-    except BuildError as error:
+        app = app_address(arguments.phone_app) if arguments.phone_app else None
+        files = build(
+            formats.PackOptions(DIST, arguments.revision, arguments.fast), app
+        )
+    except (BuildError, InvalidError) as error:
         sys.exit(f"Error: {error}")
     with (DIST / "SHA256SUMS").open("w", encoding="utf-8") as checksums:
         for file in files:

@@ -12,6 +12,7 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final
 
+from daemon.access.phone_server.app_files import ADDRESS_FILE
 from daemon.system.system_service.menu_entry import set_icon
 from installers import runtime
 from installers.project import REPOSITORY, SOURCES, BuildError, link_tree, run
@@ -20,13 +21,15 @@ from installers.runtime import LINUX, PYTHON, WINDOWS, Target
 _WEB_APP_LICENCES: Final = REPOSITORY / "daemon/page/site/files/licences.txt"
 
 
-def stage(work: Path) -> tuple[Path, Path]:
+def stage(work: Path, phone_app: str | None = None) -> tuple[Path, Path]:
     """Create the program's folders for Linux and for Windows in `work`."""
     if not _WEB_APP_LICENCES.exists():
         raise BuildError("The web app is not built. Run: make page")
     runtime.build_runtimes()
     program = _build_program(work)
     linux, windows = (_combine(each, program, work) for each in (LINUX, WINDOWS))
+    for each in (linux, windows) if phone_app else ():
+        (each / ADDRESS_FILE).write_text(f"{phone_app}\n", "utf-8")
     _add_linux_launchers(linux)
     _add_windows_launchers(windows)
     run("chmod", "--recursive", "u+w,go-w,a+rX", linux)

@@ -1,4 +1,6 @@
 # Builds the packages for a tag, and keeps them as an artifact of the run.
+# If the repository has the variable PHONE_APP, the address of its GitHub Pages, the
+# packages name it, and the phone app is published there.
 # This file has not run yet: only actionlint has checked it.
 name: Packages
 
@@ -23,10 +25,28 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: make packages
+      - run: make packages ARGS="${PHONE_APP:+--phone-app $PHONE_APP}"
+        env:
+          PHONE_APP: ${{ vars.PHONE_APP }}
       - uses: actions/upload-artifact@v4
         with:
           name: packages
           path: dist/
           compression-level: 0
           if-no-files-found: error
+      - if: vars.PHONE_APP
+        uses: actions/upload-pages-artifact@v4
+        with:
+          path: daemon/page/site/phone
+
+  publish-phone-app:
+    if: vars.PHONE_APP && github.ref_type == 'tag'
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    environment: github-pages
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - uses: actions/deploy-pages@v4

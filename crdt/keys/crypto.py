@@ -109,6 +109,7 @@ class Domain(Enum):
     FOUNDER = b"fractality/1 founder\0"
     MEMBER_KEY = b"fractality/1 member key\0"
     SPACE_RECORD = b"fractality/1 space record\0"
+    NTFY = b"fractality/1 ntfy message\0"
 
 
 class SigningKey:

@@ -37,7 +37,7 @@ from daemon.system.first_run.restored_files import FoundAttachments
 from daemon.system.first_run.restored_spaces import RestoredSpace
 from fractality_client.messages import message_of
 from fractality_client.shapes import WithMessages
-from transport.pairing.pairing_code import parse_link
+from transport.pairing.invitation_text import parse_pasted
 
 _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
 """Maps the field names in errors to the field names of these routes."""
@@ -205,7 +205,7 @@ async def start_unconfirmed(call: Call, body: DeviceContent) -> web.Response:
 )
 async def join_by_code(call: Call, body: NewcomerContent) -> web.Response:
     """Make this a device of the person who shows the code."""
-    link, given, wishes = parse_link(body.code), body.endpoint, body.wishes()
+    link, given, wishes = parse_pasted(body.code), body.endpoint, body.wishes()
     address = None if given is None else parse_place(given, "endpoint")
     try:
         joined = await _first_run(call).join(link, address, wishes)

@@ -15,6 +15,7 @@ from daemon.api import (
     backups,
     files,
     first_run,
+    invitations,
     lifecycle,
     models,
     notes_folders,
@@ -46,6 +47,7 @@ from daemon.api.devices import (
     devices,
     enrolment,
     folders,
+    internet,
     outer_address,
     pairing,
     relays,
@@ -99,14 +101,14 @@ _DECLARED: Final = (
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
     *_declared(conflicts, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
-    *_declared(phones, spaces, sharing, lifecycle, restore),
+    *_declared(phones, spaces, sharing, lifecycle, restore, internet, invitations),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_OF_CIRCLES,
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
-    *_declared(recovery_phrase, path_states, lifecycle, restore),
+    *_declared(recovery_phrase, path_states, lifecycle, restore, internet, invitations),
     state.put_model,
 )
 _PERSONAL: Final = (
@@ -121,6 +123,7 @@ _NEEDING_PHRASE: Final = {
     "POST /v1/spaces",
     "POST /v1/spaces/share",
     "POST /v1/spaces/joining",
+    "POST /v1/spaces/requests",
     "GET /v1/backup",
     "PUT /v1/backup/schedule",
 }
@@ -155,7 +158,9 @@ async def refuse_without_device(_: Call) -> NoReturn:
 
 def _without_device(route: Route) -> Route:
     is_needed = not route.path.startswith("/v1/") and route.path != "/metrics"
-    if is_needed or route in _declared(first_run, sessions, lifecycle):
+    if is_needed or route in _declared(
+        first_run, sessions, lifecycle, internet, invitations
+    ):
         return route
     return msgspec.structs.replace(route, handler=refuse_without_device, body=None)
 

@@ -46,8 +46,11 @@ from daemon.notes.link_tracking.link_reader import LinkReader
 from daemon.notes.link_tracking.scoped_links import ScopedLinks
 from daemon.notes.link_tracking.wikilinks import Wikilinks
 from daemon.spaces.coordinator import SpaceCoordinator
+from daemon.spaces.invitations import SpaceInvitations
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.spaces import SharedSpaces
+from daemon.spaces.waiting_joins import WaitingSpaces
+from daemon.sync.connections.internet import Internet
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.devices.overview import Overview
 from daemon.sync.live.bodies import LiveBodies
@@ -92,6 +95,7 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     """Set only while the home has no device."""
     unlocking: Unlocking | None = None
     """Set only while the home waits for its passphrase."""
+    internet: Internet = msgspec.field(default_factory=Internet)
     quit_requested: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
 
     @property
@@ -129,6 +133,9 @@ class ScopedService(ServedHome, kw_only=True):
     spaces: SharedSpaces["Service"]
     """All shared spaces of the daemon."""
     space_joiner: SpaceJoiner["Service"]
+    waiting_spaces: WaitingSpaces["Service"]
+    invitations: SpaceInvitations | None = None
+    """Of a shared space: its invitations that last for days."""
     coordinator: SpaceCoordinator
     token_requests: TokenRequests
     """Apps' requests for a token; all spaces share this object."""

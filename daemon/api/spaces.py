@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from http import HTTPStatus
-from typing import Final, Literal
+from typing import Annotated, Final, Literal, cast
 
 import msgspec
 from aiohttp import web
@@ -21,18 +21,21 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.api.shapes import Request
+from daemon.formats.timestamps import format_time
 from daemon.spaces import members
 from daemon.spaces.choices import choose_to_follow, leave_space
 from daemon.spaces.following import wants_to_follow
 from daemon.spaces.founding import add_own_relays, found_shared_space
+from daemon.spaces.invitations import SpaceInvitations
 from daemon.spaces.open_space import own_member
 from daemon.spaces.roles import change_role
 from daemon.spaces.spaces import SharedSpace
+from daemon.spaces.waiting_joins import WaitingSpace
 from daemon.sync.pairing.afar import parse_place
 from daemon.sync.pairing.joining import PairingLostError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
-from transport.pairing.pairing_code import parse_link
+from transport.pairing.invitation_text import find_invitation, parse_pasted
 
 _SETTLE_SECONDS: Final = 5.0
 
@@ -55,6 +58,25 @@ class SpaceMemberDocument(msgspec.Struct, frozen=True):
     devices: list[MemberDevice]
 
 
+class OpenSpaceInvitation(msgspec.Struct, frozen=True):
+    """An invitation of this device that lasts for days, and is not used yet."""
+
+    member: str
+    role: str
+    expires_at: str
+
+
+class SpaceRequest(WithMessages, frozen=True):
+    """A request to join a space, which waits until its inviter is online."""
+
+    id: str
+    name: str
+    inviter: str
+    expires_at: str
+    refusal: str | None
+    """Why joining has failed; null while the request waits."""
+
+
 class SpaceDocument(WithMessages, frozen=True):
     """The personal space, or a shared one."""
 
@@ -75,6 +97,7 @@ class SpaceDocument(WithMessages, frozen=True):
     """The number of nodes other than attachments, tags and placeholders."""
     files: int = 0
     """The number of attachments."""
+    invitations: list[OpenSpaceInvitation] = msgspec.field(default_factory=list)
 
 
 class OtherSpace(msgspec.Struct, frozen=True):
@@ -103,6 +126,7 @@ class SpaceList(msgspec.Struct, frozen=True):
     elsewhere: list[OtherSpace]
     next: None = None
     folders: list[SharedVaultFolder] = []
+    requests: list[SpaceRequest] = []
 
 
 class SpaceContent(Request, frozen=True):
@@ -148,6 +172,8 @@ class MemberContent(Request, frozen=True):
     member: str
     role: Literal["admin", "writer", "reader"] | None = None
     """By default the role that the member has, or else `writer`."""
+    days: Annotated[int, msgspec.Meta(ge=1, le=30)] | None = None
+    """How long the invitation to paste lasts; by default ten minutes, like the code."""
 
 
 class SpaceCode(Confidential, Request, frozen=True):
@@ -173,6 +199,12 @@ class AcceptContent(Request, frozen=True):
 
     device: str | None = None
     """The name by which the others will know this device; by default `computer`."""
+
+
+class RequestContent(Confidential, AcceptContent, frozen=True, kw_only=True):
+    """The acceptance of an invitation that lasts for days."""
+
+    code: str
 
 
 class LeaveQuery(Request, frozen=True):
@@ -215,7 +247,13 @@ async def list_spaces(call: Call) -> web.Response:
         SharedVaultFolder(each.space, each.source, f"{each.vault}/{each.path}")
         for each in shared_parts(call)
     ]
-    return json_response(SpaceList([personal, *shared], elsewhere, folders=folders))
+    waiting = (
+        () if isinstance(holder, Phone) else service.waiting_spaces.requests.values()
+    )
+    requests = [*map(_request_document, waiting)]
+    return json_response(
+        SpaceList([personal, *shared], elsewhere, None, folders, requests)
+    )
 
 
 @route("POST /v1/spaces", "Make a shared space", {201: FoundedSpace})
@@ -238,7 +276,7 @@ async def post_space(call: Call, body: SpaceContent) -> web.Response:
 @route("POST /v1/spaces/joining", "Get what an invitation offers", {200: SpaceOffer})
 async def post_joining(call: Call, body: SpaceCode) -> web.Response:
     """Reach the inviter, and return the offer. It waits for at most ten minutes."""
-    link, given = parse_link(body.code), body.endpoint
+    link, given = parse_pasted(body.code), body.endpoint
     address = None if given is None else parse_place(given, "endpoint")
     with _lost_as_unavailable():
         offer = await call.service.space_joiner.ask(link, address)
@@ -264,6 +302,31 @@ async def post_refusal(call: Call) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
+@route(
+    "POST /v1/spaces/requests",
+    "Join a space by an invitation that lasts for days",
+    {201: SpaceDocument, 202: None},
+)
+async def post_request(call: Call, body: RequestContent) -> web.Response:
+    """Join the space of an invitation. If its inviter is off, the request waits at an
+    ntfy server, and the answer is 202.
+    """
+    text = find_invitation(body.code)
+    with _lost_as_unavailable():
+        space = await call.service.waiting_spaces.add(text, body.device)
+    if space is None:
+        return web.Response(status=HTTPStatus.ACCEPTED)
+    await call.service.coordinator.wait_settled(_SETTLE_SECONDS)
+    return json_response(_document(space), HTTPStatus.CREATED)
+
+
+@route("DELETE /v1/spaces/requests/{id}", "Withdraw a request to join", {204: None})
+async def delete_request(call: Call) -> web.Response:
+    """Stop waiting for an inviter, or forget why joining has failed."""
+    await call.service.waiting_spaces.withdraw(call.path["id"])
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
 @route("POST /v1/spaces/{id}/invitations", "Invite a person to a space", {201: Opened})
 async def post_space_invitation(call: Call, body: MemberContent) -> web.Response:
     """Open an invitation for one device, in place of any that is open."""
@@ -271,7 +334,24 @@ async def post_space_invitation(call: Call, body: MemberContent) -> web.Response
         role = None if body.role is None else Role(body.role)
         offer = members.offer_for(service.mesh.view, body.member, role)
         await members.prepare_for_newcomer(service)
-        return json_response(await open_invitation(service, offer), HTTPStatus.CREATED)
+        lasting = (
+            await _invitations(service).issue(offer, body.days) if body.days else None
+        )
+        opened = await open_invitation(service, offer, lasting)
+        return json_response(opened, HTTPStatus.CREATED)
+
+
+@route(
+    "DELETE /v1/spaces/{id}/invitations/{name}",
+    "Revoke a person's invitation",
+    {204: None},
+)
+async def delete_space_invitation(call: Call) -> web.Response:
+    """End the invitation that lasts for days, and the code that was shown with it."""
+    async with _using(call) as service:
+        await service.peering.pairing.cancel(call.path["name"])
+        await _invitations(service).revoke(call.path["name"])
+    return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
 @route(
@@ -354,6 +434,16 @@ def _lost_as_unavailable() -> Iterator[None]:
         raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error)) from None
 
 
+def _invitations(shared: Service) -> SpaceInvitations:
+    return cast("SpaceInvitations", shared.invitations)
+
+
+def _request_document(request: WaitingSpace[Service]) -> SpaceRequest:
+    said = request.invitation
+    until = format_time(said.expires_ms)
+    return SpaceRequest(request.id, said.name, said.inviter, until, request.refusal)
+
+
 def _count_notes(service: Service) -> int:
     others = sum(map(service.reader.count_of_type, MINOR_TYPES))
     return max(0, service.owner.replica.totals.nodes - others)
@@ -408,5 +498,9 @@ def _open_document(service: Service) -> SpaceDocument:
                 ],
             )
             for member in members.members_of(view)
+        ],
+        invitations=[
+            OpenSpaceInvitation(e.member, e.role.value, format_time(e.expires_ms))
+            for e in _invitations(service).open
         ],
     )

@@ -85,6 +85,7 @@ SECTIONS: Final = {
         "erasures": "thoughts.erasing.erasures",
         "sync": "devices.devices.sync",
         "peers": "devices.devices.peers",
+        "internet": "devices.internet.internet",
         "relay": "devices.relays.relay",
         "revoke": "devices.devices.revoke",
     },

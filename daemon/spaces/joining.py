@@ -10,6 +10,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Final, Generic, TypeVar
 
+from msgspec.structs import replace
+
 from crdt.errors import ConflictError, FractalityError
 from crdt.ids import format_id
 from crdt.roster.member_names import name_of_device
@@ -31,6 +33,7 @@ from daemon.sync.pairing.joining import (
 from daemon.sync.pairing.joining_home import new_device_of
 from fractality_client.messages import Message
 from transport.pairing.causes import PairingError
+from transport.pairing.invitation_text import PastedInvitation
 from transport.pairing.inviter import LIFETIME_MS
 from transport.pairing.messages import PairingFault, Proposal
 from transport.pairing.pairing_code import PairingLink
@@ -46,15 +49,20 @@ _NOT_SHARED: Final = Message(
 _NO_OFFER: Final = Message(
     "space.no_offer", "No invitation is waiting for your answer. Enter its code again."
 )
-_CODE_OVER: Final = Message(
+CODE_OVER: Final = Message(
     "space.code_over",
     "The code is no longer valid. Nothing was joined. Ask for a new invitation.",
 )
 _NOBODY: Final = Message(
     "space.inviter_not_found",
     "No device with this code was found. Is the invitation still open?"
-    " Give the address that it shows, too. From another network, the space needs a"
-    " relay or an open port.",
+    " Give the address that it shows, too. From another network, paste the whole"
+    " invitation instead of the code.",
+)
+_OTHER_OFFER: Final = Message(
+    "space.other_offer",
+    "The inviter offers another space or role than the invitation said. Nothing was"
+    " joined. Ask for a new invitation.",
 )
 _BROKE_OFF: Final = Message(
     "space.join_failed",
@@ -62,10 +70,10 @@ _BROKE_OFF: Final = Message(
     " joined. Ask for a new invitation.",
 )
 _CAUSES: Final = {
-    PairingFault.SPENT: _CODE_OVER,
-    PairingFault.EXPIRED: _CODE_OVER,
-    PairingFault.CANCELLED: _CODE_OVER,
-    PairingFault.TAKEN: _CODE_OVER,
+    PairingFault.SPENT: CODE_OVER,
+    PairingFault.EXPIRED: CODE_OVER,
+    PairingFault.CANCELLED: CODE_OVER,
+    PairingFault.TAKEN: CODE_OVER,
     PairingFault.CLASH: _BROKE_OFF,
     PairingFault.FAILED: _BROKE_OFF,
 }
@@ -81,6 +89,8 @@ class _Attempt(Generic[Served]):
         self.name: asyncio.Future[str] = loop.create_future()
         """This device's name in the space, set once the person has accepted."""
         self.task: asyncio.Task[SharedSpace[Served]]
+        self.accepted: PastedInvitation | None = None
+        """The invitation that the person accepted before its inviter was asked."""
 
 
 class SpaceJoiner(Generic[Served]):
@@ -107,7 +117,9 @@ class SpaceJoiner(Generic[Served]):
         self._waiting = attempt
         if former is not None:
             former.task.cancel()
-        attempt.task = asyncio.create_task(self._join(attempt, link, address))
+        attempt.task = asyncio.create_task(
+            self._join(attempt, link, address, self._deps)
+        )
         self._tasks.add(attempt.task)
         attempt.task.add_done_callback(self._forget)
         both = attempt.task, attempt.proposal
@@ -129,6 +141,17 @@ class SpaceJoiner(Generic[Served]):
         self._waiting = None
         return await asyncio.shield(attempt.task)
 
+    async def join_as_invited(
+        self, invitation: PastedInvitation, device: str | None, *, waits: bool
+    ) -> SharedSpace[Served]:
+        """Join without a further question, if the inviter offers what it had said."""
+        self._spaces.check_room()
+        attempt = _Attempt[Served]()
+        attempt.accepted = invitation
+        attempt.name.set_result(name_of_device(invitation.member, device))
+        deps = replace(self._deps, waits=waits)
+        return await self._join(attempt, invitation.link, None, deps)
+
     async def decline(self) -> None:
         """Decline the pending invitation, if any, and notify the inviter."""
         attempt, self._waiting = self._waiting, None
@@ -148,19 +171,26 @@ class SpaceJoiner(Generic[Served]):
             task.result()  # the request that waited for it may have gone
 
     async def _join(
-        self, attempt: _Attempt[Served], link: PairingLink, address: TypedPlace | None
+        self,
+        attempt: _Attempt[Served],
+        link: PairingLink,
+        address: TypedPlace | None,
+        deps: JoinDeps,
     ) -> SharedSpace[Served]:
         spaces = self._spaces
 
         async def agree(proposal: Proposal) -> str:
             if not proposal.role:
                 raise ConflictError(_NOT_SHARED)
+            said, offered = attempt.accepted, (proposal.person_name, proposal.role)
+            if said is not None and (said.name, said.role) != offered:
+                raise ConflictError(_OTHER_OFFER)
             await self._check(proposal)
             attempt.proposal.set_result(proposal)
             try:
                 return await asyncio.wait_for(attempt.name, LIFETIME_MS / 1000)
             except TimeoutError:
-                raise ConflictError(_CODE_OVER) from None
+                raise ConflictError(CODE_OVER) from None
 
         async with spaces.unfinished() as folder:
 
@@ -168,10 +198,12 @@ class SpaceJoiner(Generic[Served]):
                 made, now_ms = new_device_of(joined, is_invited=True), self._wall_ms()
                 await asyncio.to_thread(write_device, folder, spaces.key, made, now_ms)
 
-            applicant = JoiningDevice(agree, secrets.token_bytes, keep, self._deps)
+            applicant = JoiningDevice(agree, secrets.token_bytes, keep, deps)
             try:
                 joined = await join(applicant, link, address)
             except NoInviterError:
+                if link.secret:
+                    raise
                 raise NoInviterError(_NOBODY) from None
             except PairingLostError:
                 raise PairingLostError(_BROKE_OFF) from None

@@ -101,8 +101,12 @@ def _make_circles(
                 SpaceDevice(store.held.keys.space, store.held.identity)
             ),
             meet=meet_at_box,
+            internet=store.common.internet,
+            outer_addresses=mesh.outer.announced,
         ),
-        join_deps=JoinCircleDeps(store.clocks.randomness),
+        join_deps=JoinCircleDeps(
+            store.clocks.randomness, internet=store.common.internet
+        ),
         on_open=lambda circle: checkers.opened(circle.records),
         on_change=results.changed,
     )

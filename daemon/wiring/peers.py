@@ -8,6 +8,7 @@ import msgspec
 from crdt.envelope_log.reader import EnvelopeReader
 from crdt.ids import DeviceId
 from daemon.access.access import Access
+from daemon.access.phone_server.app_files import packaged_address
 from daemon.access.phone_server.server import AppSetting, PhoneServer
 from daemon.api.service import Peering
 from daemon.attachments.attachments import Attachments
@@ -28,8 +29,9 @@ from daemon.sync.devices.notices import Notices
 from daemon.sync.devices.overview import Overview
 from daemon.sync.devices.space_view import read_start_state
 from daemon.sync.pairing.admitting import RosterAdmission
-from daemon.sync.pairing.afar import HANDLER_NAME, WaitingAtRelays
+from daemon.sync.pairing.afar import HANDLER_NAME, INVITED, WaitingAtRelays
 from daemon.sync.pairing.carrying_over import CarryingOver
+from daemon.sync.pairing.invitation_topics import InvitationTopics
 from daemon.sync.pairing.joining_home import HomeJoiner
 from daemon.sync.pairing.nearby import nearby_deps, own_addresses
 from daemon.sync.pairing.pairing import Pairing
@@ -61,6 +63,7 @@ async def make_mesh(store: OpenStore, notices: Notices) -> Mesh:
         servers=store.config.ice,
         peer_port=store.peer_port,
         outer=store.personal.mesh.outer if store.personal else _outer_address(store),
+        internet=store.common.internet,
     )
     mesh = Mesh(deps, await store.owner.run(read_start_state), tell=notices.tell)
     store.listeners.append(mesh.committed)
@@ -105,7 +108,8 @@ async def serve_peers(
     )
     discovery = _discovery(store) if store.config.discovery else None
     at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
-    pairing = _pairing(store, mesh, discovery, at_relays)
+    topics = await enter(InvitationTopics(store.common.internet))
+    pairing = _pairing(store, mesh, discovery, at_relays, topics)
     store.parts.callback(pairing.leave_port)
     await _answer_at_port(store, mesh, circles, files)
     overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
@@ -117,7 +121,9 @@ async def serve_peers(
     if discovery is not None:
         await enter(discovery)
         await run_with(store.parts, mesh.device_addresses.follow_discovery(discovery))
-    joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
+    joiner = HomeJoiner(
+        home, store.key, owner, nearby_deps(store.common.internet), clocks.wall_ms
+    )
     handover = Handover(overview, folders, notes, clocks.awake_ms, inventory.settle)
     delivery = FileDelivery(files, overview, (by_relays.stored, folders.stored))
     return Peering(
@@ -142,9 +148,14 @@ async def _answer_at_port(
         store.parts.enter_context(port.serving(PortHandlers(own, streams)))
         return
     own[HANDLER_NAME] = store.common.pairing.answer
+    own[INVITED] = _leave_to_shared_spaces
     served = port.with_shared(PortHandlers(circles.handlers(own), streams))
     endpoint = Endpoint(store.for_peers, served.handlers, streams=served.streams)
     await store.parts.enter_async_context(endpoint)
+
+
+async def _leave_to_shared_spaces(_request: bytes, _source: str) -> None:
+    """Answer nothing, so that the port asks the shared spaces."""
 
 
 def _relayed_deps(store: OpenStore, mesh: Mesh) -> RelayedDeps:
@@ -195,6 +206,7 @@ def _pairing(
     mesh: Mesh,
     discovery: Discovery | None,
     at_relays: WaitingAtRelays,
+    topics: InvitationTopics,
 ) -> Pairing:
     clocks = store.clocks
     addresses = partial(own_addresses, store.peer_port, mesh.outer)
@@ -214,6 +226,7 @@ def _pairing(
         monotonic_ms=clocks.awake_ms,
         randomness=clocks.randomness,
         at_relays=at_relays,
+        topics=topics,
         port=store.common.pairing,
         offering=None
         if discovery is None
@@ -230,7 +243,7 @@ def make_phone_server(store: OpenStore, access: Access, mesh: Mesh) -> PhoneServ
         change_settings(store.home, store.read_config, {"phone_app": address})
 
     own = SpaceDevice(store.held.keys.space, store.held.identity)
-    app = AppSetting(store.config.phone_app, keep)
+    app = AppSetting(store.config.phone_app or packaged_address(), keep)
     phones = PhoneServer(access, mesh, own, store.clocks, port=store.peer_port, app=app)
     mesh.register(phones)
     return phones

@@ -3,7 +3,7 @@
 import asyncio
 import os
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import cache, partial
 from pathlib import Path
 
@@ -19,7 +19,7 @@ from daemon.access.token_requests import TokenRequests
 from daemon.api.openapi import openapi_document
 from daemon.api.routes import ROUTES
 from daemon.api.service import Service
-from daemon.core.home.config import Config, load_config
+from daemon.core.home.config import Config, ConfigError, load_config
 from daemon.core.home.home import has_store, home_token_check, locked
 from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.upgrade import upgrade_home
@@ -29,10 +29,15 @@ from daemon.embeddings.model_choice import ModelChoice
 from daemon.embeddings.model_downloads import ModelDownloads
 from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.spaces.coordinator import SpaceCoordinator
+from daemon.spaces.invitations import SpaceInvitations
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.recovering import StatementExchange
 from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
+from daemon.spaces.waiting_joins import WaitingSpaces
+from daemon.sync.connections.internet import Internet
+from daemon.sync.connections.peer_port import PortHandlers
 from daemon.sync.devices.notices import Notices
+from daemon.sync.pairing.afar import INVITED
 from daemon.sync.pairing.nearby import nearby_deps
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
@@ -63,21 +68,29 @@ from transport.lifetime import run_with
 @asynccontextmanager
 async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
     """Open all parts, serve other devices, and yield the `Service` for the API."""
-    common = CommonParts()
+    config = start.config
+    with suppress(ConfigError):  # the welcome screen may have changed these settings
+        config = start.read_config()
+    internet = Internet(config, start.home, start.read_config, start.clocks.wall_ms)
+    common = CommonParts(internet)
     spaces: SharedSpaces[Service] = SharedSpaces(
         start.home,
         start.key.key,
         lambda folder: _open_shared(start, common, personal, folder),
     )
     coordinator = SpaceCoordinator(start.clocks.awake_ms)
-    joiner = SpaceJoiner(spaces, coordinator, nearby_deps(), start.clocks.wall_ms)
+    joiner = SpaceJoiner(
+        spaces, coordinator, nearby_deps(internet), start.clocks.wall_ms
+    )
     async with AsyncExitStack() as parts:
         store = await open_store(parts, start, common, None)
+        await parts.enter_async_context(internet)
         personal = await _open_service(store, spaces, joiner, coordinator)
         await coordinator.begin(personal, spaces)
         store.listeners.append(coordinator.committed)
         await parts.enter_async_context(spaces)
         parts.push_async_callback(joiner.close)
+        await parts.enter_async_context(personal.waiting_spaces)
         yield personal
 
 
@@ -109,6 +122,11 @@ async def _open_shared(
             )
             service.mesh.register(exchange)
             await exchange.begin()
+            service.invitations = invitations = await parts.enter_async_context(
+                SpaceInvitations(service, common.internet, service.peering.pairing)
+            )
+            at_port = PortHandlers({INVITED: invitations.answer_at_port}, {})
+            parts.enter_context(common.peer_port.serving(at_port))
             await run_with(
                 parts,
                 _fail_with(store.owner),
@@ -192,6 +210,10 @@ async def _open_service(
         personal=personal,
         spaces=spaces,
         space_joiner=joiner,
+        waiting_spaces=personal.waiting_spaces
+        if personal
+        else WaitingSpaces(joiner, store.owner, store.common.internet),
+        internet=store.common.internet,
         coordinator=coordinator,
         is_home_token=is_home_token,
         token_requests=token_requests,

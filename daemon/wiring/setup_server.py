@@ -29,7 +29,7 @@ from daemon.api.routes import ROUTES_WHILE_LOCKED, ROUTES_WITHOUT_DEVICE
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import ServedHome
 from daemon.core.event_loop import run_measured
-from daemon.core.home.config import Config
+from daemon.core.home.config import Config, load_config
 from daemon.core.home.home import (
     OPEN_NAME,
     RunRecord,
@@ -41,6 +41,7 @@ from daemon.core.home.setup import AskPassphrase, initialise, open_key
 from daemon.core.home.words import words_shown
 from daemon.core.metrics import Metrics
 from daemon.core.terminal import lines_heard
+from daemon.sync.connections.internet import Internet
 from daemon.sync.pairing.nearby import nearby_deps
 from daemon.system.browser import open_address
 from daemon.system.first_run.first_run import FirstRun, SetupState
@@ -127,10 +128,14 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
     Raises `StoreInUseError` if another process uses the home, and `PortInUseError`.
     """
     make_private(home)
-    with FirstRun(home, nearby_deps()) as first_run:
+    internet = Internet(
+        config, home, lambda: load_config(home, os.environ, {}), _wall_ms
+    )
+    with FirstRun(home, nearby_deps(internet)) as first_run:
         served = _served(home, config)
-        served.first_run = first_run
-        ending, listening = await _serve(served, config)
+        served.first_run, served.internet = first_run, internet
+        async with internet:
+            ending, listening = await _serve(served, config)
         key = None
         if ending is FirstRunEnd.MADE:
             with _closed_on_error(listening):

@@ -26,6 +26,7 @@ from daemon.core.home.setup import Secrets, load_secrets
 from daemon.core.metrics import Metrics
 from daemon.core.writer.event_log import EventLog
 from daemon.core.writer.owner import Owner
+from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.peer_port import PeerPort
 from daemon.sync.pairing.pairing import PairingPort
 from transport.lifetime import ended_with
@@ -53,6 +54,7 @@ class DaemonStart(msgspec.Struct, frozen=True):
 class CommonParts(msgspec.Struct, frozen=True):
     """The components that shared spaces have in common with the personal space."""
 
+    internet: Internet
     peer_port: PeerPort = msgspec.field(default_factory=PeerPort)
     pairing: PairingPort = msgspec.field(default_factory=PairingPort)
     embedders: dict[Path, Embedder] = {}

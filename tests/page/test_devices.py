@@ -239,7 +239,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
     with served_relay() as relay, devices(tmp_path, "laptop") as (laptop,):
         fill(laptop.api)
         with on_devices(browser, laptop.api) as page:
-            open_settings(page, "Advanced")
+            open_settings(page, "Away from home")
             part = page.get_by_role("region", name="Relays")
             field = part.get_by_label("Relay address")
             field.fill(relay.address + "x")
@@ -255,7 +255,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
             news = page.locator(".headline")
             open_settings(page, "Devices")
             expect(news).to_have_text("Everything is on this device and the relay.")
-            open_settings(page, "Advanced")
+            open_settings(page, "Away from home")
             entry.scroll_into_view_if_needed()
             keep_picture(page, "devices-relay-light")
 
@@ -274,7 +274,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
     folder = tmp_path / "drop"
     folder.mkdir()
     with on_devices(browser, mill) as page:
-        open_settings(page, "Advanced")
+        open_settings(page, "Away from home")
         page.get_by_label("Path of a transfer folder").fill(str(folder))
         page.get_by_role("button", name="Use", exact=True).click()
         entry = page.get_by_role("listitem", name=str(folder))

@@ -57,6 +57,7 @@ SCREENS: Final = {
     "settings/backup": ".part",
     "settings/import": ".part",
     "settings/appearance": ".part",
+    "settings/away": ".part",
     "settings/advanced": ".part",
 }
 """The address of each screen, and what one reads there first."""

@@ -136,7 +136,7 @@ def test_a_space_has_its_own_settings_on_its_card(page):
     expect(page.get_by_role("button", name="Stop sharing")).to_be_visible()
     keep_picture(page, "space-settings")
     card = page.get_by_role("region", name="Home")
-    card.get_by_role("link", name="Advanced").click()
+    card.get_by_role("link", name="Away from home").click()
     expect(card).to_contain_text("Transfer folders")
 
     open_settings(page, "Devices")

@@ -188,7 +188,7 @@ def test_a_transfer_folder_carries_all_spaces(page, house, ada, space):
     old, new = house.folder / "old", house.folder / "new"
     old.mkdir(), new.mkdir()
     ada.api.request("POST", "/v1/folders", {"path": str(old)})
-    open_settings(page, "Advanced")
+    open_settings(page, "Away from home")
     page.get_by_label("Path of a transfer folder").fill(str(new))
     page.keyboard.press("Enter")
     expect(page.get_by_role("listitem", name=str(new))).to_contain_text("Has all")
@@ -203,7 +203,7 @@ def test_a_transfer_folder_carries_all_spaces(page, house, ada, space):
 def test_a_relay_reaches_members_only_after_a_question(page, ada, space):
     """The question does not show its access code."""
     sent = []
-    visit(page, ada, space, f"settings/sharing/{space}/advanced")
+    visit(page, ada, space, f"settings/sharing/{space}/away")
     page.route("**/v1/relays?*", lambda route: sent.extend([route.request.url]))
     page.get_by_label("Relay address").fill("127.0.0.1:1#secret")
     page.keyboard.press("Enter")

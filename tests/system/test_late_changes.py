@@ -47,7 +47,9 @@ def test_a_member_is_told_that_an_edit_followed_a_note_out():
         wait_until(lambda: "attention.edit_moved_out" in codes(bob))
         wait_calm(ada, bob)
         shared = {"family/List.md": "eggs\n"}
-        assert files_of(ada) == shared | {"Ownquokka.md": NOTE("2.5") + "A secretword.\n"}
+        assert files_of(ada) == shared | {
+            "Ownquokka.md": NOTE("2.5") + "A secretword.\n"
+        }
         assert files_of(bob) == shared
         assert not in_home(bob.home, "secretword", "Ownquokka", space=space)
 

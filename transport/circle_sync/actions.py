@@ -128,7 +128,13 @@ class Stalled(msgspec.Struct, frozen=True):
     since_ms: int | None
 
 
-CircleNews: TypeAlias = Greeted | Progress | Stalled
+class SignalReceived(msgspec.Struct, frozen=True):
+    """The peer has forwarded an offer or answer."""
+
+    content: bytes
+
+
+CircleNews: TypeAlias = Greeted | Progress | Stalled | SignalReceived
 
 
 class Send(msgspec.Struct, frozen=True):

@@ -138,6 +138,10 @@ class CircleExchange:
         """Compare refused items again soon, because they may be accepted now."""
         self._runner.perform(self._session.recheck(self._clock_ms()))
 
+    def forward(self, content: bytes) -> None:
+        """Send an offer or answer that is on its way to or from another device."""
+        self._runner.perform(self._session.forward(content))
+
     def stop(self, cause: CircleEnd = CircleEnd.STOPPED) -> None:
         """End the session. `run` returns when the peer has been told."""
         self._runner.stop(cause)

@@ -24,6 +24,8 @@ ID_BYTES: Final = 32
 KEY_BYTES: Final = 4 + ID_BYTES
 MAX_RULE_BYTES: Final = 32
 MAX_COUNT: Final = 2**53 - 1
+_FORWARD_SIGNAL: Final = 64
+_MAX_SIGNAL_BYTES: Final = 8 * 1024
 
 
 class CircleFarewell(IntEnum):
@@ -203,8 +205,22 @@ class Bye(_Frame, frozen=True, tag=7):
     farewell: CircleFarewell
 
 
+class ForwardSignal(_Frame, frozen=True, tag=_FORWARD_SIGNAL):
+    """An offer or answer for another device. Releases up to 0.9.0 ignore it."""
+
+    content: Annotated[bytes, msgspec.Meta(max_length=_MAX_SIGNAL_BYTES)]
+
+
 CircleFrame: TypeAlias = (
-    Hello | StateChanged | Compare | Give | Acknowledge | Announce | Request | Bye
+    Hello
+    | StateChanged
+    | Compare
+    | Give
+    | Acknowledge
+    | Announce
+    | Request
+    | Bye
+    | ForwardSignal
 )
 
 
@@ -222,7 +238,9 @@ def decode(encoded: bytes) -> CircleFrame | None:
 
     Raises `UnknownVersionError` or `MalformedError`.
     """
-    return decode_frame(VERSION, _DECODER, encoded, max_bytes=MAX_FRAME_BYTES)
+    return decode_frame(
+        VERSION, _DECODER, encoded, max_bytes=MAX_FRAME_BYTES, known=(_FORWARD_SIGNAL,)
+    )
 
 
 _DECODER: Final[msgspec.msgpack.Decoder[CircleFrame]] = msgspec.msgpack.Decoder(

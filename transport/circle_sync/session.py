@@ -26,6 +26,7 @@ from transport.circle_sync.actions import (
     Greeted,
     Report,
     Send,
+    SignalReceived,
 )
 from transport.circle_sync.comparing import SetComparison
 from transport.circle_sync.frames import (
@@ -37,6 +38,7 @@ from transport.circle_sync.frames import (
     CircleFrame,
     CircleSetState,
     Compare,
+    ForwardSignal,
     Give,
     Hello,
     Request,
@@ -156,6 +158,8 @@ class CircleSession:
                 return []
             case Request(kind, keys):
                 return self._queue_lacking(kind, keys, now_ms)
+            case ForwardSignal(content):
+                return [Report(SignalReceived(content))]
             case Bye():
                 return []
             case _:
@@ -239,6 +243,10 @@ class CircleSession:
         """
         self._comparison.retry_soon()
         return self._follow_up([], now_ms)
+
+    def forward(self, content: bytes) -> list[CircleAction]:
+        """Send an offer or answer, once the peer has sent its Hello."""
+        return [Send(ForwardSignal(content))] if self.phase is CirclePhase.OPEN else []
 
     def names_loaded(self, names: SortedNames, now_ms: int) -> list[CircleAction]:
         """Handle the result of `LoadNames`."""

@@ -239,12 +239,28 @@ class DialPolicy:
         Dials restart without waiting, and every link becomes suspect.
         """
         actions: list[DialAction] = []
-        for peer, state in self._peers.items():
-            actions += self._abandon(peer)
-            state.failures = 0
-            state.was_held = False
-            state.is_suspect = state.linked_ms is not None
-            state.schedule(now_ms)
+        for peer in self._peers:
+            actions += self._start_over(peer, now_ms)
+        return actions + self._start_due(now_ms)
+
+    def peer_arrived(self, peer: DeviceId, now_ms: int) -> list[DialAction]:
+        """Dial a device that has just come online, before those that may be off.
+
+        Its link becomes suspect. The caller limits how often this happens.
+        """
+        state = self._peers.get(peer)
+        if state is None:
+            return []
+        actions = self._start_over(peer, now_ms)
+        state.is_at_relay = True
+        state.due_ms = min(now_ms, *(each.due_ms for each in self._peers.values())) - 1
+        started = [
+            (other.attempt.started_ms, each)
+            for each, other in self._peers.items()
+            if other.attempt is not None and not self._is_relay(each)
+        ]
+        if len(started) >= MAX_DIALS:
+            actions += self._abandon(min(started)[1])
         return actions + self._start_due(now_ms)
 
     def sync_now(self, now_ms: int) -> list[DialAction]:
@@ -361,6 +377,14 @@ class DialPolicy:
             DialStep(address, place * STAGGER_MS)
             for place, address in enumerate(addresses)
         )
+
+    def _start_over(self, peer: DeviceId, now_ms: int) -> list[DialAction]:
+        state = self._peers[peer]
+        state.failures = 0
+        state.was_held = False
+        state.is_suspect = state.linked_ms is not None
+        state.schedule(now_ms)
+        return self._abandon(peer)
 
     def _abandon(self, peer: DeviceId) -> list[DialAction]:
         state = self._peers[peer]

@@ -236,7 +236,8 @@ def explained(reason: Reason) -> Explanation:
                 Message(
                     "connection.no_route.fix",
                     "Check that the device is on and runs Fractality. If it is in"
-                    " another network, add a relay on both: 'fractality relay add"
+                    " another network, turn on “Connect over the internet” on both. Run"
+                    " 'fractality internet on', or add a relay: 'fractality relay add"
                     " ADDRESS#CODE'.",
                 ),
             )

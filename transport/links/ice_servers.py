@@ -6,14 +6,20 @@ devices that cannot connect directly; it cannot decrypt them.
 
 import base64
 import hmac
+from contextlib import suppress
 from typing import Annotated, Final, Literal, TypeAlias
+from urllib.parse import unquote, urlsplit
 
 import msgspec
 
 from crdt.confidential import Confidential
+from crdt.errors import InvalidError
+from fractality_client.messages import Message
+from transport.addresses import Address
 
 CREDENTIAL_SECONDS: Final = 24 * 3600
 DEFAULT_PORT: Final = 3478
+_TLS_PORT: Final = 5349
 
 _Host: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=253)]
 _Port: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=65535)]
@@ -49,6 +55,30 @@ class TurnServer(Confidential, frozen=True, forbid_unknown_fields=True):
         secret = self.shared_secret.encode()
         digest = hmac.digest(secret, username.encode(), "sha1")
         return username, base64.b64encode(digest).decode()
+
+
+def parse_turn_server(text: str) -> TurnServer:
+    """Return the server in `turn://USER:PASSWORD@HOST:PORT`; `turns://` is for TLS.
+
+    Raises `InvalidError`.
+    """
+    with suppress(ValueError):
+        parts = urlsplit(text)
+        is_tls = parts.scheme == "turns"
+        if (is_tls or parts.scheme == "turn") and parts.username and parts.password:
+            port = parts.port or (_TLS_PORT if is_tls else DEFAULT_PORT)
+            address = Address.checked(parts.hostname or "", port, "turn_server")
+            return TurnServer(
+                address.host,
+                address.port,
+                ("tls",) if is_tls else ("udp", "tcp"),
+                unquote(parts.username),
+                unquote(parts.password),
+            )
+    detail = Message(
+        "internet.invalid_turn_server", "must be like turn://USER:PASSWORD@HOST:PORT"
+    )
+    raise InvalidError("turn_server", detail)
 
 
 class IceServers(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -33,8 +33,8 @@ from transport.link import Link, UnconnectedError
 from transport.links.admission import OfferAdmission, our_offer_wins
 from transport.links.chunked_link import ChunkedLink
 from transport.links.chunks import Bind, Channel, decode_message, encode_message
-from transport.links.description import Description
-from transport.links.ice_servers import IceServers, StunServer
+from transport.links.description import CandidateKind, Description
+from transport.links.ice_servers import IceServers, StunServer, TurnServer
 from transport.links.lean_libraries import lean_libraries
 from transport.links.signalling import (
     SESSION_BYTES,
@@ -122,28 +122,31 @@ class Switchboard:
         *,
         servers: IceServers | None = None,
         stun: Callable[[], StunServer | None] = lambda: None,
+        turn: Callable[[], TurnServer | None] = lambda: None,
         refused: Callable[[PeerError], None] = lambda error: None,
         answering: Callable[[DeviceId], None] = lambda peer: None,
         wall_ms: Callable[[], int] = lambda: time.time_ns() // 1_000_000,
     ) -> None:
         """`member` looks up devices in the roster.
 
-        `stun` returns the server to ask if `servers` name none. `refused` receives the
-        error of each offer or answer that was ignored. `answering` is called when this
-        device begins to answer an offer of a peer. `wall_ms` returns the time of day,
-        in ms since 1970, for the offers.
+        `stun` and `turn` return the servers to use if `servers` name none. `refused`
+        receives the error of each offer or answer that was ignored. `answering` is
+        called when this device begins to answer an offer of a peer. `wall_ms` returns
+        the time of day, in ms since 1970, for the offers.
         """
         self.me: Final = me
         self._member = member
         self._servers = servers or IceServers()
         self._stun = stun
+        self._turn = turn
+        self.is_stun_silent = False
+        """Whether the last STUN request got no answer."""
         self._refused = refused
         self._on_answer = answering
         self._wall_ms = wall_ms
         self._webrtc: asyncio.Future[_WebRtc] | None = None
         """The WebRTC libraries; None until they are needed."""
-        turn = self._servers.turn
-        self._turn_transports = list(turn.transports) if turn is not None else []
+        self._working_transport: str | None = None
         self._admission = OfferAdmission()
         self._dials: dict[DeviceId, _Dial] = {}
         self._answering: dict[DeviceId, RtcConnection] = {}
@@ -397,8 +400,13 @@ class Switchboard:
         """
         webrtc = await asyncio.shield(self.prepare())
         self._check_open()
-        transports = list(self._turn_transports)
-        servers = replace(self._servers, stun=self._servers.stun or self._stun())
+        turn = self._servers.turn or self._turn()
+        servers = replace(
+            self._servers, stun=self._servers.stun or self._stun(), turn=turn
+        )
+        transports = sorted(
+            turn.transports if turn else (), key=lambda e: e != self._working_transport
+        )
         while True:
             transport = transports.pop(0) if transports else None
             connection = webrtc.connection(
@@ -415,9 +423,11 @@ class Switchboard:
             except BaseException:
                 connection.abort()
                 raise
+            if servers.stun is not None:
+                found = connection.description().candidates
+                self.is_stun_silent = all(e.kind is CandidateKind.HOST for e in found)
             if transport is not None and connection.is_by_turn:
-                self._turn_transports.remove(transport)
-                self._turn_transports.insert(0, transport)
+                self._working_transport = transport
                 return connection
             if not transports:
                 return connection

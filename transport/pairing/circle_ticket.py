@@ -81,8 +81,7 @@ def reachable(addresses: Sequence[str]) -> tuple[str, ...]:
 
 def format_ticket(ticket: Ticket) -> str:
     """Return a ticket as text, for a person to pass on."""
-    encoded = msgspec.msgpack.encode(ticket)
-    return PREFIX + _digits(encoded + _checksum(encoded))
+    return PREFIX + with_checksum(msgspec.msgpack.encode(ticket))
 
 
 def parse_ticket(text: str) -> Ticket:
@@ -95,7 +94,7 @@ def parse_ticket(text: str) -> Ticket:
     plain = "".join(text.split()).lower()
     if not plain.startswith(PREFIX):
         raise InvalidError("ticket", _NO_TICKET)
-    encoded = _without_checksum(plain.removeprefix(PREFIX))
+    encoded = without_checksum(plain.removeprefix(PREFIX), "ticket")
     try:
         ticket = _DECODER.decode(encoded)
     except (msgspec.DecodeError, UnicodeDecodeError):
@@ -105,15 +104,20 @@ def parse_ticket(text: str) -> Ticket:
     return ticket
 
 
-def _without_checksum(digits: str) -> bytes:
+def with_checksum(encoded: bytes) -> str:
+    """Return bytes and their checksum as base32 digits."""
+    return _digits(encoded + _checksum(encoded))
+
+
+def without_checksum(digits: str, field: str) -> bytes:
     """Return the bytes before the checksum, or raise `InvalidError`."""
     try:
         summed = base64.b32decode(digits.upper() + "=" * (-len(digits) % 8))
     except (binascii.Error, ValueError):
-        raise InvalidError("ticket", _INCOMPLETE) from None
+        raise InvalidError(field, _INCOMPLETE) from None
     encoded, checksum = summed[:-CHECKSUM_BYTES], summed[-CHECKSUM_BYTES:]
     if _checksum(encoded) != checksum or _digits(summed) != digits:
-        raise InvalidError("ticket", _INCOMPLETE)
+        raise InvalidError(field, _INCOMPLETE)
     return encoded
 
 

@@ -13,8 +13,7 @@ from dataclasses import dataclass, field
 from typing import Final
 from urllib.parse import parse_qs, quote, urlsplit
 
-import msgspec
-
+from crdt.confidential import Confidential
 from crdt.errors import InvalidError
 from crdt.keys.phrase import word_list
 from fractality_client.messages import Message
@@ -37,7 +36,7 @@ class PairingCode:
     """The code of one invitation."""
 
     nameplate: int
-    """1 to 99. Announced on the local network while the invitation is open."""
+    """1 to 99, announced on the local network; 0 if the invitation lasts for days."""
     words: tuple[str, str] = field(repr=False)
 
     def __str__(self) -> str:
@@ -49,13 +48,15 @@ class PairingCode:
         return f"fractality/1 pairing code\0{self}".encode()
 
 
-class PairingLink(msgspec.Struct, frozen=True):
+class PairingLink(Confidential, frozen=True):
     """The content of a QR code: the pairing code and the addresses of the inviter."""
 
     code: PairingCode
     addresses: Sequence[str] = ()
     relays: Sequence[str] = ()
     """The relays at which the inviter also waits."""
+    secret: bytes = b""
+    """That of a pasted invitation, which gives its ntfy topic."""
 
 
 def new_code(randomness: bytes) -> PairingCode:

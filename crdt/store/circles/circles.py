@@ -170,6 +170,17 @@ def write_invitation(connection: apsw.Connection, invitation: StoredInvitation) 
     )
 
 
+def expire_invitations(
+    connection: apsw.Connection, circle: CircleId, now_ms: int
+) -> None:
+    """End all tickets of a circle now. Their holders are told that they expired."""
+    connection.execute(
+        "UPDATE circle_invitation SET uses_left = 0, expires_ms = min(expires_ms, ?)"
+        f" WHERE circle = {CIRCLE_NUMBER}",
+        (now_ms, circle),
+    )
+
+
 def drop_expired_invitations(connection: apsw.Connection, before_ms: int) -> None:
     """Delete the tickets that expired by a time."""
     connection.execute(

@@ -1,6 +1,10 @@
 """Exports the phone app's files, and checks the web host that serves them."""
 
+import io
 import shutil
+import sys
+import zipfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 from urllib.parse import urlsplit
@@ -11,6 +15,7 @@ from fractality_client.messages import Message
 
 SITE: Final = Path(daemon.__file__).with_name("page") / "site"
 _APP: Final = SITE / "phone"
+ADDRESS_FILE: Final = "phone-app.txt"
 _MANIFEST: Final = "manifest.json"
 _ASK_SECONDS: Final = 10
 _MANIFEST_BYTES: Final = 4096
@@ -43,6 +48,21 @@ def write_app(folder: Path) -> None:
     (folder / "files").mkdir(parents=True, exist_ok=True)
     for name, path in files.items():
         shutil.copyfile(path, folder / name)
+
+
+def zipped_app() -> bytes:
+    """Return the phone app as a ZIP file, or raise `ConflictError`."""
+    with zipfile.ZipFile(zipped := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, path in sorted(app_files().items()):
+            archive.writestr(name, path.read_bytes())
+    return zipped.getvalue()
+
+
+def packaged_address() -> str | None:
+    """Return the app's address that the builder of this package has named, if any."""
+    with suppress(OSError, ValueError, InvalidError):
+        return app_address(Path(sys.prefix, ADDRESS_FILE).read_text("utf-8"))
+    return None
 
 
 def app_address(text: str, field: str = "app") -> str:
@@ -84,8 +104,7 @@ def check_host(address: str) -> None:
         message = Message(
             "phone.app_not_found",
             "The app is not at this address, or this device does not trust its"
-            " certificate. Nothing was changed. Put the files of 'fractality phone"
-            " files' there first.",
+            " certificate. Nothing was changed. Put the app's files there first.",
         )
         raise ConflictError(message)
 

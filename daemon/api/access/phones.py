@@ -19,7 +19,7 @@ from crdt.errors import (
 )
 from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
-from daemon.access.phone_server.app_files import app_address, check_host
+from daemon.access.phone_server.app_files import app_address, check_host, zipped_app
 from daemon.access.phone_server.invitation import PhoneInvitationState
 from daemon.access.phone_server.outbox import (
     MAX_ENTRY_BYTES,
@@ -39,6 +39,7 @@ from fractality_client.messages import Message
 
 _MOST_ADDRESSES: Final = 4
 """The maximum number of addresses in a QR code; more would make it hard to scan."""
+_ZIP: Final = "application/zip"
 _NO_HOST: Final = Message(
     "phone.no_app_address",
     "A phone installs the app from an HTTPS address, and none is set. A relay of your"
@@ -150,6 +151,12 @@ async def get_invitation(call: Call) -> web.Response:
 async def get_hosts(call: Call) -> web.Response:
     """Ask each relay with an HTTPS address for the app. This changes no setting."""
     return json_response(PhoneHostsDocument(await call.service.phones.apps_at_relays()))
+
+
+@route("GET /v1/phones/app", "Download the phone app", {200: _ZIP})
+async def get_app(_: Call) -> web.Response:
+    """Return the files of the phone app, to put on a web host with HTTPS."""
+    return web.Response(body=await asyncio.to_thread(zipped_app), content_type=_ZIP)
 
 
 @route("POST /v1/phones", "Pair the phone that asks", {204: None})

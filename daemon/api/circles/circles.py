@@ -19,7 +19,10 @@ from daemon.circles.members.overview import CircleView, MemberView
 from daemon.circles.members.waiting_joins import WaitingCircle
 from daemon.circles.publishing.question import question_of
 from daemon.formats.timestamps import format_time
+from daemon.sync.pairing.invitation_topics import works_from_anywhere
 from fractality_client.messages import Message
+from transport.pairing.circle_ticket import parse_ticket
+from transport.pairing.invitation_text import find_invitation
 
 _ONE = 10_000
 _PRESET_NAMES: Final[Mapping[Preset, shapes.PresetName]] = {
@@ -97,8 +100,20 @@ async def leave_circle(call: Call) -> web.Response:
 async def post_invite(call: Call, body: shapes.InviteContent) -> web.Response:
     """Make a ticket with which others can join a circle."""
     ticket, expires_ms = await circle_of(call).invite(body.uses, body.valid_seconds)
-    document = shapes.InviteDocument(ticket, format_time(expires_ms), body.uses)
+    anywhere = works_from_anywhere(parse_ticket(ticket).addresses)
+    document = shapes.InviteDocument(
+        ticket, format_time(expires_ms), body.uses, anywhere
+    )
     return json_response(document, HTTPStatus.CREATED)
+
+
+@route(
+    "DELETE /v1/circles/{id}/invites", "Revoke the tickets for a circle", {204: None}
+)
+async def delete_invites(call: Call) -> web.Response:
+    """End all tickets that this device has given for a circle."""
+    await circle_of(call).revoke_tickets()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
 @route(
@@ -109,20 +124,20 @@ async def post_invite(call: Call, body: shapes.InviteContent) -> web.Response:
 async def join_circle(call: Call, body: shapes.JoinCircleContent) -> web.Response:
     """Join a circle with a ticket.
 
-    If the inviter's device does not answer, the request waits at a relay, if the ticket
-    names one. Then the answer is 202.
+    If the inviter's device does not answer, the request waits, if the ticket names a
+    relay or an ntfy server. Then the answer is 202.
     """
-    circles = call.service.circles
+    circles, ticket = call.service.circles, find_invitation(body.ticket)
     try:
         circle = await circles.join(
-            body.ticket,
+            ticket,
             body.alias,
             accepts_reader=body.accepts_reader,
             accepts_map=body.accepts_map,
             accepts_guests=body.accepts_guests,
         )
     except NobodyAnswersError:
-        waiting = await circles.waiting.add(body.ticket, body.alias)
+        waiting = await circles.waiting.add(ticket, body.alias)
         if waiting is None:
             raise
         return json_response(_waiting_document(waiting), HTTPStatus.ACCEPTED)

@@ -79,6 +79,8 @@ class InviteDocument(Confidential, frozen=True):
     ticket: str
     expires_at: str
     uses: int
+    anywhere: bool = False
+    """Whether it works from other networks."""
 
 
 class MemberDocument(msgspec.Struct, frozen=True):

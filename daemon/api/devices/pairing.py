@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from http import HTTPStatus
-from typing import Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final, cast
 
 import msgspec
 from aiohttp import web
@@ -12,6 +12,8 @@ from crdt.confidential import Confidential
 from crdt.errors import ConflictError
 from crdt.ids import format_id
 from crdt.keys.identity import check_name
+from crdt.roster.member_names import member_of
+from crdt.store.invitations import IssuedInvitation
 from daemon.api.devices.devices import NamedId
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
@@ -19,14 +21,23 @@ from daemon.api.service import Service
 from daemon.api.shapes import Request
 from daemon.formats.timestamps import format_time
 from daemon.sync.pairing.afar import parse_place
+from daemon.sync.pairing.invitation_topics import works_from_anywhere
 from daemon.sync.pairing.joining import PairingLostError
-from daemon.sync.pairing.nearby import endpoints
-from daemon.sync.pairing.pairing import InvitationStatus, MemberOffer
+from daemon.sync.pairing.nearby import endpoints, own_addresses
+from daemon.sync.pairing.pairing import InvitationStatus, MemberOffer, OpenInvitation
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
-from transport.pairing.pairing_code import parse_link
+from transport.pairing.invitation_text import (
+    PastedInvitation,
+    format_invitation,
+    parse_pasted,
+)
+
+if TYPE_CHECKING:
+    from transport.pairing.messages import OfferedRole
 
 MAX_WAIT_SECONDS: Final = 30
+_PASTED_ADDRESSES: Final = 4
 
 
 class Opened(Confidential, frozen=True):
@@ -47,6 +58,11 @@ class Opened(Confidential, frozen=True):
     """Address of this device for a new device in another home, if it has one."""
     relay: str | None = None
     """Address of a relay at which this device waits, for one in another network."""
+    invitation: str = ""
+    """The text to paste on the other device, instead of the code and an address."""
+    invitation_expires_at: str = ""
+    anywhere: bool = False
+    """Whether `invitation` works from other networks."""
 
 
 class PairingStanding(WithMessages, frozen=True):
@@ -77,7 +93,7 @@ class JoinContent(Confidential, Request, frozen=True):
     """The code of an invitation."""
 
     code: str
-    """The code as it was typed, or the link in the QR code."""
+    """The code as it was typed, the link in the QR code, or a pasted invitation."""
     endpoint: str | None = None
     """Address of the inviter or its relay; else the local network is searched."""
     name: str | None = None
@@ -118,23 +134,55 @@ async def post_pairing(call: Call) -> web.Response:
     return json_response(await open_invitation(call.service), HTTPStatus.CREATED)
 
 
-async def open_invitation(service: Service, offer: MemberOffer | None = None) -> Opened:
+async def open_invitation(
+    service: Service,
+    offer: MemberOffer | None = None,
+    lasting: IssuedInvitation | None = None,
+) -> Opened:
     """Open a pairing invitation for the person's own device or, with `offer`, for a
-    member's.
+    member's. Its text to paste is that of `lasting`, if given.
     """
     svg = await asyncio.to_thread(_load_svg)
     opened = await service.peering.pairing.open(offer)
     outer = service.mesh.outer.state.address
+    expires_ms = service.wall_ms() + opened.lifetime_ms
+    pasted = _pasted(service, offer, lasting or opened, expires_ms)
     return Opened(
+        invitation=format_invitation(pasted),
+        invitation_expires_at=format_time(pasted.expires_ms),
+        anywhere=bool(pasted.relays) or works_from_anywhere(pasted.addresses),
         code=opened.code,
         qr=svg(opened.link),
         link=opened.link,
-        expires_at=format_time(service.wall_ms() + opened.lifetime_ms),
+        expires_at=format_time(expires_ms),
         endpoint=opened.endpoint,
         relay=opened.relay,
         endpoints=endpoints(service.mesh.device_addresses.peer_port),
         outer=None if outer is None else str(outer),
     )
+
+
+def _pasted(
+    service: Service,
+    offer: MemberOffer | None,
+    given: OpenInvitation | IssuedInvitation,
+    expires_ms: int,
+) -> PastedInvitation:
+    mesh, identity = service.mesh, service.identity
+    own = own_addresses(mesh.device_addresses.peer_port, mesh.outer)
+    pasted = PastedInvitation(
+        secret=given.secret,
+        expires_ms=expires_ms,
+        addresses=(*own[:_PASTED_ADDRESSES], *service.internet.addresses),
+        name=identity.person_name if offer else identity.device_name,
+        role=cast("OfferedRole", offer.role.value) if offer else "",
+        member=offer.member if offer else "",
+        inviter=member_of(identity.device_name) if offer else "",
+    )
+    if isinstance(given, IssuedInvitation):
+        return msgspec.structs.replace(pasted, expires_ms=given.expires_ms)
+    relays = (given.relay,) if given.relay else ()
+    return msgspec.structs.replace(pasted, code=given.code, relays=relays)
 
 
 @route("GET /v1/pairing", "Get the status of the invitation", {200: PairingStanding})
@@ -161,7 +209,7 @@ async def delete_pairing(call: Call) -> web.Response:
 )
 async def post_join(call: Call, body: JoinContent) -> web.Response:
     """Make this device belong to the person who invited it."""
-    link = parse_link(body.code)
+    link = parse_pasted(body.code)
     given = body.endpoint
     address = None if given is None else parse_place(given, "endpoint")
     name = call.service.identity.device_name if body.name is None else body.name

@@ -44,6 +44,7 @@ from daemon.circles.members.inviting import Inviting, InvitingDeps
 from daemon.circles.members.open_sharing import OpenSharing, SharingDeps, bring_anchor
 from daemon.circles.members.overview import CircleView, circle_view
 from daemon.circles.members.participation import Participation, ParticipationDeps
+from daemon.circles.members.ticket_topics import TicketTopics
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
@@ -89,6 +90,7 @@ class Circle:
             ),
         )
         self.ticket_boxes: Final = self.participation.ticket_boxes(self.inviting)
+        self._ticket_topics = TicketTopics(self.inviting, deps.participation.internet)
         self.history: Final = ConsensusHistory(stored.id, deps.store, clocks.wall_ms)
         reader = reading_relay(decode_founding(stored.founding, stored.id))
         sharing = SharingDeps(deps.store, clocks, lambda: self.participation.is_paused)
@@ -153,8 +155,10 @@ class Circle:
                     asyncio.TaskGroup() as tasks,
                 ):
                     answering = tasks.create_task(self.ticket_boxes.run())
+                    listening = tasks.create_task(self._ticket_topics.run())
                     await self.participation.ended.wait()
                     answering.cancel()
+                    listening.cancel()
                 await self._note_left()
             await asyncio.Event().wait()
 
@@ -162,6 +166,7 @@ class Circle:
         """Poll the circle's relays now."""
         self.participation.boxes.check_now()
         self.ticket_boxes.check_now()
+        self._ticket_topics.check_now()
         if self.sharing is not None:
             self.sharing.check_now()
 
@@ -179,7 +184,13 @@ class Circle:
         """
         made = await self.inviting.invite(uses, valid_seconds)
         self.ticket_boxes.expect()
+        self._ticket_topics.check_now()
         return made
+
+    async def revoke_tickets(self) -> None:
+        """End all tickets that this device has given."""
+        await self.inviting.revoke()
+        self._ticket_topics.check_now()
 
     async def remove(self, member: AuthorKey) -> None:
         """Remove a member for good; the others get a new key.
@@ -293,6 +304,7 @@ class Circle:
         self.consensus.put(change.contributions)
         if change.are_members_changed:
             self.consensus.members_changed()
+            self._ticket_topics.check_now()
         self.participation.changed(change)
         if self.sharing is not None:
             self.sharing.changed(change)

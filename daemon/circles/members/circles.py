@@ -95,7 +95,7 @@ class Circles(RunningPart, MeshListener):
         self._threads = ThreadPoolExecutor(1, "consensus")
         self._circle_deps = CircleDeps(store, deps, self._threads, on_change)
         self.waiting: Final = WaitingJoins(self._waiting_deps(), self._tasks)
-        """Requests of this person that wait at relays."""
+        """Requests of this person that wait for their inviters."""
         self._is_paused = False
         self._on_open = on_open
 
@@ -352,7 +352,7 @@ class Circles(RunningPart, MeshListener):
             clocks.wall_ms,
             lambda ticket, alias: apply_with(self._identity, ticket, alias, self._card),
             self._enter,
-            self._join_deps.leave_seconds,
+            self._join_deps,
         )
 
     def _card(self, who: CircleIdentity) -> bytes:

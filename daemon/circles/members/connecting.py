@@ -8,17 +8,21 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from contextlib import AsyncExitStack
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from contextlib import AsyncExitStack, suppress
 from typing import Final
 
+from crdt.errors import FractalityError
 from crdt.ids import DeviceId
 from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
+from daemon.circles.members.introducing import CircleIntroductions
 from daemon.circles.members.neighbours import farther, neighbours
+from daemon.circles.members.sessions import CircleSessions
 from daemon.core.clocks import Clocks
-from daemon.sync.connections.calling import Introducing
 from daemon.sync.connections.connector import Connector
+from daemon.sync.connections.forwarding import SignalForwarder
+from daemon.sync.connections.internet import Internet
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.dialing.policy import DialPolicy
 from transport.discovery.local_addresses import local_addresses
@@ -41,15 +45,22 @@ class Connecting(RunningPart):
     def __init__(
         self,
         who: CircleIdentity,
-        run_session: Callable[[Link], Awaitable[None]],
+        sessions: CircleSessions,
         clocks: Clocks,
         servers: IceServers,
-        introducing: Introducing,
+        introducing: CircleIntroductions,
+        *,
+        internet: Internet,
+        outer_addresses: Callable[[], Sequence[str]],
     ) -> None:
-        """`run_session` runs a session on each new link."""
+        """It is also the circle's `MeetingGroup`."""
+        self.outer_addresses: Final = outer_addresses
+        self.introduction: Final = introducing.own_card
+        self._introducing = introducing
+        self._jobs = asyncio.TaskGroup()
         self._me = who.device.device
         self._author = who.author_key
-        self._run_session = run_session
+        self._run_session = sessions.run_session
         self._clocks = clocks
         self._known: Mapping[DeviceId, KnownDevice] = {}
         self._guests: dict[DeviceId, int] = {}
@@ -62,18 +73,31 @@ class Connecting(RunningPart):
             DialPolicy(self._me, clocks.dice),
             clocks=clocks,
             servers=servers,
+            internet=internet,
+            group=self,
             introducing=introducing,
             converse=self._run_link,
-            forward=_forward,
+            forward=self._forward,
             answering=self._expect_link,
         )
         self._switchboard = self._connector.switchboard
         self.meetings: Final = self._connector.meetings
+        self.ntfy: Final = self._connector.ntfy
         self.connections: Final = self._connector.connections
+        self.signals: Final = SignalForwarder(
+            self._me,
+            self.others,
+            clocks,
+            send=sessions.forward,
+            answer=self._switchboard.answer,
+            run_in_background=self._run_in_background,
+            linked=lambda: sessions.peers.intersection(self.others()),
+        )
         self._is_open = False
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to dial known devices."""
+        await parts.enter_async_context(self._jobs)
         await parts.enter_async_context(self._connector)
         await run_with(parts, self._keep_choosing())
         self._is_open = True
@@ -93,15 +117,33 @@ class Connecting(RunningPart):
 
     def update_devices(self, known: Mapping[DeviceId, KnownDevice]) -> None:
         """Replace the known devices and their addresses."""
-        is_alone = all(ip.is_loopback for ip in local_addresses())
-        now_ms, former = self._clocks.wall_ms(), self._known
-        self._known = known
+        former, self._known = self._known, known
         self._choose_links()
         for device, each in known.items():
             if former.get(device) != each:
-                named = [(device, address) for address in each.addresses]
-                self._book.learn_from_peer(device, named, now_ms, is_alone=is_alone)
-                self._pass_addresses(device)
+                self.learn_addresses(device, each.addresses)
+
+    def learn_addresses(self, device: DeviceId, addresses: Sequence[str], /) -> None:
+        """Also dial a device at addresses that it has named."""
+        is_alone = all(ip.is_loopback for ip in local_addresses())
+        named, now_ms = [(device, each) for each in addresses], self._clocks.wall_ms()
+        self._book.learn_from_peer(device, named, now_ms, is_alone=is_alone)
+        self._pass_addresses(device)
+
+    def others(self) -> Collection[DeviceId]:
+        """Return the other devices of present members."""
+        present = {
+            device for device, each in self._known.items() if not each.is_removed
+        }
+        return present - {self._me}
+
+    async def take_introduction(self, _: DeviceId, shown: bytes, /) -> None:
+        """Store the card of an unknown device. Raises a `FractalityError`."""
+        await self._introducing.take_card(shown)
+
+    def expect(self, device: DeviceId, /) -> None:
+        """Allow a link to a device, even if it is no ring neighbour."""
+        self._add_guest(device)
 
     def network_changed(self) -> None:
         """Dial again: this machine woke up or has other addresses."""
@@ -118,6 +160,19 @@ class Connecting(RunningPart):
     def linked(self) -> frozenset[DeviceId]:
         """The connected devices."""
         return self.connections.linked
+
+    async def _forward(self, peer: DeviceId, offer: bytes) -> bytes | None:
+        """Send an offer through other members; not blindly, for many are off."""
+        if not self.ntfy.expects_offers:
+            return None
+        return await self.signals.forward_offer(peer, offer)
+
+    def _run_in_background(self, job: Awaitable[None]) -> None:
+        async def guarded() -> None:
+            with suppress(FractalityError):  # its sender dials again
+                await job
+
+        self._jobs.create_task(guarded())
 
     def _member(self, device: DeviceId, /) -> KnownDevice | None:
         return self._known.get(device)
@@ -203,7 +258,3 @@ class Connecting(RunningPart):
                 turn_ends = clock() + TURN_SECONDS
                 self._turn += 1
             self._choose_links()
-
-
-async def _forward(peer: DeviceId, offer: bytes) -> bytes | None:
-    """Return no answer: devices of a circle do not forward offers."""

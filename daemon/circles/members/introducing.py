@@ -119,6 +119,17 @@ class CircleIntroductions:
         )
         return seal_to(card.hpke_key, self._info(_ANSWERED, card.device), encoded)
 
+    def own_card(self) -> bytes:
+        """Return the encoded card of this device; empty if it has none yet."""
+        card = self._device.card
+        return b"" if card is None else card.content
+
+    async def take_card(self, encoded: bytes) -> None:
+        """Store the card of a present member's device. Raises a `FractalityError`."""
+        card = decode_card(encoded)
+        if is_present(self._records.roster, card.author) and self._may_answer():
+            await self._records.keep(ItemKind.CARD, [encoded])
+
     def _may_answer(self) -> bool:
         roster, author = self._records.roster, self._who.author_key
         return is_present(roster, author) and not self._device.is_paused

@@ -28,6 +28,7 @@ from crdt.roster.statement import Applicant
 from crdt.store.circles.circles import (
     StoredInvitation,
     drop_expired_invitations,
+    expire_invitations,
     find_invitation,
     read_open_invitations,
     write_invitation,
@@ -60,6 +61,7 @@ from transport.pairing.circle_ticket import (
     format_ticket,
     secret_hash,
 )
+from transport.rate_limit import TokenBuckets
 
 logger = logging.getLogger(__name__)
 
@@ -69,6 +71,8 @@ TOLD_MS: Final = 30 * 24 * 60 * 60 * 1000
 
 MAX_WATCHED: Final = 8
 """The number of newest tickets whose mailboxes this device polls for join requests."""
+MAX_REFUSALS: Final = 3
+"""How many holders of one ticket are told through ntfy why they are refused."""
 
 
 class InvitingDeps(msgspec.Struct, frozen=True):
@@ -94,6 +98,7 @@ class Inviting:
         self._deps = deps
         self._provisioning_cache = CircleProvisioningCache()
         self._one_at_a_time = asyncio.Lock()
+        self._refusals = TokenBuckets[bytes](MAX_REFUSALS, per_second=0)
 
     async def invite(self, uses: int, valid_seconds: int) -> tuple[str, int]:
         """Return a ticket, and when it expires in milliseconds since 1970.
@@ -126,6 +131,35 @@ class Inviting:
 
         await self._store.write(write)
         return format_ticket(ticket), ticket.expires_ms
+
+    async def revoke(self) -> None:
+        """End all tickets that this device has given."""
+        circle, now_ms = self._records.circle, self._deps.wall_ms()
+        async with self._one_at_a_time:
+            await self._store.write(
+                lambda each: expire_invitations(each, circle, now_ms)
+            )
+
+    async def is_used_up(self, ticket: bytes) -> bool:
+        """Whether the ticket with this hash of its secret admits nobody else."""
+        circle = self._records.circle
+        stored = await self._store.read(
+            lambda each: find_invitation(each, circle, ticket)
+        )
+        return stored is None or not stored.uses_left
+
+    async def answer_at_topic(self, sealed: bytes) -> bytes | None:
+        """Answer a request at an ntfy server, where each refusal costs a message."""
+        request = self.opened(sealed)
+        if request is None or self._applicant_status(request) is ApplicantStatus.GONE:
+            return None
+        answer = await self._answer(request)
+        if answer is None or (
+            isinstance(answer, CircleJoinRefused)
+            and not self._refusals.take(secret_hash(request.secret), 0)
+        ):
+            return None
+        return seal_answer(self._records.circle, request, answer)
 
     def opened(self, sealed: bytes) -> CircleJoinRequest | None:
         """Decrypt a request to join this circle; None if it is not for this circle."""

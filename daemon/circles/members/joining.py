@@ -23,9 +23,16 @@ from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import apply_to_circle, decode_founding
 from crdt.roster.statement import Statement, decode_statement
 from daemon.circles.boxes.circle_relays import relays_in
+from daemon.sync.connections.internet import Internet
+from daemon.sync.pairing.invitation_topics import (
+    InviterRoutes,
+    clients_for,
+    why_unanswered,
+)
 from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, post
+from transport.ntfy.servers import servers_in
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     AskCircle,
@@ -38,7 +45,7 @@ from transport.pairing.circle_messages import (
     CircleJoinRequest,
     CircleProvisioning,
 )
-from transport.pairing.circle_ticket import Ticket
+from transport.pairing.circle_ticket import Ticket, secret_hash
 from transport.waiting import first_answer
 
 HANDLER_NAME: Final = "circlejoin"
@@ -86,6 +93,7 @@ class JoinCircleDeps(msgspec.Struct, frozen=True):
     """The delay before a join request is retried."""
     leave_seconds: float = 20.0
     """The timeout for leaving a request at a relay when the inviter does not answer."""
+    internet: Internet = msgspec.field(default_factory=Internet)
 
 
 def founding_of(ticket: Ticket) -> Statement:
@@ -109,10 +117,45 @@ async def join_circle(
     alias, `NobodyAnswersError`, or `NotAdmittedError`.
     """
     application = apply_with(identity, ticket, alias, card_of)
+    if clients_for(deps.internet, ticket.addresses):
+        return await join_at_topic(application, deps, waits=False)
     joining = application.joiner(deps.randomness)
-    turns = FEW_REPEATS if relays_in(ticket.addresses) else MAX_REPEATS
-    attempt = _JoinAttempt(joining, _addresses(ticket), deps, turns)
+    is_far = relays_in(ticket.addresses) or servers_in(ticket.addresses)
+    turns = FEW_REPEATS if is_far else MAX_REPEATS
+    nobody = (
+        why_unanswered(deps.internet, ticket.addresses)
+        if servers_in(ticket.addresses)
+        else join_messages((_NOBODY, _NOTHING_KEPT))
+    )
+    attempt = _JoinAttempt(joining, _addresses(ticket), deps, turns, nobody)
     return application.joined(await attempt.run())
+
+
+async def join_at_topic(
+    application: "Application", deps: JoinCircleDeps, *, waits: bool
+) -> JoinedCircle:
+    """Ask the inviter at the ticket's addresses and ntfy servers.
+
+    If it `waits`, there is no time limit. Raises like `join_circle`.
+    """
+
+    async def ask_at(address: Address, question: bytes) -> bytes:
+        return await deps.post(address, HANDLER_NAME, question)
+
+    internet, ticket = deps.internet, application.ticket
+    joining, topic = application.joiner(deps.randomness), secret_hash(ticket.secret)
+    routes = InviterRoutes(internet, topic, ticket.addresses, ask_at, waits=waits)
+    action: CircleJoinerAction = joining.start()
+    async with routes:
+        while isinstance(action, AskCircle):
+            try:
+                action = joining.receive(await routes.ask(action.message))
+            except (PostError, PeerError):
+                message = why_unanswered(internet, ticket.addresses)
+                raise NobodyAnswersError(message) from None
+    if isinstance(action, CircleJoinFailed):
+        raise NotAdmittedError(action.cause)
+    return application.joined(action.provisioning)
 
 
 class Application(Confidential, frozen=True):
@@ -217,6 +260,8 @@ class _JoinAttempt(msgspec.Struct, frozen=True):
     deps: JoinCircleDeps
     turns: int
     """The most attempts for each request."""
+    nobody: str
+    """The error text if there is no answer."""
 
     async def run(self) -> CircleProvisioning:
         """Fetch all provisioning data from the inviter. Raises like `join_circle`."""
@@ -239,7 +284,7 @@ class _JoinAttempt(msgspec.Struct, frozen=True):
                 continue
             with suppress(PeerError):
                 return self.joining.receive(answer)
-        raise NobodyAnswersError(join_messages((_NOBODY, _NOTHING_KEPT)))
+        raise NobodyAnswersError(self.nobody)
 
     async def _ask_at(
         self, address: Address, number: int, question: bytes
@@ -284,8 +329,8 @@ _NOBODY: Final = Message(
     "circle_join.no_answer",
     "The device that gave this invitation does not answer. It has to be running, and"
     " to be reachable from here at one of the addresses that the invitation names."
-    " From another network, ask for a new invitation once it has a relay or an open"
-    " port.",
+    " From another network, ask for a new one, made with “Connect over the internet”"
+    " turned on.",
 )
 _NOTHING_KEPT: Final = Message(
     "circle_join.nothing_kept", "Nothing was kept on this device; try again later."

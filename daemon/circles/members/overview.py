@@ -19,6 +19,7 @@ from daemon.circles.members.status import (
     health,
 )
 from daemon.circles.records.records import CircleRecords
+from daemon.sync.devices.obstacles import apart_at_ntfy
 from transport.circle_sync.actions import CircleEnd
 
 
@@ -128,6 +129,7 @@ def circle_health(
             do_results_differ=participation.do_results_differ,
             is_disk_full=participation.sessions.last_end is CircleEnd.DISK_FULL,
             last_end=participation.sessions.last_end,
+            obstacle=apart_at_ntfy(participation.connecting.ntfy, participation.known),
         )
     )
 

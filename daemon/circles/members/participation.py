@@ -33,6 +33,7 @@ from daemon.circles.boxes.circle_relays import (
     own_relays,
     with_relays,
 )
+from daemon.circles.boxes.former_epochs import former_epochs
 from daemon.circles.boxes.ticket_boxes import TicketBoxes, TicketDesk
 from daemon.circles.members.connecting import Connecting
 from daemon.circles.members.directory import (
@@ -47,11 +48,13 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.core.clocks import Clocks
+from daemon.sync.connections.internet import Internet
 from daemon.sync.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
-from transport.circle_sync.actions import CircleEnd, CircleNews
+from transport.circle_sync.actions import CircleEnd, CircleNews, SignalReceived
 from transport.circle_sync.frames import CircleSetState, ModerationState, SetSummary
 from transport.lifetime import RunningPart, run_with
 from transport.links.ice_servers import IceServers
+from transport.pairing.circle_ticket import MAX_TICKET_ADDRESSES
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -83,6 +86,8 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
     """Returns the relays of this person."""
     reach_box: ReachBox = reaching_as(None)
     meet: MeetAtRelay | None = None
+    internet: Internet = msgspec.field(default_factory=Internet)
+    outer_addresses: Callable[[], Sequence[str]] = tuple
 
     def places(self, circle: CircleId, named: Iterable[str] = ()) -> tuple[str, ...]:
         """Return where members of a circle reach this device: addresses, then relays.
@@ -125,10 +130,12 @@ class Participation(RunningPart):
         self.introductions: Final = CircleIntroductions(who, records, self, self._find)
         self.connecting = Connecting(
             who,
-            self.sessions.run_session,
+            self.sessions,
             deps.clocks,
             deps.servers,
             self.introductions,
+            internet=deps.internet,
+            outer_addresses=deps.outer_addresses,
         )
         self.boxes: Final = CircleBoxes(
             records, deps.reach_box, self._box_use, self._is_due.set
@@ -195,8 +202,10 @@ class Participation(RunningPart):
             self._joined_ms = self._deps.clocks.steady_ms()
 
     def ticket_addresses(self) -> tuple[str, ...]:
-        """Return where somebody with a ticket reaches this device, relays last."""
-        return with_relays(self._deps.addresses(), self._ticket_relays())
+        """Return where somebody with a ticket reaches this device, servers last."""
+        relays, servers = self._ticket_relays(), self._deps.internet.addresses
+        room = MAX_TICKET_ADDRESSES - len(relays) - len(servers)
+        return with_relays(self._deps.addresses()[:room], relays) + servers
 
     def ticket_boxes(self, desk: TicketDesk) -> TicketBoxes:
         """Return a poller that passes the join requests waiting at relays to `desk`."""
@@ -288,6 +297,21 @@ class Participation(RunningPart):
             {(each, epoch): partial(meet, each, keys, device) for each in relays}
         )
 
+    def _attend_topics(self) -> None:
+        """Listen at ntfy servers, if there is anybody to meet.
+
+        The circle's topic derives from its first epoch. A person's new device has no
+        key yet, so their devices have a second topic.
+        """
+        membership, secrets = self._records.membership, []
+        epochs = (*former_epochs(membership), membership.present_epoch)
+        if epochs[0] is not None:
+            secrets.append(epochs[0].secret)
+        if len(self._own) > 1:
+            secrets.append(self._who.author.person_secret)
+        is_alone = self._is_gone() or not self.connecting.others()
+        self.connecting.ntfy.attend(*(() if is_alone else secrets))
+
     def _may_have(self, device: DeviceId, kind: ItemKind) -> bool:
         """Whether a device may get and send items of a kind."""
         if kind is ItemKind.STATEMENT:
@@ -301,8 +325,11 @@ class Participation(RunningPart):
         return BoxUse(kinds, self.is_paused)
 
     def _report(self, device: DeviceId, news: CircleNews) -> None:
-        self._joined_ms = None
-        self.sessions.report(device, news)
+        if not isinstance(news, SignalReceived):
+            self._joined_ms = None
+            self.sessions.report(device, news)
+        elif device in self.connecting.others():
+            self.connecting.signals.receive(device, news.content)
 
     def _is_gone(self) -> bool:
         """Whether this person left or was removed."""
@@ -325,6 +352,7 @@ class Participation(RunningPart):
     async def _do_what_is_due(self) -> None:
         self._let_go()
         self._attend_meetings()
+        self._attend_topics()
         if self._is_gone():
             if self._is_known_to_be_gone():
                 self.ended.set()

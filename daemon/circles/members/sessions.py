@@ -23,6 +23,7 @@ from transport.circle_sync.actions import (
     CircleSessionName,
     Greeted,
     Progress,
+    SignalReceived,
     Stalled,
 )
 from transport.circle_sync.exchange import CircleExchange, CirclePort
@@ -132,6 +133,8 @@ class CircleSessions:
                 running.is_stalled = since_ms is not None
                 if running.is_stalled:
                     logger.warning("circle sync stalled")
+            case SignalReceived():
+                pass
 
     def announce_items(
         self, kind: ItemKind, names: Sequence[ItemName], *, is_own: bool
@@ -154,6 +157,11 @@ class CircleSessions:
         running = self._running.get(peer)
         progress = None if running is None else running.progress
         return progress is not None and progress.sets[kind].is_equal
+
+    def forward(self, content: bytes, peer: DeviceId) -> None:
+        """Send an offer or answer to a connected device."""
+        if (running := self._running.get(peer)) is not None:
+            running.exchange.forward(content)
 
     def stop(self, peer: DeviceId, cause: CircleEnd) -> None:
         """End the session with a device, after everything that it needs was sent."""

@@ -9,6 +9,7 @@ from typing import Final
 
 import msgspec
 
+from daemon.sync.devices.obstacles import BOTH_ON, Apart, Obstacle, explain_apart
 from fractality_client.messages import Message
 from transport.circle_sync.actions import CircleEnd
 
@@ -58,6 +59,8 @@ class Facts(msgspec.Struct, frozen=True):
     do_results_differ: bool = False
     last_end: CircleEnd | None = None
     """Why the last session ended; None if another one made progress since."""
+    obstacle: Apart | None = None
+    """Why nobody is linked, if this device meets the others at ntfy servers."""
 
 
 class HealthReport(msgspec.Struct, frozen=True):
@@ -215,13 +218,18 @@ def _alone(facts: Facts) -> HealthReport:
                 " join.",
             ),
         )
+    if facts.obstacle and facts.obstacle.obstacle is not Obstacle.OFF:
+        return HealthReport(CircleHealth.ALONE, *explain_apart(facts.obstacle))
     return HealthReport(
         CircleHealth.ALONE,
         Message("circle_sync.no_answer", "no device of the circle answers"),
-        Message(
+        BOTH_ON
+        if facts.obstacle
+        else Message(
             "circle_sync.no_answer.fix",
-            "Nothing to do if they are off. If they are in other networks, one member"
-            " needs a relay: 'fractality relay add'. You also get no answer if you"
-            " were removed from the circle.",
+            "Nothing to do if they are off. You also get no answer if you were removed"
+            " from the circle. If they are in other networks, all need “Connect over"
+            " the internet”. Run 'fractality internet on', or let one member add a"
+            " relay: 'fractality relay add'.",
         ),
     )

@@ -1,4 +1,4 @@
-"""Joins circles by requests that wait at relays until the inviter is online.
+"""Joins circles by requests that wait, at relays or here, until the inviter is online.
 
 Specification: docs/protocol/circle-joining.md, "By a relay". Rule: a request is stored
 before it is left at a relay. So it survives a restart.
@@ -20,14 +20,18 @@ from daemon.circles.boxes.circle_relays import CircleRelay, relays_in
 from daemon.circles.boxes.ticket_boxes import leave_request, read_answer
 from daemon.circles.members.joining import (
     Application,
+    JoinCircleDeps,
     JoinedCircle,
     NotAdmittedError,
+    join_at_topic,
 )
 from daemon.circles.records.store import CircleStore
 from daemon.core.faults import places
+from daemon.sync.pairing.invitation_topics import clients_for
 from daemon.sync.store_and_forward.box_client import BoxClient, ReachBox, entered
 from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import message_of
+from transport.ntfy.servers import servers_in
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     CircleJoiner,
@@ -67,10 +71,7 @@ class WaitingJoinDeps(msgspec.Struct, frozen=True):
     application: Callable[[Ticket, str | None], Application]
     enter: Callable[[JoinedCircle], Awaitable[object]]
     """Stores and opens a circle once the inviter has admitted this person."""
-    leave_seconds: float
-    """The timeout for leaving a request at a relay. After it, the person is told that
-    nobody answers.
-    """
+    joining: JoinCircleDeps
 
 
 class _Waiting(msgspec.Struct):
@@ -118,12 +119,13 @@ class WaitingJoins:
     async def add(self, ticket: str, alias: str | None) -> WaitingCircle | None:
         """Leave a request at a relay that a ticket names, and wait for the answer.
 
-        Returns None if the ticket names no relay, or no relay takes the request; then
-        nothing is kept.
+        With an ntfy server, it also waits there for the inviter. Returns None if there
+        is none, and no relay takes the request; then nothing is kept.
         """
         parsed = parse_ticket(ticket)
         circle = parsed.circle
-        if not relays_in(parsed.addresses):
+        has_topic = bool(clients_for(self._deps.joining.internet, parsed.addresses))
+        if not (has_topic or relays_in(parsed.addresses)):
             return None
         known = self._waiting.get(circle)
         if known is not None and known.refusal is None:
@@ -131,7 +133,9 @@ class WaitingJoins:
         nonce = self._deps.randomness(NONCE_BYTES)
         waiting = self._begin(WaitingJoin(ticket, alias, nonce))
         await self._write()
-        if await wait_at_most(waiting.is_left, self._deps.leave_seconds):
+        if has_topic or await wait_at_most(
+            waiting.is_left, self._deps.joining.leave_seconds
+        ):
             return waiting.shown
         if waiting.task is not None:
             waiting.task.cancel()
@@ -158,9 +162,11 @@ class WaitingJoins:
         left_ms = ticket.expires_ms - self._deps.wall_ms()
         try:
             async with asyncio.timeout(max(0, left_ms) / 1000):
-                joined = await first_answer(
-                    self._ask(waiting, each) for each in relays_in(ticket.addresses)
-                )
+                asks = [self._ask(waiting, e) for e in relays_in(ticket.addresses)]
+                if servers_in(ticket.addresses):
+                    deps = self._deps.joining
+                    asks.append(join_at_topic(waiting.application, deps, waits=True))
+                joined = await first_answer(asks)
             if joined is not None:
                 await self._deps.enter(joined)
                 del self._waiting[ticket.circle]

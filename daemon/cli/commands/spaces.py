@@ -17,11 +17,17 @@ from crdt.errors import ConflictError, FractalityError, InvalidError, NotFoundEr
 from daemon.cli.asking import ask_present_passphrase, confirm, read_words, with_source
 from daemon.cli.commands.backups import print_attachments
 from daemon.cli.commands.completion import UNAMBIGUOUS_KEY
-from daemon.cli.commands.devices.pairing import JOIN_SECONDS, await_joiner
+from daemon.cli.commands.devices.internet import internet_option, read_invitation
+from daemon.cli.commands.devices.pairing import (
+    INVITATION_MARK,
+    JOIN_SECONDS,
+    await_joiner,
+)
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.crossing_report import embedded_option, print_paths, review_crossing
 from daemon.cli.exits import Exit
 from daemon.cli.folder_path import FolderPath
+from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
@@ -45,6 +51,7 @@ _ROLES: Final = {
     "writer": "a writer, who can read and write",
     "reader": "a reader, who cannot write",
 }
+_OF_LASTING: Final = ("invitation", "invitation_expires_at", "anywhere")
 _SYNC_SECONDS: Final = 120
 _relay_option = click.option(
     "--relay/--no-relay",
@@ -213,6 +220,9 @@ def list_spaces(session: Session) -> None:
         if each["closed"]:
             click.echo(safe_line(f"{each['name']} is closed: {each['closed']}"))
             hint("For a fix: fractality doctor")
+    for each in answer.get("requests", ()):
+        state = each["refusal"] or f"It is joined when {each['inviter']} is online."
+        click.echo(safe_line(f"{each['name']}: {state}"))
     for each in answer.get("elsewhere", ()):
         state = "is being joined" if each["following"] else "is not on this device"
         click.echo(f"{safe_line(each['name'])} {state}.")
@@ -237,9 +247,22 @@ def _row(found: Document) -> tuple[str, ...]:
 @click.argument("member")
 @click.option("--read-only", is_flag=True, help="Invite a reader, who cannot write.")
 @click.option("--admin", is_flag=True, help="Invite an admin, who can invite others.")
+@click.option(
+    "--days",
+    type=WholeNumber(1, 30),
+    help="Print an invitation that lasts for this many days, instead of waiting.",
+)
+@click.option("--revoke", is_flag=True, help="End the invitation that --days made.")
 @pass_session
 def invite(
-    session: Session, *, which: str, member: str, read_only: bool, admin: bool
+    session: Session,
+    *,
+    which: str,
+    member: str,
+    read_only: bool,
+    admin: bool,
+    days: int | None,
+    revoke: bool,
 ) -> None:
     """Show a code by which one device of MEMBER joins SPACE, and wait for it.
 
@@ -255,9 +278,27 @@ def invite(
     chosen = _shared(client, which)
     role = "reader" if read_only else "admin" if admin else None
     path = f"{_SPACES}/{chosen['id']}/invitations"
-    opened = client.call("POST", path, _given(member=member, role=role))
+    if revoke:
+        client.call("DELETE", f"{path}/{quote(member, safe='')}")
+        hint(f"Revoked the invitation for {safe_line(member)}.")
+        return
+    asked = _given(member=member, role=role) | ({"days": days} if days else {})
+    opened = client.call("POST", path, asked)
     inside = msgspec.structs.replace(client, space=chosen["id"])
-    await_joiner(session, inside, opened, "space join")
+    if days is None:
+        await_joiner(session, inside, opened, "space join")
+        return
+    inside.call("DELETE", "/v1/pairing")  # its short code is not shown
+    if session.as_json:
+        print_json({name: opened[name] for name in _OF_LASTING})
+        return
+    until = safe_line(opened["invitation_expires_at"])[:16].replace("T", " ")
+    where = "from any network" if opened["anywhere"] else "only in this network"
+    hint(
+        f"This invitation works once, {where}, until {until} UTC. Anybody who has it"
+        " can join, so send it over a private channel."
+    )
+    click.echo(safe_line(opened["invitation"]))
 
 
 @space.command(short_help="Join a shared space with a code.")
@@ -275,6 +316,7 @@ def invite(
     type=FolderPath(),
     help="Sync its notes with this new folder, which may be inside your vault.",
 )
+@internet_option
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def join(
@@ -284,9 +326,10 @@ def join(
     endpoint: str | None,
     device: str | None,
     folder: Path | None,
+    may_use_internet: bool,
     yes: bool,
 ) -> None:
-    """Join a shared space, using the CODE that 'fractality space invite' shows.
+    """Join a shared space, using the CODE or invitation from 'fractality space invite'.
 
     The command shows the space, your role and who invites you, and asks before it
     joins. Your other devices follow. The members see nothing of your personal space.
@@ -302,7 +345,39 @@ def join(
         code = click.prompt("Code", err=True)
     if endpoint is None and sys.stderr.isatty():
         hint("Looking for the inviting device …")
-    offer = client.call("POST", _JOINING, _given(code=code, endpoint=endpoint))
+    offer: Document = {}
+    if INVITATION_MARK in code:
+        offer = read_invitation(client, code, may_use_internet=may_use_internet)
+    can_wait = offer.get("can_wait") and endpoint is None
+    if not can_wait:
+        offer = client.call("POST", _JOINING, _given(code=code, endpoint=endpoint))
+    _ask_about_offer(client, offer, yes=yes)
+    if can_wait:
+        joined = client.call(
+            "POST", f"{_SPACES}/requests", _given(code=code, device=device)
+        )
+    else:
+        joined = client.call("POST", f"{_JOINING}/accept", _given(device=device))
+    if not joined:
+        hint("The inviting device is off. This device joins as soon as both are on.")
+        if folder is not None:
+            hint("Add the folder then: fractality folder add FOLDER --space SPACE")
+        if session.as_json:
+            print_json({"waiting": True})
+        return
+    if session.as_json:
+        print_json(joined)
+    else:
+        click.secho(f"Joined the space {safe_line(joined['name'])}.", fg="green")
+        hint(f"To see its notes: fractality list --space {_argument(client, joined)}")
+    if folder is not None:
+        _add_folder(
+            replace(client, space=joined["id"]), folder, may_ask=not session.as_json
+        )
+
+
+def _ask_about_offer(client: Client, offer: Document, *, yes: bool) -> None:
+    """End the command, and decline the offer, unless the person agrees."""
     try:
         text = (
             f"{offer['inviter']} invites you to the space {offer['name']}. You would be"
@@ -314,16 +389,6 @@ def join(
         with contextlib.suppress(FractalityError):
             client.call("POST", f"{_JOINING}/decline")
         raise
-    joined = client.call("POST", f"{_JOINING}/accept", _given(device=device))
-    if session.as_json:
-        print_json(joined)
-    else:
-        click.secho(f"Joined the space {safe_line(joined['name'])}.", fg="green")
-        hint(f"To see its notes: fractality list --space {_argument(client, joined)}")
-    if folder is not None:
-        _add_folder(
-            replace(client, space=joined["id"]), folder, may_ask=not session.as_json
-        )
 
 
 def _add_folder(client: Client, folder: Path, *, may_ask: bool) -> None:

@@ -18,7 +18,8 @@ from daemon.core.home.home import CONFIG_NAME
 from daemon.core.home.public_url import parse_public_url
 from fractality_client.messages import Message
 from transport.addresses import parse_address
-from transport.links.ice_servers import IceServers
+from transport.links.ice_servers import IceServers, parse_turn_server
+from transport.ntfy.servers import parse_servers
 
 _LOOKALIKES: Final = {
     "Zs": "Replace it with an ordinary space",
@@ -61,6 +62,14 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Whether to ask the router to forward the peer port."""
     home_router: str | None = None
     """MAC address of a router: the two settings above hold only in its network."""
+    internet: bool = False
+    """Whether to meet other devices at ntfy servers, and to ask a STUN server."""
+    ntfy_servers: str | None = None
+    """Their addresses, each with `#TOKEN` if it needs one; by default ntfy.sh."""
+    stun_server: str | None = None
+    """`host:port`; by default Cloudflare's."""
+    turn_server: str | None = None
+    """`turn://USER:PASSWORD@HOST:PORT`, if `ice` names none."""
     ice: IceServers = IceServers()
     """Servers that may help two devices to reach each other; none by default."""
     embeddings: bool = True
@@ -238,6 +247,12 @@ def _checked(name: str, value: object, *, is_text: bool) -> object:
     checked = msgspec.convert(value, kinds[name], strict=not is_text)
     if name == "public_url":
         return parse_public_url(checked)
+    if name == "ntfy_servers":
+        parse_servers(checked)
+    elif name == "turn_server":
+        parse_turn_server(checked)
+    elif name == "stun_server":
+        parse_address(checked, "it")
     return str(parse_address(checked, "it")) if name == "outer_address" else checked
 
 

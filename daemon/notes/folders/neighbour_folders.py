@@ -4,31 +4,47 @@ import asyncio
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, Final, Protocol, TypeAlias, TypeVar
 
 from crdt.errors import StoreError
 from crdt.graph.moves import PERSONAL
 from crdt.graph.records import Node
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes.folders.graph.twins import baseline_of
 from daemon.notes.folders.kept_folder import KeptFolder
 from daemon.notes.folders.late_saves import KeptSave, SaveOutcome
 from daemon.notes.folders.moved_files import Neighbour
 from fractality_client.messages import Message
 
-if TYPE_CHECKING:
-    from daemon.notes.folders.notes_folders import NotesFolders
-
 _CLOSED: Final = Message("space.store_failed", "Its store has failed.")
 ForwardInLoop: TypeAlias = Callable[
     [str, Node, Sequence[bytes], bytes], Coroutine[Any, Any, SaveOutcome]
 ]
 """`OtherSpaces.forward_save` in the event loop. It first takes the node's space."""
+_Answer = TypeVar("_Answer")
+
+
+class _SpaceFolders(Protocol):
+    """The members of `NotesFolders` that are used here."""
+
+    forward_save: ForwardInLoop | None
+
+    @property
+    def space(self) -> str | None: ...
+
+    @property
+    def other_spaces(self) -> Callable[[], Sequence["_SpaceFolders"]]: ...
+
+    def running(self) -> list[tuple[NotesFolder, KeptFolder | None]]: ...
+
+    def in_owner(self, task: Callable[[Replica], _Answer]) -> _Answer: ...
 
 
 class NeighbourFolders:
     """The `OtherSpaces` of one space's folders."""
 
-    def __init__(self, own: "NotesFolders", loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(self, own: _SpaceFolders, loop: asyncio.AbstractEventLoop) -> None:
         self._own, self._loop = own, loop
 
     def neighbours(self) -> list[Neighbour]:
@@ -62,7 +78,7 @@ def _closing() -> Iterator[None]:
         raise StoreError(_CLOSED) from error
 
 
-def _settled(space: "NotesFolders", path: str, kept: KeptFolder | None) -> set[str]:
+def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
     with _closing():
         entries = space.in_owner(partial(baseline_of, folder=path))
     return {e.path for e in entries} - (kept.cycle.arrivals.paths() if kept else set())

@@ -37,6 +37,8 @@ ENROL: Final = "enrol"
 """The name of the peer port's handler for introductions (roster exchanges)."""
 TCP_SECONDS: Final = 0.5
 """TCP timeout for addresses that did not answer the offer, if a relay could help."""
+FORWARD_SECONDS: Final = 2.0
+"""How long linked devices have to forward an offer, before it costs an ntfy message."""
 ForwardOffer: TypeAlias = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
 """Sends an offer through a device to which both are linked; returns the answer."""
 
@@ -80,6 +82,10 @@ class Dialler(msgspec.Struct, frozen=True):
     """Returns the relay rendezvous at which a device is present."""
     sound_link: Callable[[DeviceId], LinkKind | None] = lambda peer: None
     """Returns the kind of the connection to a device, if it is responsive."""
+    ntfy: ForwardOffer | None = None
+    """Sends an offer through an ntfy server, if that is allowed now."""
+    may_forward: Callable[[], bool] = lambda: True
+    """Returns whether any device with a working link could forward an offer."""
 
     async def call(
         self, peer: DeviceId, steps: Sequence[DialStep]
@@ -151,10 +157,22 @@ class _Routes:
             return await self._post(step.address, offer)
         meetings = await self._dialler.meetings(self._peer)
         if not meetings:
-            return await self._dialler.forwarding(self._peer, offer)
+            forwarded = self._forward(offer)
+            return await first_answer((forwarded, self._send_by_ntfy(offer)))
         self.is_heard = True
         calls = (each.call(self._peer, SIGNAL, offer) for each in meetings)
         return await first_answer(calls)
+
+    async def _forward(self, offer: bytes) -> bytes | None:
+        if not self._dialler.may_forward():
+            return None
+        return await self._dialler.forwarding(self._peer, offer)
+
+    async def _send_by_ntfy(self, offer: bytes) -> bytes | None:
+        if self._dialler.ntfy is None:
+            return None
+        await asyncio.sleep(FORWARD_SECONDS if self._dialler.may_forward() else 0)
+        return await self._dialler.ntfy(self._peer, offer)
 
     async def _post(self, address: Address, offer: bytes) -> bytes | None:
         try:

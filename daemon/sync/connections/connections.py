@@ -128,6 +128,10 @@ class Connections(RunningPart):
         """Record the devices that are at a shared rendezvous, and the new arrivals."""
         self._perform(self._policy.set_at_relay(present, arrived, self._now_ms()))
 
+    def peer_arrived(self, peer: DeviceId) -> None:
+        """Dial a device now, which has announced that it came online."""
+        self._perform(self._policy.peer_arrived(peer, self._now_ms()))
+
     def answering(self, peer: DeviceId) -> None:
         """Notify the dial policy that a peer's incoming offer is being answered."""
         self._perform(self._policy.answering_offer(peer, self._now_ms()))

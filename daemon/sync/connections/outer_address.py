@@ -101,6 +101,10 @@ class OuterAddress(RunningPart, MeshListener):
         finally:
             self._watchers.remove(changed)
 
+    def announced(self) -> list[str]:
+        """Return the outer address in a list, which is empty if there is none."""
+        return [] if self.state.address is None else [str(self.state.address)]
+
     def among(self, local: Sequence[IpAddress], port: int) -> list[Address]:
         """Return this device's addresses; the outer is second, to
         survive truncation.

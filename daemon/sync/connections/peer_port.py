@@ -51,5 +51,6 @@ class PeerPort:
         return None
 
     def _stream(self, personal: PortHandlers, name: str, body: bytes) -> Stream | None:
-        found = (each.streams[name](body) for each in (personal, *self._shared))
+        spaces = (each for each in (personal, *self._shared) if name in each.streams)
+        found = (each.streams[name](body) for each in spaces)
         return next(filter(None, found), None)

@@ -6,6 +6,7 @@ from typing import Final
 from crdt.ids import DeviceId
 from daemon.core.clocks import Clocks
 from daemon.sync.connections.connections import Connections
+from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.outer_address import OuterAddress
 from daemon.sync.devices.relays import relay_address
 from daemon.sync.devices.space_view import SpaceView
@@ -116,25 +117,37 @@ class DeviceAddresses:
         finally:
             self._discovery = None
 
-    async def watch_network(self, each_time: Callable[[], None]) -> None:
+    async def watch_network(
+        self, each_time: Callable[[], None], internet: Internet
+    ) -> None:
         """Notice sleep and changes of the network, until this is cancelled.
 
         Also calls `each_time` every few seconds.
         """
         steady_ms, awake_ms = self._clocks.steady_ms, self._clocks.awake_ms
-        with AddressWatch() as addresses, self._outer.watched(self._announce):
-            asleep_ms, announced_ms = steady_ms() - awake_ms(), steady_ms()
+        asleep_ms, announced_ms = steady_ms() - awake_ms(), steady_ms()
+
+        def check() -> None:
+            nonlocal asleep_ms, announced_ms
+            before_ms, asleep_ms = asleep_ms, steady_ms() - awake_ms()
+            has_slept = asleep_ms - before_ms > _SLEPT_MS
+            has_changed = addresses.has_changed()
+            if has_changed or has_slept:
+                self._network_changed()
+                internet.network_changed()
+            if has_changed or steady_ms() - announced_ms > _ANNOUNCE_MS:
+                announced_ms = steady_ms()
+                self._announce()
+
+        with (
+            AddressWatch() as addresses,
+            self._outer.watched(self._announce),
+            internet.watching(check),
+        ):
             while True:
                 await addresses.wait(_LOOK_SECONDS)
                 each_time()
-                before_ms, asleep_ms = asleep_ms, steady_ms() - awake_ms()
-                has_slept = asleep_ms - before_ms > _SLEPT_MS
-                has_changed = addresses.has_changed()
-                if has_changed or has_slept:
-                    self._network_changed()
-                if has_changed or steady_ms() - announced_ms > _ANNOUNCE_MS:
-                    announced_ms = steady_ms()
-                    self._announce()
+                check()
 
     def _network_changed(self) -> None:
         self._links.network_changed()

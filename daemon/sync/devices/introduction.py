@@ -148,6 +148,18 @@ class Introductions:
         )
         return seal_to(member.hpke_key, _ANSWERED + device, encoded)
 
+    def own_enrolment(self) -> bytes:
+        """Return the statement by which a restored device added itself, if any."""
+        me, person = self._identity.device, self._identity.person_public_key
+        found = (e for e in self._roster().statements if e.author == me and e.parents)
+        return next((each.encoded for each in found if _enrols(each, person)), b"")
+
+    async def take_enrolment(self, device: DeviceId, encoded: bytes) -> None:
+        """Store the enrolment of an unknown device. Raises a `FractalityError`."""
+        roster, person = self._roster(), self._identity.person_public_key
+        if encoded and roster.member(device) is None:
+            await self._receive(own_statements(roster, person, device, [encoded]))
+
     async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:
         """Store the requester's own new statements, within its address's rate limit."""
         roster, now_ms = self._roster(), self._clocks.steady_ms()

@@ -37,13 +37,15 @@ from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from daemon.sync.connections.calling import ENROL, SIGNAL, Reached
 from daemon.sync.connections.connector import Connector
+from daemon.sync.connections.forwarding import SignalForwarder
+from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.mesh_listener import MeshListener
 from daemon.sync.connections.outer_address import OuterAddress
 from daemon.sync.devices.checkpoint_spool import CheckpointSpool
 from daemon.sync.devices.confirmations import Confirmations
 from daemon.sync.devices.device_addresses import DeviceAddresses
-from daemon.sync.devices.forwarding import SignalForwarder
 from daemon.sync.devices.introduction import Introductions
+from daemon.sync.devices.ntfy_group import SpaceGroup
 from daemon.sync.devices.relay_scrub import RelayScrub
 from daemon.sync.devices.relays import RelayVisits, is_relay
 from daemon.sync.devices.roster_upkeep import provide_keys, state_splits
@@ -90,6 +92,7 @@ class MeshDeps(msgspec.Struct, frozen=True):
     peer_port: int = 0
     """The port of this device's endpoint; 0 if it has none."""
     outer: OuterAddress = msgspec.field(default_factory=OuterAddress)
+    internet: Internet = msgspec.field(default_factory=Internet)
 
 
 class Mesh(RunningPart):
@@ -144,6 +147,13 @@ class Mesh(RunningPart):
             DialPolicy(deps.identity.device, deps.clocks.dice, self.view.is_relay),
             clocks=deps.clocks,
             servers=deps.servers,
+            internet=deps.internet,
+            group=SpaceGroup(
+                self.view,
+                self._introductions,
+                deps.outer,
+                lambda peer, frame: self.device_addresses.receive(peer, frame),  # noqa: PLW0108  # it is made below
+            ),
             introducing=self._introductions,
             converse=self._converse,
             forward=self._forward,
@@ -152,6 +162,7 @@ class Mesh(RunningPart):
         )
         self.switchboard: Final = self._connector.switchboard
         self.meetings: Final = self._connector.meetings
+        self.ntfy: Final = self._connector.ntfy
         self.connections: Final = self._connector.connections
         self.device_addresses: Final = DeviceAddresses(
             self.view,
@@ -187,9 +198,10 @@ class Mesh(RunningPart):
             self._tell,
         )
         self._signals = SignalForwarder(
-            self.view,
+            deps.identity.device,
+            lambda: self.view.other_devices,
             deps.clocks,
-            send=self._sessions.send,
+            send=lambda content, peer: self._sessions.send(Forward(content), peer),
             answer=self.switchboard.answer,
             run_in_background=partial(self._run_in_background, "forwarding an offer"),
             linked=lambda: self._sessions.peers,
@@ -205,7 +217,9 @@ class Mesh(RunningPart):
         parts.push_async_callback(self._save)
         for part in (self._tasks, self._connector):
             await parts.enter_async_context(part)
-        watching = self.device_addresses.watch_network(self._sessions.retry_storing)
+        watching = self.device_addresses.watch_network(
+            self._sessions.retry_storing, self._deps.internet
+        )
         await run_with(
             parts,
             self._keep_saving(),
@@ -426,7 +440,10 @@ class Mesh(RunningPart):
         self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()
         if self.view.other_devices:
+            self.ntfy.attend(self.view.keys.shard_secret)
             self.switchboard.prepare()
+        else:
+            self.ntfy.attend()
 
     async def _converse(self, link: Link) -> None:
         try:
@@ -463,7 +480,7 @@ class Mesh(RunningPart):
             case Confirmed() | KeepsConfirmations():
                 self.confirmations.receive(peer, frame)
             case Forward():
-                self._signals.receive(peer, frame)
+                self._signals.receive(peer, frame.content)
             case _:
                 for each in self._listeners:
                     if (job := each.receive(peer, frame)) is not None:

@@ -1,14 +1,19 @@
 """Diagnoses from this device's set-up why another device is unreachable.
 
-Rule: a device that is off and one in another network look the same. So a message states
-the known facts, and the one step that would help if the device is on.
+Rule: without ntfy, a device that is off and one in another network look the same. So a
+message states the known facts, and the one step that would help if the device is on.
 """
 
+from collections.abc import Iterable
 from enum import Enum, auto
+from typing import Final
 
 import msgspec
 
+from crdt.ids import DeviceId
+from daemon.sync.connections.ntfy_meeting import NtfyMeeting
 from fractality_client.messages import Message
+from transport.ntfy.client import NtfyFailure
 from transport.port_mapping.causes import OUTER_FIXES, OuterCause
 
 
@@ -32,12 +37,16 @@ class Obstacle(Enum):
     PORT_CLOSED = auto()
     NOT_CALLED = auto()
     NO_WAY = auto()
+    OFF = auto()
+    NO_DIRECT_LINK = auto()
+    UDP_BLOCKED = auto()
+    PORT_DROPPED = auto()
 
 
 class Apart(msgspec.Struct, frozen=True):
     """There is no connection, and an obstacle prevents one from another network."""
 
-    obstacle: Obstacle | OuterCause
+    obstacle: Obstacle | OuterCause | NtfyFailure
     address: str = ""
 
 
@@ -54,6 +63,25 @@ def apart(around: Surroundings) -> Apart | None:
     return Apart(Obstacle.NO_WAY) if around.is_elsewhere else None
 
 
+def apart_at_ntfy(
+    meeting: NtfyMeeting, peers: Iterable[DeviceId], outer: str | None = None
+) -> Apart | None:
+    """Return why none of `peers` is linked; None unless this device meets them at ntfy.
+
+    `outer` is an open port of either side.
+    """
+    if not meeting.internet.clients:
+        return None
+    if (failure := meeting.internet.failure) is not None:
+        return Apart(failure)
+    if not any(map(meeting.is_blocked, peers)):
+        return Apart(Obstacle.OFF)
+    if outer is not None:
+        return Apart(Obstacle.PORT_DROPPED, outer)
+    is_silent = meeting.switchboard.is_stun_silent
+    return Apart(Obstacle.UDP_BLOCKED if is_silent else Obstacle.NO_DIRECT_LINK)
+
+
 def explain_apart(found: Apart) -> tuple[str, str]:
     """Return the cause in plain words, and what a person can do about it."""
     obstacle, address = found.obstacle, found.address
@@ -65,6 +93,37 @@ def explain_apart(found: Apart) -> tuple[str, str]:
                 reason=obstacle,
             )
             fix = OUTER_FIXES[obstacle]
+        case NtfyFailure():
+            cause, fix = obstacle, NTFY_FIXES[obstacle]
+        case Obstacle.OFF:
+            cause = Message(
+                "route.off", "it is off, or does not connect over the internet"
+            )
+            fix = BOTH_ON
+        case Obstacle.NO_DIRECT_LINK:
+            cause = Message(
+                "route.no_direct_link",
+                "the other side answered, but the routers allow no direct link",
+            )
+            fix = _OTHER_WAYS
+        case Obstacle.UDP_BLOCKED:
+            cause = Message(
+                "route.udp_blocked",
+                "the other side answered, but the STUN server does not: this network"
+                " may block UDP",
+            )
+            fix = _OTHER_WAYS
+        case Obstacle.PORT_DROPPED:
+            cause = Message(
+                "route.port_dropped",
+                "the other side answered, but a firewall drops the port at {address}",
+                address=address,
+            )
+            fix = Message(
+                "route.port_dropped.fix",
+                "Allow Fractality in the firewall of the computer behind that address,"
+                " and check that its router forwards the port.",
+            )
         case Obstacle.RELAY_LOST:
             cause = Message(
                 "route.relay_lost",
@@ -106,6 +165,40 @@ def explain_apart(found: Apart) -> tuple[str, str]:
             fix = Message(
                 "route.other_network.fix",
                 "They sync when they are in one network again. To sync from anywhere,"
-                " add a relay on both: 'fractality relay add ADDRESS#CODE'.",
+                " turn on “Connect over the internet” on both. Run 'fractality internet"
+                " on', or add a relay: 'fractality relay add ADDRESS#CODE'.",
             )
     return cause, fix
+
+
+BOTH_ON: Final = Message(
+    "route.off.fix",
+    "Both must be on at the same time, with “Connect over the internet” turned on and"
+    " the same ntfy server. Otherwise they need a third device, a transfer folder or a"
+    " relay between them. To check it there: 'fractality internet'.",
+)
+_OTHER_WAYS: Final = Message(
+    "route.no_direct_link.fix",
+    "Let one side ask its router for a port. Or use a TURN server, a transfer folder or"
+    " a relay. To ask the router: 'fractality peers --map-port on'.",
+)
+_OTHER_SERVER: Final = Message(
+    "ntfy.budget_used.fix",
+    "Existing connections go on, and new ones are made again tomorrow. For today, add"
+    " another ntfy server on both sides, a transfer folder or a relay. See 'fractality"
+    " internet --help'.",
+)
+NTFY_FIXES: Final = {
+    NtfyFailure.UNREACHABLE: Message(
+        "ntfy.unreachable.fix",
+        "Check this network. Existing connections go on. If the server stays away, use"
+        " another one on both sides. See 'fractality internet --help'.",
+    ),
+    NtfyFailure.FORBIDDEN: Message(
+        "ntfy.forbidden.fix",
+        "Ask its operator for a token, and write it after the address and a #. See"
+        " 'fractality internet --help'.",
+    ),
+    NtfyFailure.TOO_MANY: _OTHER_SERVER,
+    NtfyFailure.SPENT: _OTHER_SERVER,
+}

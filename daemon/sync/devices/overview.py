@@ -20,7 +20,7 @@ from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from daemon.sync.devices.file_status import AttachmentCounts, explain_files
 from daemon.sync.devices.mesh import Mesh
-from daemon.sync.devices.obstacles import Surroundings, apart
+from daemon.sync.devices.obstacles import Apart, Surroundings, apart, apart_at_ntfy
 from daemon.sync.devices.peer_record import ByRelays
 from daemon.sync.devices.relays import is_relay
 from daemon.sync.devices.report import (
@@ -34,9 +34,22 @@ from daemon.sync.devices.roster_upkeep import found_roster, remove_device, renam
 from daemon.sync.devices.status import PeerStatus, SpaceState, Unlinked, space_state
 from daemon.sync.devices.status_messages import explain
 from fractality_client.messages import Message, join_messages
-from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
+from transport.dialing.reasons import (
+    DialFailed,
+    FailureCause,
+    NeverSeen,
+    NoAddress,
+    NoRoute,
+    Reason,
+    explained,
+)
 from transport.discovery.local_addresses import is_any_nearby
 
+_NOT_REACHED: Final = {
+    FailureCause.UNANSWERED,
+    FailureCause.NOT_PASSED,
+    FailureCause.TIMED_OUT,
+}
 _REMINDED_MS: Final = 30 * 24 * 3600 * 1000
 """How long after an upgrade the person is reminded to restore devices and circles."""
 
@@ -269,14 +282,21 @@ class Overview(msgspec.Struct, frozen=True):
         status = self._status_beside(relays, member)
         if member.device in self.mesh.view.other_devices:
             status = replace(status, files=self._compare_files(status))
-        match status.trouble:
-            case Unlinked(NoRoute() | NoAddress() | NeverSeen()) if not is_relay(
-                member
-            ):
-                found = apart(self._surroundings(member.device))
-                return replace(status, trouble=found or status.trouble)
-            case _:
-                return status
+        if isinstance(status.trouble, Unlinked) and not is_relay(member):
+            found = self._obstacle(member.device, status.trouble.reason)
+            return replace(status, trouble=found or status.trouble)
+        return status
+
+    def _obstacle(self, peer: DeviceId, reason: Reason) -> Apart | None:
+        is_unreached = isinstance(reason, NoRoute | NoAddress | NeverSeen)
+        # At the peer's private address, this network may have another computer.
+        has_failed = isinstance(reason, DialFailed) and reason.cause in _NOT_REACHED
+        if not (is_unreached or has_failed or self.mesh.ntfy.is_blocked(peer)):
+            return None
+        around = self._surroundings(peer)
+        outer = around.outer_there or around.outer_here
+        found = apart_at_ntfy(self.mesh.ntfy, [peer], outer)
+        return found or (apart(around) if is_unreached else None)
 
     def _compare_files(self, status: PeerStatus) -> AttachmentCounts | None:
         files, device = self.mesh.view.files, status.device

@@ -13,7 +13,9 @@ from typing import Final, TypeAlias
 
 import msgspec
 
+from crdt.keys.crypto import derive, open_repeatable, seal_repeatably
 from daemon.sync.connections.meetings import Meetings
+from daemon.sync.pairing.invitation_topics import LINGER_SECONDS, InviterRoutes
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, PostFailure, post
 from transport.dialing.reasons import RelayFailure
@@ -24,8 +26,8 @@ from transport.relay.relay_address import RelayAddress, parse_relay_address
 
 HANDLER_NAME: Final = "pair"
 """The name of the endpoint's handler for pairing messages."""
-LINGER_SECONDS: Final = 15.0
-"""After an invitation has ended, its last answers may still be asked for."""
+INVITED: Final = "invited"
+"""The name of its handler for the sealed messages of invitations that last for days."""
 
 OfferAtRelay: TypeAlias = Callable[[int], Awaitable[EnteredMeeting]]
 """Waits for joiners at a relay under a pairing code's number. Raises `RelayError`."""
@@ -38,7 +40,7 @@ class InviterAtRelay(msgspec.Struct, frozen=True):
     nameplate: int
 
 
-InviterPlace: TypeAlias = Address | InviterAtRelay
+InviterPlace: TypeAlias = Address | InviterAtRelay | InviterRoutes
 TypedPlace: TypeAlias = Address | RelayAddress
 
 
@@ -53,6 +55,8 @@ async def post_to_inviter(place: InviterPlace, name: str, body: bytes) -> bytes:
     """Return the answer of an inviter. Raises `PostError`, or `RelayError`."""
     if isinstance(place, Address):
         return await post(place, name, body)
+    if isinstance(place, InviterRoutes):
+        return await place.ask(body)
     await asyncio.to_thread(import_module, "transport.relay.visiting")
     from transport.relay.visiting import meet_inviter
 
@@ -64,6 +68,16 @@ async def post_to_inviter(place: InviterPlace, name: str, body: bytes) -> bytes:
     if answer is None:
         raise PostError(PostFailure.SILENT)
     return answer
+
+
+def seal_request(secret: bytes, message: bytes) -> bytes:
+    """Seal a joiner's message by its invitation, which the inviter thus recognises."""
+    return seal_repeatably(derive(secret, "invitation request"), message, b"")
+
+
+def open_request(secret: bytes, sealed: bytes) -> bytes:
+    """Return the message that `seal_request` sealed, or raise `ForgedError`."""
+    return open_repeatable(derive(secret, "invitation request"), sealed, b"")
 
 
 class WaitingAtRelays(RunningPart):

@@ -22,16 +22,20 @@ from crdt.errors import (
 )
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
 from daemon.core.version import VERSION
+from daemon.sync.connections.internet import Internet
 from daemon.sync.pairing.afar import (
     HANDLER_NAME,
+    INVITED,
     InviterAtRelay,
     InviterPlace,
     TypedPlace,
     post_to_inviter,
+    seal_request,
 )
+from daemon.sync.pairing.invitation_topics import InviterRoutes, why_unanswered
 from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
-from transport.dialing.endpoint import PostError
+from transport.dialing.endpoint import PostError, post
 from transport.dialing.reasons import FIXES, RelayFailure
 from transport.pairing.causes import PairingError, too_old
 from transport.pairing.joiner import (
@@ -85,6 +89,9 @@ class JoinDeps(msgspec.Struct, frozen=True):
     finder: Finder | None = None
     repeat_seconds: float = 1.0
     """How long to wait before a message is sent again."""
+    internet: Internet = msgspec.field(default_factory=Internet)
+    waits: bool = False
+    """Whether to wait, without a time limit, for a pasted invitation's inviter."""
 
 
 class JoiningDevice(msgspec.Struct, frozen=True):
@@ -124,11 +131,11 @@ async def join(
     the person, or what `keep` raises.
     """
     await asyncio.to_thread(load_spake2)
-    finder, failure = applicant.deps.finder, None
+    deps, failure = applicant.deps, None
     try:
         async with (
-            aclosing(_inviter_addresses(finder, link, address)) as inviters,
-            asyncio.timeout(FIND_SECONDS) as search_timeout,
+            aclosing(_inviter_addresses(deps, link, address)) as inviters,
+            asyncio.timeout(None if deps.waits else FIND_SECONDS) as search_timeout,
         ):
             async for inviter in inviters:
                 joining = Joiner(
@@ -150,14 +157,22 @@ async def join(
         failure = None
     if address is not None and failure is not None:
         raise NoInviterError(_not_by_relay(link, address, failure))
-    raise NoInviterError(_nobody(link, address, is_seeking=finder is not None))
+    if link.secret:
+        raise NoInviterError(why_unanswered(deps.internet, link.addresses))
+    raise NoInviterError(_nobody(link, address, is_seeking=deps.finder is not None))
 
 
 async def _inviter_addresses(
-    finder: Finder | None, link: PairingLink, address: TypedPlace | None
+    deps: JoinDeps, link: PairingLink, address: TypedPlace | None
 ) -> AsyncGenerator[InviterPlace, None]:
     """Yield the address that the person gave, else all known and discovered ones."""
-    nameplate = link.code.nameplate
+    nameplate, finder = link.code.nameplate, deps.finder
+    if link.secret and not (nameplate and address):
+        async with _routes(deps, link, address) as routes:
+            yield routes
+        link = msgspec.structs.replace(link, addresses=())
+    if not nameplate:
+        return
     if isinstance(address, Address):  # a relay's address looks the same
         yield address
         address = RelayAddress(address, "", is_https=False)
@@ -177,6 +192,20 @@ async def _inviter_addresses(
         async with aclosing(finder.find_inviters(nameplate)) as nearby:
             async for each in nearby:
                 yield each
+
+
+def _routes(
+    deps: JoinDeps, link: PairingLink, address: TypedPlace | None
+) -> InviterRoutes:
+    async def ask_at(place: Address, message: bytes) -> bytes:
+        if link.code.nameplate:
+            return await post(place, HANDLER_NAME, message)
+        return await post(place, INVITED, seal_request(link.secret, message))
+
+    addresses = [*link.addresses, *([str(address)] if address else [])]
+    return InviterRoutes(
+        deps.internet, link.secret, addresses, ask_at, waits=deps.waits
+    )
 
 
 class _Attempt(msgspec.Struct, frozen=True):
@@ -342,7 +371,7 @@ def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) 
         "pairing.inviter_not_found",
         "{reason} Nothing was kept on this device. Is 'fractality pair' still waiting"
         " there? It shows an address: fractality join CODE --at HOST:PORT. From"
-        " another network, this needs a relay or an open port.",
+        " another network, paste its whole invitation instead of the code.",
         reason=where,
     )
 

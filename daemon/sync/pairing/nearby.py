@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncGenerator, Sequence
 
+from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.outer_address import OuterAddress
 from daemon.sync.pairing.joining import JoinDeps
 from transport.addresses import Address
@@ -20,9 +21,9 @@ def endpoints(port: int) -> list[str]:
     return [str(Address(str(each.addresses[0]), port)) for each in local_networks()]
 
 
-def nearby_deps() -> JoinDeps:
-    """Return `JoinDeps` that find inviters on the local network by mDNS."""
-    return JoinDeps(finder=NearbyInviters())
+def nearby_deps(internet: Internet) -> JoinDeps:
+    """Return `JoinDeps` that find inviters by mDNS, and at ntfy servers if allowed."""
+    return JoinDeps(finder=NearbyInviters(), internet=internet)
 
 
 class NearbyInviters:

@@ -10,8 +10,10 @@ Rules of this file:
 
 import asyncio
 import logging
+import secrets
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, ExitStack
+from functools import partial
 from typing import Final, Protocol, TypeAlias, cast
 
 import msgspec
@@ -23,9 +25,11 @@ from crdt.keys.crypto import device_id
 from crdt.roster.roster import Role
 from daemon.core.faults import places
 from daemon.sync.pairing.afar import WaitingAtRelays
+from daemon.sync.pairing.invitation_topics import InvitationTopics
 from fractality_client.messages import Message
 from transport.dialing.endpoint import network_of
 from transport.pairing.causes import describe_invitation
+from transport.pairing.invitation_text import INVITATION_SECRET_BYTES
 from transport.pairing.inviter import (
     FINISH_MS,
     LIFETIME_MS,
@@ -106,6 +110,8 @@ class OpenInvitation(Confidential, frozen=True):
     lifetime_ms: int
     relay: str | None = None
     """The address to type in another network."""
+    secret: bytes = b""
+    """Gives the ntfy topic at which this device also answers."""
 
 
 class InvitationStatus(msgspec.Struct, frozen=True):
@@ -144,6 +150,7 @@ class Pairing:
         offering: Offering | None = None,
         at_relays: WaitingAtRelays | None = None,
         port: PairingPort | None = None,
+        topics: InvitationTopics | None = None,
     ) -> None:
         """`addresses` returns the addresses of this device."""
         self._admission = admission
@@ -152,6 +159,7 @@ class Pairing:
         """None if this device cannot be discovered on the local network."""
         self._offered = ExitStack()
         self._at_relays = at_relays
+        self._topics = topics
         self._port = port or PairingPort()
         self._monotonic_ms = monotonic_ms
         self._randomness = randomness
@@ -160,8 +168,19 @@ class Pairing:
         self._revision = 0
         self._changed = asyncio.Event()
 
-    async def open(self, offer: MemberOffer | None = None) -> OpenInvitation:
-        """Open an invitation, in place of one that is open.
+    def another(self) -> "Pairing":
+        """Return a pairing for the same space that only its caller passes messages."""
+        return Pairing(
+            self._admission,
+            addresses=self._addresses,
+            monotonic_ms=self._monotonic_ms,
+            randomness=self._randomness,
+        )
+
+    async def open(
+        self, offer: MemberOffer | None = None, code: PairingCode | None = None
+    ) -> OpenInvitation:
+        """Open an invitation, in place of one that is open; by default with a new code.
 
         Raises `ConflictError` while a device is just taking its keys.
         """
@@ -177,13 +196,16 @@ class Pairing:
                 proposal = msgspec.structs.replace(
                     proposal, role=role, member=offer.member
                 )
-            code, relays = await self._new_code()
+            code, relays = await self._new_code() if code is None else (code, ())
             self._invitation = DeviceInvitation(
                 code, proposal, self._randomness, self._monotonic_ms()
             )
             self._offered.close()
             if self.offering is not None:
                 self._offered.enter_context(self.offering(code.nameplate))
+            secret = secrets.token_bytes(INVITATION_SECRET_BYTES)
+            if self._topics is not None:
+                self._topics.attend({secret: partial(self._answer_at_topic, code)})
             self._changed_state()
         addresses = self._addresses()
         return OpenInvitation(
@@ -192,6 +214,7 @@ class Pairing:
             endpoint=next(iter(addresses), None),
             lifetime_ms=LIFETIME_MS,
             relay=next(iter(relays), None),
+            secret=secret,
         )
 
     async def give_way(self) -> None:
@@ -250,16 +273,27 @@ class Pairing:
             finally:
                 self._changed_state()
 
+    async def _answer_at_topic(self, code: PairingCode, message: bytes) -> bytes | None:
+        """Answer a joiner at an ntfy server; an earlier topic has no tries at a later
+        code.
+        """
+        is_present = self._invitation is not None and self._invitation.code is code
+        return await self.answer(message, "") if is_present else None
+
     async def keep_time(self) -> None:
         """End invitations when their time is over, until this is cancelled."""
         while True:
             await self._wait(self._due_seconds())
-            async with self._lock:
-                if self._invitation is not None:
-                    late = self._invitation.expire(self._monotonic_ms())
-                    if late is not None:
-                        await self._perform(self._invitation, late)
-                    self._changed_state()
+            await self.check_time()
+
+    async def check_time(self) -> None:
+        """End an expired invitation, or remove a device that confirms too late."""
+        async with self._lock:
+            if self._invitation is not None:
+                late = self._invitation.expire(self._monotonic_ms())
+                if late is not None:
+                    await self._perform(self._invitation, late)
+                self._changed_state()
 
     async def wait_changed(self, revision: int, seconds: float) -> InvitationStatus:
         """Return the status once it is newer than `revision`, or after `seconds`."""
@@ -325,6 +359,8 @@ class Pairing:
         is_over = self._state() in {InvitationState.JOINED, InvitationState.ENDED}
         if is_over and self._at_relays is not None:
             self._at_relays.withdraw()
+        if is_over and self._topics is not None:
+            self._topics.attend({})
 
     def _state(self) -> InvitationState | None:
         return None if self._invitation is None else self._invitation.state

@@ -36,6 +36,7 @@ export type Arranging =
     }
   | ({ what: "post" } & PostRequest)
   | { what: "share"; path: string }
+  | { what: "invitation"; text: string }
   | { what: "space"; items: readonly Arranged[]; folder: Arranged }
   | { what: "rename"; item: Arranged }
   /** Without a folder, the person chooses one first. */
@@ -65,6 +66,11 @@ export async function createNote(space: SpaceId, content: ThoughtContent): Promi
 /** Asks for the name of a new note, which goes to the place for new notes. */
 export function askForNote(space: SpaceId): void {
   arranging.value = { what: "new", space };
+}
+
+/** Opens the field that takes any invitation. */
+export function askForInvitation(text = ""): void {
+  arranging.value = { what: "invitation", text };
 }
 
 export function askForFolder(): void {

@@ -13,6 +13,9 @@ export const spaces = signal<readonly Space[] | null>(null);
 /** The person's spaces that this device is not in. */
 export const elsewhere = signal<Answer<"GET /v1/spaces">["elsewhere"]>([]);
 
+/** The requests to join that wait for their inviters. */
+export const joinRequests = signal<Answer<"GET /v1/spaces">["requests"]>([]);
+
 /** The places of shared folders in the vaults. */
 export const sharedFolders = signal<readonly SharedVaultFolder[]>([]);
 
@@ -71,6 +74,7 @@ export async function readSpaces(): Promise<void> {
       listed = JSON.stringify(answer);
       spaces.value = items;
       elsewhere.value = others;
+      joinRequests.value = answer.requests ?? [];
       sharedFolders.value = folders;
     }
   } catch (error) {

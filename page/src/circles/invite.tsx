@@ -3,9 +3,10 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, InviteDocument } from "../api/schema.ts";
-import { copy } from "../shell/copying.ts";
+import { GivenInvitation } from "../devices/internet.tsx";
+import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { day, texts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
 const USES = [1, 5, 20] as const;
 
@@ -14,6 +15,11 @@ export function Invite({ circle }: { circle: CircleDocument }) {
   const [invite, setInvite] = useState<InviteDocument | null>(null);
   const make = async () => {
     setInvite(await ask("POST /v1/circles/{id}/invites", { path: { id: circle.id }, body: { uses } }));
+  };
+  const revoke = async () => {
+    await ask("DELETE /v1/circles/{id}/invites", { path: { id: circle.id } });
+    setInvite(null);
+    tell(texts.internet.revoked);
   };
   return (
     <section>
@@ -37,23 +43,16 @@ export function Invite({ circle }: { circle: CircleDocument }) {
         </div>
       ) : (
         <>
-          <textarea
-            class="circle-ticket"
-            readOnly
-            rows={4}
-            aria-label={texts.circles.ticket}
-            value={invite.ticket}
-            onFocus={({ currentTarget }) => currentTarget.select()}
-          />
-          <p class="faint">{texts.circles.ticketIsGood(texts.circles.persons(invite.uses), day(invite.expires_at))}</p>
+          <GivenInvitation text={invite.ticket} isAnywhere={invite.anywhere} expiresAt={invite.expires_at} onRenew={make} />
+          <p class="faint">{texts.circles.ticketIsGood(texts.circles.persons(invite.uses))}</p>
           <div class="circle-invite-ways">
-            <Button kind="others" onClick={() => copy(invite.ticket)}>
-              {texts.common.copy}
-            </Button>
             <Button onClick={() => setInvite(null)}>{texts.circles.anotherTicket}</Button>
           </div>
         </>
       )}
+      <Button kind="text" onClick={revoke}>
+        {texts.internet.revokeAll}
+      </Button>
     </section>
   );
 }

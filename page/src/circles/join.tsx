@@ -1,6 +1,8 @@
 // Joins a circle by a ticket. If a relay reads it, this is said and asked first.
 
 import { useState } from "preact/hooks";
+import { askForInvitation } from "../actions/arranging.ts";
+import { PastedFacts, usePasted } from "../devices/internet.tsx";
 import { Problem, ask } from "../api/client.ts";
 import type { JoinCircleContent } from "../api/schema.ts";
 import { Question } from "../shell/dialogs.tsx";
@@ -20,14 +22,20 @@ interface Warning {
   accepted: Partial<JoinCircleContent>;
 }
 
-export function Join() {
+/** `first` is an invitation that was pasted elsewhere. */
+export function Join({ first = "", onJoined }: { first?: string; onJoined?: () => void }) {
   const { enter } = texts.circles;
-  const [ticket, setTicket] = useState("");
+  const [ticket, setTicket] = useState(first);
+  const pasted = usePasted(ticket);
   const [alias, setAlias] = useState("");
   const [warning, setWarning] = useState<Warning | null>(null);
   const join = async (accepted: Partial<JoinCircleContent>) => {
+    if (pasted.value && pasted.value.kind !== "circle") {
+      return askForInvitation(ticket);
+    }
     try {
       await enterBy({ ticket: ticket.trim(), alias: alias.trim() || null, ...accepted });
+      onJoined?.();
     } catch (error) {
       if (!(error instanceof Problem && error.field?.startsWith("accepts_"))) {
         throw error;
@@ -50,6 +58,7 @@ export function Join() {
           />
         )}
       </Labelled>
+      {pasted.value && <PastedFacts pasted={pasted} />}
       <Field name={enter.alias} hint={enter.aliasMeans} value={alias} onText={setAlias} />
       <Button kind="others" disabled={ticket.trim() === ""} onClick={() => join({})}>
         {enter.joinNow}

@@ -1,11 +1,12 @@
 // Pairs a phone: asks where the app is, shows a code, and lets the person confirm.
 
 import { useEffect, useRef, useState } from "preact/hooks";
-import { ask } from "../api/client.ts";
+import { ask, send } from "../api/client.ts";
 import type { PhoneCode } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { usePolling } from "../api/polling.ts";
 import { Dialog } from "../shell/dialogs.tsx";
+import { download } from "../shell/download.ts";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
@@ -77,11 +78,21 @@ function HostChoice({ onChoose }: { onChoose: (app: string) => Promise<void> }) 
   ) : (
     <>
       <p>{words.needsHost}</p>
-      <pre>fractality phone files FOLDER</pre>
+      <ol>
+        <li>
+          <Button onClick={downloadApp}>{words.download}</Button>
+        </li>
+        <li>{words.upload}</li>
+        <li>{words.enterAddress}</li>
+      </ol>
       <p>{words.trust}</p>
       <AddField name={words.app} like="https://notes.example.org/" action={words.use} onAdd={onChoose} />
     </>
   );
+}
+
+async function downloadApp() {
+  download(await (await send("GET /v1/phones/app", {})).blob(), "fractality-phone-app.zip");
 }
 
 function ShownCode({ code }: { code: PhoneCode }) {

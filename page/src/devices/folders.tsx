@@ -45,7 +45,7 @@ export function Folders({ space, folders, onChange }: { space: SpaceId; folders:
             }
           >
             <p class={complete ? "" : "device-behind"}>{!complete ? words.incomplete : leftOut.length > 0 ? texts.devices.hasPrivate : words.complete}</p>
-            <LeftOut says={texts.settings.leftOut} section="advanced" spaces={leftOut} />
+            <LeftOut says={texts.settings.leftOut} section="away" spaces={leftOut} />
             {trouble.cause && <p class="soft">{sentencesOf(trouble, "cause", "fix")}</p>}
             {devices.length > 0 && <p class="faint">{words.usedBy(devices.join(", "))}</p>}
           </Entry>

@@ -9,6 +9,7 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { GivenInvitation } from "./internet.tsx";
 import { JoinForm } from "./join_form.tsx";
 
 const WAIT_SECONDS = 25;
@@ -39,7 +40,7 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
     opened.value = await ask("POST /v1/pairing", {});
   };
   if (opened.value !== null && standing?.state !== "ended") {
-    return <OpenInvitation invitation={opened.value} standing={standing} />;
+    return <OpenInvitation invitation={opened.value} standing={standing} onRenew={open} />;
   }
   const isOver = opened.value !== null;
   return (
@@ -69,7 +70,7 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
   );
 }
 
-function OpenInvitation({ invitation, standing }: { invitation: Opened; standing: PairingStanding | null }) {
+function OpenInvitation({ invitation, standing, onRenew }: { invitation: Opened; standing: PairingStanding | null; onRenew: () => Promise<void> }) {
   const minutes = useMinutesUntil(invitation.expires_at);
   const { add } = texts.devices;
   const close = async () => {
@@ -97,6 +98,8 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
             {add.relay} <span class="device-address">{invitation.relay ?? invitation.outer}</span>
           </p>
         )}
+        <p class="soft">{add.orPaste}</p>
+        <GivenInvitation text={invitation.invitation} isAnywhere={invitation.anywhere} expiresAt={invitation.invitation_expires_at} onRenew={onRenew} />
         <p class="device-ways">
           <Button onClick={close}>{texts.common.cancel}</Button>
         </p>

@@ -1,15 +1,19 @@
 // Lets this device join the devices of the person, for the first time or again.
 
 import { useState } from "preact/hooks";
+import { askForInvitation } from "../actions/arranging.ts";
 import { Problem, ask } from "../api/client.ts";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell } from "../shell/notice.tsx";
 import { texts } from "../texts/texts.ts";
+import { PastedFacts, usePasted } from "./internet.tsx";
 
 const AGAIN_MS = 300;
 
 interface JoinFormProps {
+  /** An invitation that was pasted elsewhere. */
+  first?: string;
   /** What this device is called until now. */
   name: string;
   /** Whether it keeps what it holds. */
@@ -18,14 +22,19 @@ interface JoinFormProps {
   onClose: () => void;
 }
 
-export function JoinForm({ name: before, isAgain, onJoined, onClose }: JoinFormProps) {
-  const [code, setCode] = useState("");
+export function JoinForm({ first = "", name: before, isAgain, onJoined, onClose }: JoinFormProps) {
+  const [code, setCode] = useState(first);
+  const pasted = usePasted(code);
+  const isForOthers = pasted.value?.kind === "space" || pasted.value?.kind === "circle";
   const [name, setName] = useState(before);
   const [endpoint, setEndpoint] = useState("");
   const { add } = texts.devices;
   const { firstRun } = texts;
   const join = async () => {
-    const body = { code, name: name.trim() || before, endpoint: endpoint.trim() || null, again: isAgain };
+    if (isForOthers) {
+      return askForInvitation(code);
+    }
+    const body = { code, name: name.trim() || before || null, endpoint: endpoint.trim() || null, again: isAgain };
     const joined = await ask("POST /v1/pairing/join", { body });
     while (!(await isServing(joined.joined_as.id))) {
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
@@ -34,9 +43,10 @@ export function JoinForm({ name: before, isAgain, onJoined, onClose }: JoinFormP
     onJoined();
   };
   return (
-    <Form title={add.joinTitle} action={firstRun.join} canSend={code.trim() !== ""} onSend={join} onClose={onClose}>
+    <Form title={add.joinTitle} action={firstRun.join} canSend={code.trim() !== ""} onSend={join} staysOpen={isForOthers && first !== ""} onClose={onClose}>
       <p class="soft">{isAgain ? add.joinAgainWhy : add.joinWhy}</p>
       <Field name={firstRun.code} hint={firstRun.codeLike} value={code} onText={setCode} />
+      <PastedFacts pasted={pasted} />
       <Field name={firstRun.address} hint={firstRun.addressWhen} value={endpoint} onText={setEndpoint} />
       <Field name={firstRun.deviceName} value={name} onText={setName} />
     </Form>

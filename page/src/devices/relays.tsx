@@ -50,5 +50,5 @@ export function Relays({ space, relays, onChange }: { space: SpaceId; relays: re
 
 function WithoutRelay() {
   const read = async (space: SpaceId) => ((await ask("GET /v1/relays", { space })).items.length === 0 ? [space] : []);
-  return <LeftOut says={texts.devices.relays.without} section="advanced" spaces={useVault("relays", () => inVault(read)).value ?? []} />;
+  return <LeftOut says={texts.devices.relays.without} section="away" spaces={useVault("relays", () => inVault(read)).value ?? []} />;
 }

@@ -118,9 +118,9 @@ function stepOf({ kind, space, messages }: AttentionDocument): Step {
     notes_folder: section("folders"),
     program: section("advanced"),
     recovery_phrase: [texts.settings.showPhrase, askForPhrase],
-    relay: section("advanced"),
+    relay: section("away"),
     revocation: section("devices"),
-    shared_folder: section("advanced"),
+    shared_folder: section("away"),
     space: space === null ? help : open("settings", "sharing"),
     upgrade: help,
   };

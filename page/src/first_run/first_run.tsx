@@ -9,11 +9,16 @@ import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
-import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
+import { WithBackup, WithDevice, WithInvitation, WithWords } from "./known_person.tsx";
 import { StartAtLogin } from "./start_at_login.tsx";
 import { Unlock } from "./unlock.tsx";
 
-const FORMS = { device: WithDevice, backup: WithBackup, words: WithWords };
+const FORMS = {
+  device: WithDevice,
+  invitation: WithInvitation,
+  backup: WithBackup,
+  words: WithWords,
+};
 const { ways } = texts.firstRun;
 
 export function FirstRun() {
@@ -56,6 +61,11 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
             <Choice {...ways.folder} onClick={() => start("settings", "folders", "open")} />
             <Choice {...ways.new} onClick={() => start("home")} />
             <Choice {...ways.device} onClick={() => onForm("device")} />
+            <Choice
+              name={texts.internet.paste}
+              how={texts.internet.pasteHow}
+              onClick={() => onForm("invitation")}
+            />
           </ul>
           <Trouble problem={problem} />
           <p class="first-run-others">

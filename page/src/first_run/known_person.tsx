@@ -1,6 +1,8 @@
 // A person who has something already: a device, a backup, or the 24 words and a place.
 
 import { useState } from "preact/hooks";
+import { askForInvitation } from "../actions/arranging.ts";
+import { PastedFacts, usePasted } from "../devices/internet.tsx";
 import { ask } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
 import { texts } from "../texts/texts.ts";
@@ -12,23 +14,32 @@ interface KnownProps {
   onBack: () => void;
 }
 
-/** Joins by the code that another device shows. */
-export function WithDevice({ onBack }: KnownProps) {
+export function WithInvitation({ onBack }: KnownProps) {
+  return <WithDevice onBack={onBack} title={texts.internet.paste} more={texts.internet.pasteHow} />;
+}
+
+/** Joins by another device's code or invitation. For a space or circle, it makes a new person first. */
+export function WithDevice({ onBack, title, more }: KnownProps & { title?: string; more?: string }) {
   const [code, setCode] = useState("");
+  const pasted = usePasted(code);
+  const isForPerson = pasted.value?.kind === "space" || pasted.value?.kind === "circle";
   const [endpoint, setEndpoint] = useState("");
   return (
     <Way
-      title={texts.firstRun.withDevice}
-      more={texts.firstRun.withDeviceHow}
+      title={title ?? texts.firstRun.withDevice}
+      more={more ?? texts.firstRun.withDeviceHow}
       action={texts.firstRun.join}
       canBegin={code.trim() !== ""}
       onBegin={(wishes) =>
-        ask("POST /v1/setup/join", { body: { ...wishes, code, ...(endpoint.trim() ? { endpoint: endpoint.trim() } : {}) } })
+        isForPerson
+          ? ask("POST /v1/setup/start", { body: wishes }).then(() => askForInvitation(code))
+          : ask("POST /v1/setup/join", { body: { ...wishes, code, ...(endpoint.trim() ? { endpoint: endpoint.trim() } : {}) } })
       }
       onBack={onBack}
     >
       <Field name={texts.firstRun.code} hint={texts.firstRun.codeLike} value={code} onText={setCode} />
-      <Field name={texts.firstRun.address} hint={texts.firstRun.addressWhen} value={endpoint} onText={setEndpoint} />
+      <PastedFacts pasted={pasted} />
+      {!pasted.value && <Field name={texts.firstRun.address} hint={texts.firstRun.addressWhen} value={endpoint} onText={setEndpoint} />}
     </Way>
   );
 }

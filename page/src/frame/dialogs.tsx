@@ -11,6 +11,7 @@ import { words as posting } from "../posting/texts.ts";
 import { useWithdrawal } from "../posting/withdrawal.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { readersOfNew } from "../shell/space_names.ts";
+import { PasteInvitation } from "../spaces/join.tsx";
 import { ShareFiles } from "../spaces/share_files.tsx";
 import { texts } from "../texts/texts.ts";
 import { FolderPicker } from "../tree/folder_picker.tsx";
@@ -34,6 +35,9 @@ export function ArrangingDialog() {
   }
   if (asked.what === "post") {
     return <PostNotes {...asked} onClose={close} />;
+  }
+  if (asked.what === "invitation") {
+    return <PasteInvitation key={asked.text} text={asked.text} onClose={close} />;
   }
   if (asked.what === "share") {
     return <ShareFolder path={asked.path} onClose={close} />;

@@ -123,7 +123,8 @@ function ofSettings(): MenuEntry[] {
     task(settings.pair, "devices"),
     task(settings.share, "sharing"),
     task(settings.phrase, "backup"),
-    task(settings.connections, "advanced"),
+    task(settings.connections, "away"),
+    task(settings.programs, "advanced"),
     ...THEMES.map((each) => ({
       name: `${settings.theme}: ${settings.themes[each]}`,
       run: () => chooseTheme(each),

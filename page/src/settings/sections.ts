@@ -6,6 +6,7 @@ const ALL = [
   "folders",
   "devices",
   "sharing",
+  "away",
   "backup",
   "import",
   "appearance",

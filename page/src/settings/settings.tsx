@@ -7,13 +7,9 @@ import { phone } from "../api/companion.ts";
 import { askForPhrase, isPhraseConfirmed } from "../api/phrase_request.ts";
 import type { SpaceId } from "../api/space.ts";
 import { canEdit, spaceWith, vaultSpaces } from "../api/spaces.ts";
-import { changesSafety, useSyncStatus } from "../api/sync_status.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Devices } from "../devices/devices.tsx";
-import { Folders } from "../devices/folders.tsx";
 import { Programs } from "../devices/programs.tsx";
-import { Relays } from "../devices/relays.tsx";
-import { isRelay } from "../devices/standing.ts";
 import { Backup } from "../notes/backup.tsx";
 import { Export } from "../notes/export.tsx";
 import { NotesFolders } from "../notes/folders.tsx";
@@ -22,13 +18,14 @@ import { FolderOffers } from "../notes/offers.tsx";
 import { Places } from "../notes/places.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Parts } from "../shell/parts.tsx";
-import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
+import { Button, FromScript } from "../shell/pieces.tsx";
 import { addressTo, type ScreenProps, settingsOf } from "../shell/route.ts";
 import { AddField, Part } from "../shell/settings_parts.tsx";
 import { SpaceCard } from "../spaces/card.tsx";
 import { Spaces } from "../spaces/spaces.tsx";
 import { texts } from "../texts/texts.ts";
 import { Appearance } from "./appearance.tsx";
+import { AwayFromHome } from "./away.tsx";
 import { General } from "./general.tsx";
 import { type Section, sections } from "./sections.ts";
 
@@ -38,6 +35,7 @@ const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
   folders: FolderSettings,
   devices: phone?.Settings ?? Devices,
   sharing: Sharing,
+  away: AwayFromHome,
   backup: BackupSettings,
   import: ImportSettings,
   appearance: Appearance,
@@ -46,7 +44,7 @@ const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
 };
 
 /** The sections that a shared space has for itself. */
-const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
+const OF_SPACE = ["folders", "devices", "away", "backup", "import", "advanced"] as const;
 
 export function Settings({ names }: ScreenProps) {
   return (
@@ -130,20 +128,8 @@ function ImportSettings({ space }: ScreenProps) {
 }
 
 function Advanced({ space }: ScreenProps) {
-  const devices = useAnswer("GET /v1/devices", { space }, changesSafety);
-  const status = useSyncStatus(space);
-  const refresh = () => {
-    devices.refresh();
-    status.refresh();
-  };
-  if (devices.value === null || status.value === null) {
-    return <ErrorLine problem={devices.problem ?? status.problem} onRetry={refresh} />;
-  }
-  const relays = devices.value.items.filter((each) => isRelay(each) && !each.is_removed);
   return (
     <>
-      <Relays space={space} relays={relays} onChange={refresh} />
-      <Folders space={space} folders={status.value.folders} onChange={refresh} />
       <DeviceAddress space={space} />
       <Programs space={space} />
     </>

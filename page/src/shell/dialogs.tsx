@@ -78,15 +78,19 @@ interface FormProps {
   canSend: boolean;
   /** Does it. If the daemon refuses, the form stays, and a notice says why. */
   onSend: () => Promise<unknown>;
+  /** Whether a further step follows, so that `onClose` is not called after `onSend`. */
+  staysOpen?: boolean;
   onClose: () => void;
   children: ComponentChildren;
 }
 
 /** A few fields in a dialog. */
-export function Form({ title, action, canSend, onSend, onClose, children }: FormProps) {
+export function Form({ title, action, canSend, onSend, staysOpen, onClose, children }: FormProps) {
   const [isBusy, send] = useAttempt(async () => {
     await onSend();
-    onClose();
+    if (!staysOpen) {
+      onClose();
+    }
   });
   const submit = (event: Event) => {
     event.preventDefault();

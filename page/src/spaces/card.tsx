@@ -4,6 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
+import type { SpaceRequest } from "../api/schema.ts";
 import { idOf, readSpaces, type Space } from "../api/spaces.ts";
 import { Choice } from "../shell/choice.tsx";
 import { Form, Question } from "../shell/dialogs.tsx";
@@ -12,13 +13,14 @@ import { Button } from "../shell/pieces.tsx";
 import { addressIn, go, settingsOf } from "../shell/route.ts";
 import { Entry } from "../shell/settings_parts.tsx";
 import { nameOfSpace, roleName, words } from "../shell/space_names.ts";
-import { sentencesOf } from "../texts/messages.ts";
+import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import {
   InvitationCode,
   type InvitedRole,
   InviteForm,
   invite,
+  OpenInvitations,
   roleOptions,
   type SpaceInvitation,
 } from "./invite.tsx";
@@ -49,6 +51,7 @@ export function SpaceCard({ space, children }: { space: Space; children?: Compon
           />
         ))}
       </ul>
+      {mayManage && <OpenInvitations space={space} />}
       {abilities.canAdminister && !space.personal && (
         <div class="space-ways">
           {mayManage && (
@@ -69,10 +72,32 @@ export function SpaceCard({ space, children }: { space: Space; children?: Compon
       {children}
       {asked === "leave" && <Leave space={space} onClose={close} />}
       {invitation ? (
-        <InvitationCode space={space} invitation={invitation} onClose={() => setInvitation(null)} />
+        <InvitationCode
+          space={space}
+          invitation={invitation}
+          onInvited={setInvitation}
+          onClose={() => setInvitation(null)}
+        />
       ) : (
         asked === "invite" && <InviteForm space={space} onInvited={setInvitation} onClose={close} />
       )}
+    </section>
+  );
+}
+
+/** A space that this device joins as soon as its inviter is online. */
+export function RequestCard({ request }: { request: SpaceRequest }) {
+  const { id, name, inviter } = request;
+  const withdraw = () => ask("DELETE /v1/spaces/requests/{id}", { path: { id } }).then(readSpaces);
+  return (
+    <section class="space-card" aria-label={name}>
+      <h2 dir="auto">{name}</h2>
+      <p class="soft" role="status">
+        {messageOf(request, "refusal") || texts.internet.waits(name, inviter)}
+      </p>
+      <div class="space-ways">
+        <Button onClick={withdraw}>{texts.internet.withdraw}</Button>
+      </div>
     </section>
   );
 }

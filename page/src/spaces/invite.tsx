@@ -1,9 +1,10 @@
-// Invites a person, or another device of a member, by a code.
+// Invites a person, or another device of a member, by a text to paste or a code.
 
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { Opened } from "../api/schema.ts";
 import { readSpaces, type Space } from "../api/spaces.ts";
+import { GivenInvitation } from "../devices/internet.tsx";
 import { useMinutesUntil, useStanding } from "../devices/invitation.tsx";
 import { Choice } from "../shell/choice.tsx";
 import { Dialog, Form } from "../shell/dialogs.tsx";
@@ -12,13 +13,15 @@ import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { roleName, words } from "../shell/space_names.ts";
 import { messageOf } from "../texts/messages.ts";
-import { texts } from "../texts/texts.ts";
+import { day, texts } from "../texts/texts.ts";
 
 const ROLES = ["writer", "reader", "admin"] as const;
+const DAYS = 7;
 export type InvitedRole = (typeof ROLES)[number];
 
 export interface SpaceInvitation extends Opened {
   member: string;
+  role: InvitedRole | undefined;
 }
 
 /** Without a role, a member keeps theirs. */
@@ -27,8 +30,8 @@ export async function invite(
   member: string,
   role?: InvitedRole,
 ): Promise<SpaceInvitation> {
-  const given = { path: { id }, body: { member, ...(role && { role }) } };
-  return { ...(await ask("POST /v1/spaces/{id}/invitations", given)), member };
+  const given = { path: { id }, body: { member, days: DAYS, ...(role && { role }) } };
+  return { ...(await ask("POST /v1/spaces/{id}/invitations", given)), member, role };
 }
 
 interface InviteFormProps {
@@ -45,7 +48,7 @@ export function InviteForm({ space, onInvited, onClose }: InviteFormProps) {
   return (
     <Form
       title={words.invite.title(space.name)}
-      action={texts.devices.add.show}
+      action={texts.circles.makeTicket}
       canSend={member !== ""}
       onSend={async () => onInvited(await invite(space, member, isMember ? undefined : role))}
       onClose={onClose}
@@ -64,34 +67,44 @@ export function InviteForm({ space, onInvited, onClose }: InviteFormProps) {
 interface CodeProps {
   space: Space;
   invitation: SpaceInvitation;
+  onInvited: (invitation: SpaceInvitation) => void;
   onClose: () => void;
 }
 
-/** Shows the code until it is used. Closing the dialog ends the invitation. */
-export function InvitationCode({ space, invitation, onClose }: CodeProps) {
+/** Shows an invitation until it is used. Closing the dialog ends its short code only. */
+export function InvitationCode({ space, invitation, onInvited, onClose }: CodeProps) {
   const { member, code, endpoint } = invitation;
   const standing = useStanding(invitation, space.id);
   const minutes = useMinutesUntil(invitation.expires_at);
   const { add } = texts.devices;
   const isOver = standing?.state === "ended";
   const outer = invitation.relay ?? invitation.outer;
+  const devices = space.members.find(({ name }) => name === member)?.devices.length ?? 0;
+  const [devicesBefore] = useState(devices);
+  const hasJoined = standing?.state === "joined" || (isOver && devices > devicesBefore);
   useEffect(() => {
-    if (standing?.state === "joined") {
+    if (hasJoined) {
       onClose();
       tell(words.invite.joined(member, space.name));
       void readSpaces();
     }
-  }, [standing?.state]);
-  const cancel = () => {
+  }, [hasJoined]);
+  const close = () => {
     onClose();
+    void readSpaces();
     return attempt(() => isOver || ask("DELETE /v1/pairing", { space: space.id }));
   };
   return (
-    <Dialog title={words.invite.codeFor(member)} onClose={cancel}>
+    <Dialog title={words.invite.codeFor(member)} onClose={close}>
+      <p class="soft">{words.invite.send(member)}</p>
+      <GivenInvitation
+        text={invitation.invitation}
+        isAnywhere={invitation.anywhere}
+        expiresAt={invitation.invitation_expires_at}
+        onRenew={async () => onInvited(await invite(space, member, invitation.role))}
+      />
       <div role="status">
-        {isOver ? (
-          <p class="device-behind">{add.over}</p>
-        ) : (
+        {!isOver && (
           <>
             <p class="space-code">{code}</p>
             <p class="soft">
@@ -99,7 +112,9 @@ export function InvitationCode({ space, invitation, onClose }: CodeProps) {
             </p>
           </>
         )}
-        {standing?.cause && <p class="device-behind">{messageOf(standing, "detail")}</p>}
+        {standing?.cause && standing.cause !== "cancelled" && (
+          <p class="device-behind">{messageOf(standing, "detail")}</p>
+        )}
       </div>
       {endpoint && !isOver && (
         <p class="faint">
@@ -112,9 +127,27 @@ export function InvitationCode({ space, invitation, onClose }: CodeProps) {
         </p>
       )}
       <div class="dialog-ways">
-        <Button onClick={cancel}>{isOver ? texts.common.close : texts.common.cancel}</Button>
+        <Button onClick={close}>{texts.common.close}</Button>
       </div>
     </Dialog>
+  );
+}
+
+/** The invitations that are not used yet. */
+export function OpenInvitations({ space: { id, invitations } }: { space: Space }) {
+  const revoke = (name: string) =>
+    ask("DELETE /v1/spaces/{id}/invitations/{name}", { path: { id, name } }).then(readSpaces);
+  return (
+    <>
+      {invitations.map(({ member, expires_at }) => (
+        <p key={member} class="soft space-invited">
+          <span dir="auto">{words.invite.isInvited(member, day(expires_at))}</span>
+          <Button kind="text" onClick={() => revoke(member)}>
+            {words.invite.revoke}
+          </Button>
+        </p>
+      ))}
+    </>
   );
 }
 

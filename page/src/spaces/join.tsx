@@ -1,11 +1,14 @@
-// Joins a shared space by a code. What is offered is shown before the person agrees.
+// One field for any invitation or code. What is offered is shown before the person agrees.
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../api/client.ts";
 import { readSpaces } from "../api/spaces.ts";
+import { Join as JoinCircle } from "../circles/join.tsx";
+import { PastedFacts, usePasted } from "../devices/internet.tsx";
+import { JoinForm } from "../devices/join_form.tsx";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
-import { attempt } from "../shell/notice.tsx";
+import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";
 import { roleName, words } from "../shell/space_names.ts";
@@ -13,41 +16,45 @@ import { texts } from "../texts/texts.ts";
 
 type SpaceOffer = Answer<"POST /v1/spaces/joining">;
 
-/** The button, and the dialogs that follow it. */
-export function Join() {
-  const [isAsking, setAsking] = useState(false);
-  const [offer, setOffer] = useState<SpaceOffer | null>(null);
-  return (
-    <>
-      <Button onClick={() => setAsking(true)}>{words.join.command}</Button>
-      {offer ? (
-        <Offer offer={offer} onClose={() => setOffer(null)} />
-      ) : (
-        isAsking && <CodeForm onOffer={setOffer} onClose={() => setAsking(false)} />
-      )}
-    </>
-  );
-}
-
-function CodeForm(props: { onOffer: (offer: SpaceOffer) => void; onClose: () => void }) {
-  const [code, setCode] = useState("");
+export function PasteInvitation({ text, onClose }: { text: string; onClose: () => void }) {
+  const [code, setCode] = useState(text);
   const [endpoint, setEndpoint] = useState("");
-  const { firstRun } = texts;
+  const [offer, setOffer] = useState<SpaceOffer | null>(null);
+  const pasted = usePasted(code);
+  const found = pasted.value;
+  if (offer !== null) {
+    return <Offer offer={offer} onClose={onClose} />;
+  }
+  if (found?.kind === "device") {
+    return <JoinForm first={code} name="" isAgain={false} onJoined={onClose} onClose={onClose} />;
+  }
+  if (found?.kind === "circle") {
+    return (
+      <Dialog title={texts.internet.paste} onClose={onClose}>
+        <JoinCircle first={code} onJoined={onClose} />
+      </Dialog>
+    );
+  }
+  if (found?.can_wait) {
+    return <Offer offer={found} pasted={pasted} onClose={onClose} />;
+  }
   const look = async () => {
     const body = { code: code.trim(), ...(endpoint.trim() && { endpoint: endpoint.trim() }) };
-    props.onOffer(await ask("POST /v1/spaces/joining", { body }));
+    setOffer(await ask("POST /v1/spaces/joining", { body }));
   };
   return (
     <Form
-      title={words.join.title}
+      title={texts.internet.paste}
       action={words.join.look}
       canSend={code.trim() !== ""}
       onSend={look}
-      onClose={props.onClose}
+      staysOpen
+      onClose={onClose}
     >
       <Field name={words.join.code} hint={words.join.codeFrom} value={code} onText={setCode} />
+      <PastedFacts pasted={pasted} />
       <Field
-        name={firstRun.address}
+        name={texts.firstRun.address}
         hint={words.join.addressWhen}
         value={endpoint}
         onText={setEndpoint}
@@ -56,13 +63,27 @@ function CodeForm(props: { onOffer: (offer: SpaceOffer) => void; onClose: () => 
   );
 }
 
-function Offer({ offer, onClose }: { offer: SpaceOffer; onClose: () => void }) {
+interface OfferProps {
+  offer: SpaceOffer;
+  /** An invitation that lasts for days; its inviter is asked only after the person agrees. */
+  pasted?: ReturnType<typeof usePasted>;
+  onClose: () => void;
+}
+
+function Offer({ offer, pasted, onClose }: OfferProps) {
   const [device, setDevice] = useState("");
   const accept = async () => {
     const body = device.trim() === "" ? {} : { device: device.trim() };
-    const { id } = await ask("POST /v1/spaces/joining/accept", { body });
+    const joined = pasted?.value
+      ? await ask("POST /v1/spaces/requests", { body: { ...body, code: pasted.value.code } })
+      : await ask("POST /v1/spaces/joining/accept", { body });
     await readSpaces();
-    goIn(id, "home");
+    onClose();
+    if (joined) {
+      goIn(joined.id, "home");
+    } else {
+      tell(texts.internet.waits(offer.name, offer.inviter));
+    }
   };
   const decline = () => {
     onClose();
@@ -80,6 +101,7 @@ function Offer({ offer, onClose }: { offer: SpaceOffer; onClose: () => void }) {
           {roleName(offer.role)} <small class="soft">{words.roles[offer.role]?.means}</small>
         </dd>
       </dl>
+      {pasted && <PastedFacts pasted={pasted} />}
       <Field name={words.device} hint={words.deviceHint} value={device} onText={setDevice} />
       <p class="soft">{words.join.means}</p>
       <div class="dialog-ways">

@@ -1,14 +1,15 @@
 // The screen of all spaces: their members, and how to make or join one.
 
 import { useEffect, useState } from "preact/hooks";
+import { askForInvitation } from "../actions/arranging.ts";
 import { FoundForm } from "../actions/found.tsx";
 import { abilities } from "../api/abilities.ts";
 import { usePolling } from "../api/polling.ts";
-import { elsewhere, listProblem, readSpaces, spaces } from "../api/spaces.ts";
+import { elsewhere, joinRequests, listProblem, readSpaces, spaces } from "../api/spaces.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { words } from "../shell/space_names.ts";
-import { OtherSpaceCard, SpaceCard } from "./card.tsx";
-import { Join } from "./join.tsx";
+import { texts } from "../texts/texts.ts";
+import { OtherSpaceCard, RequestCard, SpaceCard } from "./card.tsx";
 
 const COMMANDS = ["new", "share", "invite", "join", "role", "remove", "leave"]
   .map((name) => `fractality space ${name} …`)
@@ -31,7 +32,7 @@ export function Spaces() {
           <Button kind="main" onClick={() => setFounding(true)}>
             {words.found.command}
           </Button>
-          <Join />
+          <Button onClick={() => askForInvitation()}>{texts.internet.paste}</Button>
         </div>
       )}
       <div class="space-cards">
@@ -40,6 +41,9 @@ export function Spaces() {
         ))}
         {elsewhere.value.map((each) => (
           <OtherSpaceCard key={each.id} {...each} />
+        ))}
+        {joinRequests.value.map((each) => (
+          <RequestCard key={each.id} request={each} />
         ))}
       </div>
       {isFounding && <FoundForm onClose={() => setFounding(false)} />}

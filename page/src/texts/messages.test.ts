@@ -62,7 +62,7 @@ test("advice to add a relay names the app's form, not the command", () => {
   const fix = "Add a relay on both: 'fractality relay add ADDRESS#CODE'.";
   assert.equal(
     messageOf({ fix, messages: { fix: { code: "any", values: {}, text: fix } } }, "fix"),
-    "Add a relay on both: Settings → Advanced → Relays.",
+    "Add a relay on both: Settings → Away from home → Relays.",
   );
 });
 

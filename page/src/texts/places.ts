@@ -7,7 +7,8 @@ const COMMANDS = {
   sharing: /^space (join|invite|role|leave)\b/,
   backup: /^(backup|words --show)\b/,
   import: /^import\b/,
-  advanced: /^(relay (add|list)|peers --add|programs)\b/,
+  away: /^(internet|relay (add|list)|peers --map-port)\b/,
+  advanced: /^(peers --add|programs)\b/,
   model: /^model --download \w/,
   conflicts: /^conflicts\b/,
   trash: /^restore-node\b/,
@@ -16,7 +17,7 @@ const COMMANDS = {
 type Place = keyof typeof COMMANDS;
 
 /** The sections of the settings that a shared space has for itself. */
-const OF_SPACE = ["folders", "devices", "backup", "import", "advanced"] as const;
+const OF_SPACE = ["folders", "devices", "away", "backup", "import", "advanced"] as const;
 
 export function placesOf(text: string): (Place | "space")[] {
   const commands = text.split(/\bfractality /).slice(1);

@@ -15,6 +15,7 @@ import msgspec
 
 from crdt.ids import MAX_BODY_BYTES
 from daemon.api.routing import Route
+from transport.pairing.invitation_text import PastedInvitation, format_invitation
 
 ABSENT_EDGE: Final = "A" * 24
 ABSENT_DEVICE: Final = "a" * 26
@@ -267,6 +268,16 @@ class Example:
     """For fields that may have other values here than elsewhere: as `BROKEN_FIELDS`."""
 
 
+_EXPIRED_INVITATION: Final = format_invitation(
+    PastedInvitation(
+        secret=bytes(16),
+        expires_ms=0,
+        addresses=(),
+        name="a",
+        role="writer",
+        member="b",
+    )
+)
 _FIGURES: Final = ("resonance", "score", "circles", "people", "affirm", "dissent")
 CREATING: Final = {"PUT /v1/nodes/{key}": "key", "PUT /v1/networks/{name}": "name"}
 """Routes that make what their path names, and what it is called."""
@@ -299,6 +310,7 @@ EXAMPLES: Final = {
     ),
     "GET /v1/phones/hosts": Example(),
     "GET /v1/phones/invitation": Example(),
+    "GET /v1/phones/app": Example(),
     "DELETE /v1/phones/invitation": Example(),
     "POST /v1/phones": Example(
         document={"check": "123456"}, refusal=409, broken={"check": (1, None, "1" * 7)}
@@ -494,7 +506,30 @@ EXAMPLES: Final = {
         ABSENT_DEVICE,
         document={"member": "Ben"},
         refusal=404,
-        broken={"member": (1, None), "role": (1, "", "relay")},
+        broken={"member": (1, None), "role": (1, "", "relay"), "days": (0, 31, "1")},
+    ),
+    "DELETE /v1/spaces/{id}/invitations/{name}": Example(ABSENT_DEVICE, refusal=404),
+    "POST /v1/spaces/requests": Example(
+        document={"code": _EXPIRED_INVITATION}, refusal=409, broken={"device": (1, [])}
+    ),
+    "DELETE /v1/spaces/requests/{id}": Example("absent"),
+    "POST /v1/invitations/read": Example(document={"code": "7-orbit-ladder"}),
+    "GET /v1/internet": Example(),
+    "PATCH /v1/internet": Example(  # nothing here may turn it on
+        document={"enabled": False},
+        broken={
+            "enabled": (1, None, "yes"),
+            "ntfy_servers": (
+                1,
+                "",
+                "nowhere",
+                "ftp://a.example",
+                "https://a.example/b",
+            ),
+            "stun_server": (1, "", "nowhere"),
+            "turn_server": (1, "", "turn://a.example", "http://a:b@c.example"),
+            "invited_at": (1, None, "a", ["a"] * 4),
+        },
     ),
     "DELETE /v1/spaces/{id}/members/{name}": Example(ABSENT_DEVICE, refusal=404),
     "PATCH /v1/spaces/{id}/members/{name}": Example(
@@ -641,6 +676,7 @@ EXAMPLES: Final = {
     "GET /v1/circles/{id}": Example(CIRCLE),
     "DELETE /v1/circles/{id}": Example("nowhere", refusal=404),
     "POST /v1/circles/{id}/invites": Example(CIRCLE, document={}),
+    "DELETE /v1/circles/{id}/invites": Example(CIRCLE),
     "POST /v1/circles/{id}/anchors": Example(
         CIRCLE, document={"relay": "127.0.0.1:1"}, refusal=409
     ),

@@ -23,6 +23,7 @@ from daemon.cli.commands.circles import (
     post_lists,
     topics,
 )
+from daemon.cli.commands.devices.internet import internet_option, read_invitation
 from daemon.cli.exits import Exit
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
@@ -155,14 +156,21 @@ def found(
     show_default=True,
     help="How long the invitation is valid, such as 30m, 12h or 7d.",
 )
+@click.option("--revoke", is_flag=True, help="End all invitations of this device.")
 @pass_session
-def invite(session: Session, *, which: str | None, uses: int, valid: int) -> None:
+def invite(
+    session: Session, *, which: str | None, uses: int, valid: int, revoke: bool
+) -> None:
     """Create an invitation that lets others join CIRCLE.
 
     CIRCLE is optional if you are in only one.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
+    if revoke:
+        client.call("DELETE", circle_path(chosen, "invites"))
+        hint("The invitations that this device has made no longer work.")
+        return
     answer = client.call(
         "POST", circle_path(chosen, "invites"), {"uses": uses, "valid_seconds": valid}
     )
@@ -175,6 +183,8 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
         f"This invitation lets {people} join {safe_line(chosen['name'])} until {until}"
         " UTC. Anybody who has it can join, so send it over a private channel."
     )
+    if not answer.get("anywhere", True):
+        hint("It works only in this network. For others: fractality internet on")
     click.echo(safe_line(answer["ticket"]))
     # Other people run this command, so it must not name this home.
     click.secho(
@@ -199,6 +209,7 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
     is_flag=True,
     help="Accept that founders can let anybody with a link read all posts and vote.",
 )
+@internet_option
 @pass_session
 def join(
     session: Session,
@@ -208,16 +219,19 @@ def join(
     accept_open: bool,
     accept_map: bool,
     accept_guests: bool,
+    may_use_internet: bool,
 ) -> None:
     """Join a circle with an invitation (TICKET) from one of its members.
 
     With - as TICKET, the invitation is read from standard input. If the inviting device
-    is offline, your request can be queued at a relay.
+    is offline, your request can wait, at a relay or with 'fractality internet on'.
     """
     if ticket == "-":
         ticket = sys.stdin.readline(_MAX_TICKET)
     known = session.client()
     client = Client(known.home, known.port, known.token, _JOIN_SECONDS)
+    if may_use_internet or sys.stdin.isatty():
+        read_invitation(client, ticket, may_use_internet=may_use_internet)
     content = {
         "ticket": ticket.strip(),
         "alias": alias,
@@ -233,8 +247,7 @@ def join(
     if "members" not in answer:
         click.echo(
             f"The inviting device is not responding. Your request to join {name} is"
-            " queued at a relay, and completes automatically when that device is"
-            " online."
+            " queued, and completes automatically when that device is online."
         )
         hint("To check its status: fractality circle list")
         return

@@ -1,10 +1,12 @@
 """The commands `pair` and `join`: add another device to a person's devices."""
 
 import contextlib
+import os
 import shutil
 import sys
 import time
 from collections.abc import Iterable
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -13,6 +15,11 @@ import click
 from crdt.errors import FractalityError
 from daemon.cli.asking import ask_new_passphrase
 from daemon.cli.commands.device import key_options
+from daemon.cli.commands.devices.internet import (
+    agrees_to_servers,
+    internet_option,
+    read_invitation,
+)
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.output import hint, pasteable, print_fields, print_json
 from daemon.cli.recovery_phrase import remind_of_phrase
@@ -27,6 +34,7 @@ if TYPE_CHECKING:
 _WAIT_SECONDS: Final = 25
 _RESTART_SECONDS: Final = 30.0
 JOIN_SECONDS: Final = 180.0
+INVITATION_MARK: Final = "fractality-"
 _OPEN: Final = {"open", "joining"}
 _AGAIN: Final = (
     "Changes that exist only here are added as soon as both devices are in sync.\nNotes"
@@ -89,6 +97,7 @@ def await_joiner(session: Session, client: Client, opened: Document, verb: str) 
     is_flag=True,
     help="Rejoin as a new device, keeping local changes.",
 )
+@internet_option
 @key_options
 @pass_session
 def join(
@@ -98,11 +107,12 @@ def join(
     endpoint: str | None,
     name: str | None,
     is_again: bool,
+    may_use_internet: bool,
     key_source: "KeySource | None",
 ) -> None:
     """Join your other devices, using the CODE that 'fractality pair' shows on one.
 
-    Without CODE, the command asks for it.
+    CODE can also be the whole invitation. Without CODE, the command asks for it.
 
     This device's home must be new: it cannot contain any nodes yet. If joining fails,
     nothing is changed.
@@ -121,12 +131,20 @@ def join(
         client = session.client()
     except DaemonAbsentError:
         made = _join_without_daemon(
-            session.home, code, endpoint, name, key_source, is_again=is_again
+            session.home,
+            code,
+            endpoint,
+            name,
+            key_source,
+            is_again=is_again,
+            may_use_internet=may_use_internet,
         )
         _print_joined(session, made)
         if is_again and not session.as_json:
             _print_again(made.not_kept)
         return
+    if INVITATION_MARK in code:
+        read_invitation(client, code, may_use_internet=may_use_internet)
     content = {"code": code, "endpoint": endpoint, "name": name, "again": is_again}
     slow_client = Client(client.home, client.port, client.token, JOIN_SECONDS)
     joined = slow_client.call("POST", "/v1/pairing/join", content)
@@ -153,26 +171,46 @@ def _join_without_daemon(
     key_source: "KeySource | None",
     *,
     is_again: bool,
+    may_use_internet: bool,
 ) -> "JoinResult":
     """Join with a home for which no daemon is running."""
     # These imports are slow, and other commands should not wait for them.
     from daemon.core.event_loop import run_measured
+    from daemon.core.home.config import Config, load_config
+    from daemon.core.home.home import make_private
+    from daemon.sync.connections.internet import Internet
     from daemon.sync.pairing.afar import parse_place
+    from daemon.sync.pairing.invitation_topics import clients_for
     from daemon.sync.pairing.joining_home import join_home
     from daemon.sync.pairing.nearby import nearby_deps
-    from transport.pairing.pairing_code import parse_link
+    from transport.ntfy.servers import servers_in
+    from transport.pairing.invitation_text import parse_pasted
 
-    joining = join_home(
-        home,
-        parse_link(code),
-        None if endpoint is None else parse_place(endpoint, "--at"),
-        name=name,
-        key_source=key_source,
-        ask_passphrase=ask_new_passphrase,
-        deps=nearby_deps(),
-        is_again=is_again,
-    )
-    return run_measured(joining)
+    link = parse_pasted(code)
+    address = None if endpoint is None else parse_place(endpoint, "--at")
+    servers = servers_in(link.addresses)
+    read_config = partial(load_config, home, os.environ, {})
+    config = read_config() if servers else Config()
+    internet = Internet(config, home, read_config, lambda: time.time_ns() // 1_000_000)
+
+    async def run() -> "JoinResult":
+        async with internet:
+            needed = [] if clients_for(internet, link.addresses) else servers
+            if agrees_to_servers(needed, may_use_internet=may_use_internet):
+                make_private(home)
+                internet.change(internet.settings.with_servers(needed))
+            return await join_home(
+                home,
+                link,
+                address,
+                name=name,
+                key_source=key_source,
+                ask_passphrase=ask_new_passphrase,
+                deps=nearby_deps(internet),
+                is_again=is_again,
+            )
+
+    return run_measured(run())
 
 
 def _print_invitation(opened: Document, verb: str) -> None:
@@ -190,6 +228,11 @@ def _print_invitation(opened: Document, verb: str) -> None:
         click.echo(f"Other addresses of this device: {others}")
     if afar := safe_line(opened.get("relay") or opened.get("outer") or ""):
         click.echo(f"From another network: fractality {verb} {code} --at {afar}")
+    elif opened.get("anywhere"):
+        invitation = safe_line(opened["invitation"])
+        click.echo(f"From another network: fractality {verb} --internet {invitation}")
+    else:
+        click.echo("It works only in this network. For others: fractality internet on")
     click.echo()
 
 

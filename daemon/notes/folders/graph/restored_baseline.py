@@ -10,12 +10,13 @@ The files may have synced on after the backup, so any entry may be outdated. Rul
    changes since the backup. Else a merge could delete lines that the file never had.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import takewhile
-from typing import TYPE_CHECKING
+from typing import Protocol, TypeVar
 
 from crdt.graph.origin import item_in
+from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
@@ -27,14 +28,34 @@ from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.notes_disk import NotesDisk
 
-if TYPE_CHECKING:
-    from daemon.notes.folders.graph.folder_graph import FolderGraph
+_Answer = TypeVar("_Answer")
+
+
+class _Baseline(Protocol):
+    """The methods of `FolderGraph` that read and write a folder's baseline."""
+
+    def load(self) -> list[BaselineEntry]: ...
+
+    def read(self, question: Callable[[Replica], _Answer]) -> _Answer: ...
+
+    def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]: ...
+
+    def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]: ...
+
+    def save_bases(self, files: Sequence[BasedFile]) -> None: ...
+
+    def save(
+        self,
+        notes: Sequence[BaselineEntry],
+        contents: Sequence[tuple[NodeKey, bytes]] = (),
+        gone: Sequence[NodeKey] = (),
+    ) -> None: ...
 
 
 class RestoredBaseline:
     """Compares a folder with the entries from a backup. All methods block."""
 
-    def __init__(self, graph: "FolderGraph", disk: NotesDisk, inode: int) -> None:
+    def __init__(self, graph: _Baseline, disk: NotesDisk, inode: int) -> None:
         """`inode` is the one that the folder had in the backup, or 0."""
         self._graph, self._disk = graph, disk
         # Restored entries have a file stat, unless the file was being written during

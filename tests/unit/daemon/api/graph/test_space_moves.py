@@ -4,6 +4,7 @@ import pytest
 
 from crdt.errors import ConflictError
 from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode
+from crdt.graph.moves import NoteRef
 from crdt.read_model.graph_view import visible_node
 from daemon.api.graph.space_moves import _read_map, _trash
 from tests.support.replicas.replicas import Device
@@ -27,7 +28,8 @@ def test_an_edit_during_a_move_keeps_the_original(tmp_path, edit):
         replica.apply(first, device.now_ms)
         copied = _read_map(replica, "note")
         replica.apply([edit], device.now_ms)
+        successor = NoteRef.of("space", replica.read_node("note"))
 
         with pytest.raises(ConflictError):
-            _trash(replica, copied, "", device.now_ms)
+            _trash(replica, copied, "", successor, device.now_ms)
         assert visible_node(replica, "note") is not None

@@ -4,11 +4,13 @@ import hashlib
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
+from types import SimpleNamespace
 
 from crdt.ids import AuthorKey, DeviceId
 from daemon.circles.members.connecting import GUEST_MS, MAX_GUESTS, Connecting
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import TRIED, neighbours
+from daemon.sync.connections.internet import Internet
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.people import Circle
 from transport.link import Link
@@ -29,6 +31,9 @@ def known(count: int, author: AuthorKey) -> dict[DeviceId, KnownDevice]:
 
 class Shy:
     """Shows nobody who it is."""
+
+    def own_card(self) -> bytes:
+        return b""
 
     async def question(self, peer: DeviceId) -> bytes | None:
         return None
@@ -67,7 +72,15 @@ async def running() -> AsyncIterator[Device]:
         raise AssertionError(link)
 
     clocks = clocks_of(lambda: device.now_ms)
-    device.connecting = Connecting(who, converse, clocks, IceServers(), Shy())
+    device.connecting = Connecting(
+        who,
+        SimpleNamespace(run_session=converse, forward=None),
+        clocks,
+        IceServers(),
+        Shy(),
+        internet=Internet(),
+        outer_addresses=tuple,
+    )
     async with device.connecting:
         yield device
 

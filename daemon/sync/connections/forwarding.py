@@ -1,14 +1,13 @@
 """Forwards offers and answers through a device to which both sides are linked."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Collection
 from contextlib import suppress
 from typing import Final
 
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
 from daemon.core.clocks import Clocks
-from daemon.sync.devices.space_view import SpaceView
 from transport.links.forwarding import (
     ID_BYTES,
     AnswerHere,
@@ -19,7 +18,6 @@ from transport.links.forwarding import (
     decode_message,
     encode_message,
 )
-from transport.space_sync.frames import Forward
 
 ANSWER_SECONDS: Final = 8.0
 """How long to wait for a forwarded answer."""
@@ -30,26 +28,27 @@ class SignalForwarder:
 
     def __init__(
         self,
-        view: SpaceView,
+        me: DeviceId,
+        members: Callable[[], Collection[DeviceId]],
         clocks: Clocks,
         *,
-        send: Callable[[Forward, DeviceId], bool],
+        send: Callable[[bytes, DeviceId], object],
         answer: Callable[[bytes], Awaitable[bytes | None]],
         run_in_background: Callable[[Awaitable[None]], object],
         linked: Callable[[], frozenset[DeviceId]],
     ) -> None:
-        """`send` sends a frame to a connected device.
+        """`send` sends the content of a frame to a connected device.
 
         `answer` answers an offer to this device, and `linked` returns the devices with
         a session.
         """
-        self._view = view
+        self._members = members
         self._clocks = clocks
         self._send = send
         self._answer = answer
         self._run_in_background = run_in_background
         self._linked = linked
-        self._forwarder = Forwarder(view.identity.device)
+        self._forwarder = Forwarder(me)
         self._waiting: dict[bytes, asyncio.Future[bytes]] = {}
 
     async def forward_offer(self, peer: DeviceId, offer: bytes) -> bytes | None:
@@ -69,15 +68,15 @@ class SignalForwarder:
         finally:
             del self._waiting[identity]
 
-    def receive(self, peer: DeviceId, frame: Forward) -> None:
+    def receive(self, peer: DeviceId, content: bytes) -> None:
         """Receive an offer or answer from a linked device; forward it if need be."""
         with suppress(MalformedError):
-            message = decode_message(frame.content)
+            message = decode_message(content)
             actions = self._forwarder.receive(
                 peer,
                 message,
                 self._linked(),
-                self._view.other_devices,
+                self._members(),
                 self._clocks.steady_ms(),
             )
             self._perform(actions)
@@ -86,7 +85,7 @@ class SignalForwarder:
         for action in actions:
             match action:
                 case SendToPeer(to, message):
-                    self._send(Forward(encode_message(message)), to)
+                    self._send(encode_message(message), to)
                 case AnswerHere(identity, payload):
                     self._run_in_background(self._find_answer(identity, payload))
                 case DeliverAnswer(identity, payload):

@@ -1,0 +1,154 @@
+"""Sends and answers the calls of a rendezvous at an ntfy topic.
+
+Specification: docs/protocol/ntfy.md. Rule: a call that is refused gets no reply, so it
+costs this device no message.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack, suppress
+from typing import Final
+
+import msgspec
+
+from crdt.errors import FractalityError, PeerError
+from crdt.ids import DeviceId
+from daemon.sync.connections.internet import Internet
+from transport.lifetime import RunningPart, run_with
+from transport.ntfy.client import NtfyClient, new_id
+from transport.ntfy.topics import (
+    Arrival,
+    NtfyTopic,
+    ReplayWindow,
+    SignedMessage,
+    TopicMessage,
+)
+from transport.relay.meeting import REPLY_SECONDS
+from transport.relay.meeting_frames import MeetingCall, MeetingReply
+
+_MAX_WAITING: Final = 64
+_MAX_ANSWERING: Final = 16
+
+
+class TopicCalls(RunningPart):
+    """One device at one topic, while its context is open.
+
+    Whoever knows the topic's secret is accepted. Subclasses override the hooks.
+    """
+
+    def __init__(self, internet: Internet, secret: bytes, me: DeviceId) -> None:
+        self._internet = internet
+        self._topic = NtfyTopic(secret)
+        self.name: Final = self._topic.name
+        self._me = me
+        self._replays = ReplayWindow()
+        self._inbox = asyncio.Queue[tuple[NtfyClient, SignedMessage]](_MAX_WAITING)
+        self._calls: dict[tuple[bytes, bytes], asyncio.Future[bytes | None]] = {}
+        self._jobs: set[asyncio.Task[None]] = set()
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        parts.push_async_callback(self._end_jobs)
+        await run_with(parts, self._keep_reading())
+        parts.enter_context(self._internet.subscribed(self))
+
+    @property
+    def clients(self) -> list[NtfyClient]:
+        """The servers that deliver this topic now."""
+        return [each for each in self._internet.clients if self in each.served]
+
+    def opened(self, client: NtfyClient, /) -> None:
+        """Hook: a server begins to deliver this topic."""
+
+    def arrived(
+        self, client: NtfyClient, sender: DeviceId, arrival: Arrival, /
+    ) -> None:
+        """Hook: another device has come online."""
+
+    async def answer(self, sender: DeviceId, call: MeetingCall, /) -> bytes | None:
+        """Hook: return the reply to a call, None to ignore it."""
+
+    def signed(self, message: TopicMessage) -> SignedMessage:
+        """Hook: encode a message of this device."""
+        return SignedMessage(msgspec.msgpack.encode(message), b"")
+
+    async def check(self, message: TopicMessage, signed: SignedMessage, /) -> None:
+        """Hook: raise a `PeerError` unless a message is from its sender."""
+
+    def accepted(self, message: TopicMessage, /) -> None:
+        """Hook: a message is authentic and new."""
+
+    def receive(self, client: NtfyClient, text: str, /) -> None:
+        """Queue the message that a published text completes; drop anything else."""
+        with suppress(PeerError, asyncio.QueueFull):
+            if (signed := self._topic.open(text)) is not None:
+                self._inbox.put_nowait((client, signed))
+
+    async def send(
+        self, client: NtfyClient, frame: Arrival | MeetingCall | MeetingReply
+    ) -> bool:
+        """Publish a frame; return whether the server took it."""
+        now_ms = self._internet.wall_ms()
+        message = TopicMessage(new_id(), self._me, now_ms, frame)
+        texts = self._topic.seal(message.id, self.signed(message))
+        return self in client.served and await client.publish(self.name, texts)
+
+    async def call(
+        self, client: NtfyClient, peer: DeviceId, name: str, body: bytes
+    ) -> bytes | None:
+        """Send the request `name` to a device; return its reply, None without one."""
+        call = MeetingCall(peer, new_id(), name, body)
+        reply = self._calls[peer, call.id] = asyncio.get_running_loop().create_future()
+        try:
+            is_sent = await self.send(client, call)
+            return await asyncio.wait_for(reply, REPLY_SECONDS) if is_sent else None
+        except TimeoutError:
+            return None
+        finally:
+            del self._calls[peer, call.id]
+
+    def in_background(self, job: Callable[[], Awaitable[object]]) -> None:
+        """Run a job until the context closes, unless too many are running."""
+
+        async def run() -> None:
+            with suppress(FractalityError):
+                await job()
+
+        if len(self._jobs) < _MAX_ANSWERING:
+            task = asyncio.create_task(run())
+            self._jobs.add(task)
+            task.add_done_callback(self._jobs.discard)
+
+    async def _end_jobs(self) -> None:
+        for each in self._jobs:
+            each.cancel()
+        await asyncio.gather(*self._jobs, return_exceptions=True)
+
+    async def _keep_reading(self) -> None:
+        while True:
+            client, signed = await self._inbox.get()
+            with suppress(FractalityError):
+                message = signed.decoded()
+                is_for_me = getattr(message.frame, "peer", self._me) == self._me
+                if is_for_me and message.sender != self._me:
+                    await self.check(message, signed)
+                    if self._replays.admits(message, self._internet.wall_ms()):
+                        self._handle(client, message)
+
+    def _handle(self, client: NtfyClient, message: TopicMessage) -> None:
+        sender, frame = DeviceId(message.sender), message.frame
+        self.accepted(message)
+        match frame:
+            case Arrival():
+                self.arrived(client, sender, frame)
+            case MeetingCall():
+                self.in_background(lambda: self._reply(client, sender, frame))
+            case MeetingReply():
+                reply = self._calls.get((sender, frame.id))
+                if reply is not None and not reply.done():
+                    reply.set_result(frame.body)
+
+    async def _reply(
+        self, client: NtfyClient, sender: DeviceId, call: MeetingCall
+    ) -> None:
+        if (body := await self.answer(sender, call)) is not None:
+            await self.send(client, MeetingReply(sender, call.id, body))

@@ -1,0 +1,39 @@
+"""What a space tells other devices at ntfy servers, and what it learns there."""
+
+from collections.abc import Callable, Sequence
+
+import msgspec
+
+from crdt.ids import DeviceId
+from daemon.sync.connections.outer_address import OuterAddress
+from daemon.sync.devices.introduction import Introductions
+from daemon.sync.devices.space_view import SpaceView
+from transport.space_sync.frames import Addresses
+
+
+class SpaceGroup(msgspec.Struct, frozen=True):
+    """The `MeetingGroup` of a space."""
+
+    view: SpaceView
+    introductions: Introductions
+    outer: OuterAddress
+    receive_addresses: Callable[[DeviceId, Addresses], None]
+
+    def introduction(self) -> bytes:
+        return self.introductions.own_enrolment()
+
+    async def take_introduction(self, device: DeviceId, shown: bytes, /) -> None:
+        await self.introductions.take_enrolment(device, shown)
+
+    def outer_addresses(self) -> Sequence[str]:
+        return self.outer.announced()
+
+    def learn_addresses(self, device: DeviceId, addresses: Sequence[str], /) -> None:
+        told = tuple((device, each) for each in addresses)
+        self.receive_addresses(device, Addresses(told))
+
+    def others(self) -> frozenset[DeviceId]:
+        return self.view.other_devices
+
+    def expect(self, device: DeviceId, /) -> None:
+        """Do nothing: a space wants a link to each of its devices."""
