@@ -55,6 +55,11 @@ class Lab:
             f"link add {name} type bridge mcast_snooping 0", f"link set {name} up"
         )
 
+    def add_home(self) -> Router:
+        """Return the router of a third home."""
+        self.add_network("router3")
+        return self._router(3, "cone")
+
     def plug(
         self, machine: Machine, interface: str, network: str, *addresses: str
     ) -> None:

@@ -54,7 +54,7 @@ def test_a_note_of_a_vault_is_read_after_three_clicks(browser, tmp_path):
         beginning(tmp_path / "home") as daemon,
         first_page(browser, daemon.api, colours="light") as page,
     ):
-        expect(page.locator(".ways button")).to_have_count(3)
+        expect(page.locator(".ways button")).to_have_count(4)
         assert barriers(page) == []
         keep_picture(page, "first-start")
         page.get_by_role("button", name="Open a folder of notes").click()

@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, InviteDocument } from "../api/schema.ts";
-import { GivenInvitation } from "../devices/internet.tsx";
+import { GivenInvitation } from "../actions/internet.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { askForInvitation } from "../actions/arranging.ts";
-import { PastedFacts, usePasted } from "../devices/internet.tsx";
+import { PastedFacts, usePasted } from "../actions/internet.tsx";
 import { Problem, ask } from "../api/client.ts";
 import type { JoinCircleContent } from "../api/schema.ts";
 import { Question } from "../shell/dialogs.tsx";

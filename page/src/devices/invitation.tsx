@@ -9,7 +9,7 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { GivenInvitation } from "./internet.tsx";
+import { GivenInvitation } from "../actions/internet.tsx";
 import { JoinForm } from "./join_form.tsx";
 
 const WAIT_SECONDS = 25;

@@ -7,7 +7,7 @@ import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
 import { tell } from "../shell/notice.tsx";
 import { texts } from "../texts/texts.ts";
-import { PastedFacts, usePasted } from "./internet.tsx";
+import { PastedFacts, usePasted } from "../actions/internet.tsx";
 
 const AGAIN_MS = 300;
 

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { askForInvitation } from "../actions/arranging.ts";
-import { PastedFacts, usePasted } from "../devices/internet.tsx";
+import { PastedFacts, usePasted } from "../actions/internet.tsx";
 import { ask } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
 import { texts } from "../texts/texts.ts";

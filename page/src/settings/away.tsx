@@ -1,11 +1,11 @@
 // "Away from home": all the ways by which devices in different networks sync.
 
+import { InternetSwitch } from "../actions/internet.tsx";
 import { ask } from "../api/client.ts";
 import { usePolling } from "../api/polling.ts";
 import { changesSafety, useSyncStatus } from "../api/sync_status.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Folders } from "../devices/folders.tsx";
-import { InternetSwitch } from "../devices/internet.tsx";
 import { Relays } from "../devices/relays.tsx";
 import { isRelay } from "../devices/standing.ts";
 import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";

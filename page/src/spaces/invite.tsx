@@ -1,10 +1,10 @@
 // Invites a person, or another device of a member, by a text to paste or a code.
 
 import { useEffect, useState } from "preact/hooks";
+import { GivenInvitation } from "../actions/internet.tsx";
 import { ask } from "../api/client.ts";
 import type { Opened } from "../api/schema.ts";
 import { readSpaces, type Space } from "../api/spaces.ts";
-import { GivenInvitation } from "../devices/internet.tsx";
 import { useMinutesUntil, useStanding } from "../devices/invitation.tsx";
 import { Choice } from "../shell/choice.tsx";
 import { Dialog, Form } from "../shell/dialogs.tsx";

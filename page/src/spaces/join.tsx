@@ -1,10 +1,10 @@
 // One field for any invitation or code. What is offered is shown before the person agrees.
 
 import { useState } from "preact/hooks";
+import { PastedFacts, usePasted } from "../actions/internet.tsx";
 import { type Answer, ask } from "../api/client.ts";
 import { readSpaces } from "../api/spaces.ts";
 import { Join as JoinCircle } from "../circles/join.tsx";
-import { PastedFacts, usePasted } from "../devices/internet.tsx";
 import { JoinForm } from "../devices/join_form.tsx";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";

@@ -1,0 +1,153 @@
+"""People in different homes connect in the browser alone."""
+
+import socket
+import threading
+from contextlib import ExitStack, suppress
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.networks.lab import Lab
+from tests.networks.ntfy import URL, PublicServers
+from tests.support.daemons.browser import (
+    barriers,
+    chromium,
+    keep_picture,
+    one_time_address,
+    open_address,
+    open_settings,
+    open_view,
+)
+from tests.support.daemons.daemons import wait_until
+from tests.support.replicas.moved_vaults import save_files
+
+
+def forward(cleanup: ExitStack, device) -> None:
+    """Let the browser reach a device's web app, at the same port of this machine."""
+    listening = cleanup.enter_context(
+        socket.create_server(("127.0.0.1", device.api.port))
+    )
+    cleanup.callback(listening.shutdown, socket.SHUT_RDWR)
+
+    def copy(source, target) -> None:
+        with suppress(OSError), source:
+            while data := source.recv(65536):
+                target.sendall(data)
+            target.shutdown(socket.SHUT_WR)
+
+    def accept() -> None:
+        with suppress(OSError):
+            while outer := listening.accept()[0]:
+                with device.machine.inside(), suppress(ConnectionError), outer:
+                    inner = socket.create_connection(listening.getsockname())
+                    for pair in ((outer.dup(), inner), (inner.dup(), outer.dup())):
+                        threading.Thread(target=copy, args=pair, daemon=True).start()
+
+    threading.Thread(target=accept, daemon=True).start()
+
+
+@pytest.fixture
+def open_app():
+    with chromium() as browser, ExitStack() as cleanup:
+
+        def opened(device):
+            forward(cleanup, device)
+            page = cleanup.enter_context(browser.new_context()).new_page()
+            open_address(page, one_time_address(device.api))
+            return page
+
+        yield opened
+
+
+def press(page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).last.click()
+
+
+def switch_on(page) -> None:
+    """Agree to the servers, which the page names."""
+    expect(page.locator(".internet-switch")).to_contain_text(URL)
+    with page.expect_response(lambda each: each.request.method == "PATCH"):
+        page.get_by_label("Connect over the internet").check()
+
+
+def anywhere(page) -> str:
+    """Turn the switch on beside an invitation; return the new invitation."""
+    expect(page.get_by_text("It works only in the network")).to_be_visible()
+    keep_picture(page, "internet-nearby")
+    switch_on(page)
+    expect(page.get_by_text("It works from any network")).to_be_visible()
+    assert barriers(page) == []
+    return page.get_by_role("textbox", name="Invitation").input_value()
+
+
+def inviter(servers: PublicServers):
+    ada = servers.person("ada", servers.lab.home, is_on=False)
+    ada.command("internet", "--ntfy", URL)
+    return ada
+
+
+def test_a_new_person_reads_a_note_after_four_actions(lab: Lab, open_app) -> None:
+    """Paste, the switch, Connect and Join, besides the recovery phrase."""
+    servers = PublicServers(lab)
+    ada, ben = inviter(servers), servers.device("ben", lab.away).start("--browser")
+    ada.command("space", "new", "family", "--as", "Ada")
+    save_files(lab.folder / "family", {"Roof.md": "Of slate.\n"})
+    ada.command("folder", "add", str(lab.folder / "family"), "--space", "family")
+    here, there = open_app(ada), open_app(ben)
+    open_settings(here, "Sharing")
+    press(here, "Invite a person")
+    here.get_by_label("Their name").fill("Ben")
+    press(here, "Create invitation")
+    invitation = anywhere(here)
+
+    there.get_by_role("button", name="Paste an invitation").click()
+    there.get_by_label("Pairing code or invitation").fill(f"Hi Ben! {invitation} Ada")
+    switch_on(there)
+    keep_picture(there, "internet-welcome")
+    press(there, "Connect")
+    expect(there.get_by_role("dialog", name="Join “family”?")).to_be_visible()
+    keep_picture(there, "internet-offer")
+    press(there, "Join")
+    phrase = there.get_by_role("dialog").get_by_role("listitem")
+    expect(phrase).to_have_count(24)
+    words = phrase.all_inner_texts()
+    press(there, "I have written them down")
+    expect(phrase).to_have_count(0)
+    for field in there.get_by_label("Word ").all():
+        number = field.evaluate("field => field.labels[0].innerText").split()[1]
+        field.fill(words[int(number) - 1])
+    press(there, "Confirm")
+
+    open_view(there, "Roof")
+    expect(there.get_by_role("textbox", name="Text")).to_have_text("Of slate.")
+    expect(here.get_by_role("listitem", name="Ben")).to_contain_text("Writer")
+    expect(here.get_by_role("dialog")).to_have_count(0)
+    open_settings(there, "Away from home")
+    expect(there.get_by_label("Connect over the internet")).to_be_checked()
+    keep_picture(there, "internet-away")
+
+
+def test_three_homes_form_a_circle(lab: Lab, open_app) -> None:
+    """The field under Sharing takes its invitation, too."""
+    servers = PublicServers(lab)
+    ada, homes = inviter(servers), {"ben": lab.away, "cem": lab.add_home()}
+    here = open_app(ada)
+    open_view(here, "Circles")
+    here.get_by_label("Circle name").fill("mill")
+    press(here, "Create")
+    here.get_by_role("link", name="Members").click()
+    here.get_by_role("combobox").last.select_option("5")
+    press(here, "Create invitation")
+    invitation = anywhere(here)
+
+    for name, home in homes.items():
+        there = open_app(servers.person(name, home, is_on=False))
+        open_settings(there, "Sharing")
+        press(there, "Paste an invitation")
+        there.get_by_label("Invitation or code").fill(invitation)
+        switch_on(there)
+        keep_picture(there, "internet-circle")
+        press(there, "Join")
+        expect(there.get_by_role("dialog")).to_have_count(0)
+
+    wait_until(lambda: ada.api.get("/v1/circles")["items"][0]["links"] == 2, 60)
