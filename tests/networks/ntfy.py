@@ -43,7 +43,7 @@ class PublicServers:
         """Start ntfy. At this level it logs each request with its headers and body."""
         folder = self.lab.folder
         self._ntfy = self.lab.public.spawn(
-            *(str(PROGRAM), "serve", "--log-level=trace", "--log-format=json"),
+            *(str(PROGRAM), "--log-level=trace", "--log-format=json", "serve"),
             *("--listen-http=127.0.0.1:80", f"--listen-https={PUBLIC}:443"),
             *(f"--cert-file={self.certificate}", f"--key-file={folder}/key.pem"),
             *self._flags,

@@ -154,9 +154,8 @@ def test_a_request_waits_for_an_inviter_over_restarts(servers) -> None:
     ids = [each["id"] for each in listed] + [route.rpartition("/")[2]]
     secrets = ["quokkas", "windmill", "wombats", "192.168.", invitation[20:50], *ids]
     assert [each for each in secrets if each in log] == []
-    published = servers.published()
-    assert published
-    assert not any(e["message_cache"] or e["message_firebase"] for e in published)
+    assert log.count("Cache: no") >= len(servers.published()) > 0
+    assert log.count("Firebase: no") == log.count("Cache: no")
     assert listed[1]["invitations"] == []
 
 
@@ -179,6 +178,38 @@ def test_members_forward_the_offers_of_a_circle(servers) -> None:
 
     wait_for_links(route, 3, *people)
     assert len(servers.published()) - before == 3
+
+
+@pytest.mark.timeout(1200)
+def test_a_day_costs_a_device_at_most_80_messages(servers) -> None:
+    """Two computers, a shared space and a circle of ten; each wakes up five times."""
+    desk, laptop = two_computers(servers)
+    homes = (servers.lab.home, servers.lab.away, servers.lab.add_home())
+    others = [servers.person(f"p{at}", homes[at % 3]) for at in range(9)]
+    others[1].command("space", "join", invite_to_space(desk), "--yes")
+    route, ticket = found_circle(desk, 9)
+    for each in others:
+        each.command("circle", "join", ticket)
+    devices = [desk, others[0], laptop, *others[1:]]
+
+    def is_in_step(device) -> bool:
+        circle = device.api.request("GET", route).document
+        return circle.get("links", 0) >= 4 and circle["in_step"]
+
+    wait_until(lambda: all(map(is_in_step, devices)))
+    before, asleep = [*map(sent_by, devices)], None
+
+    for device in (*devices * 5, None):
+        if device is not None:
+            device.stop()
+        if asleep is not None:
+            asleep.start()
+            wait_until(lambda woken=asleep: is_in_step(woken))
+        asleep = device
+
+    sent = [sent_by(each) - first for each, first in zip(devices, before, strict=True)]
+    print("messages for joining:", before, "and in the day:", sent)
+    assert max(sent) <= 80
 
 
 def test_a_removed_device_costs_nothing_and_a_late_one_returns(servers) -> None:
@@ -288,7 +319,8 @@ def test_nothing_leaves_while_the_switch_is_off(servers) -> None:
     """The router counts all packets to the internet."""
     lab = servers.lab
     lab.home.nft("""table inet watch { chain out { type filter hook forward priority -10
-        iifname "lan" oifname "wan" counter; } }""")
+        iifname "lan" oifname "wan" counter; }
+    }""")
     desk = servers.person("desk", lab.home, is_on=False)
     desk.command("internet", "--ntfy", URL)
     laptop = servers.device("laptop", lab.home)

@@ -1,5 +1,6 @@
 """People in different homes connect in the browser alone."""
 
+import select
 import socket
 import threading
 from contextlib import ExitStack, suppress
@@ -8,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.networks.lab import Lab
+from tests.networks.machines import MachineApi
 from tests.networks.ntfy import URL, PublicServers
 from tests.support.daemons.browser import (
     barriers,
@@ -29,19 +31,21 @@ def forward(cleanup: ExitStack, device) -> None:
     )
     cleanup.callback(listening.shutdown, socket.SHUT_RDWR)
 
-    def copy(source, target) -> None:
-        with suppress(OSError), source:
-            while data := source.recv(65536):
-                target.sendall(data)
-            target.shutdown(socket.SHUT_WR)
+    def serve(outer) -> None:
+        with outer, suppress(OSError):
+            with device.machine.inside():
+                inner = socket.create_connection(outer.getsockname())
+            with inner:
+                while True:
+                    source = select.select([outer, inner], [], [])[0][0]
+                    if not (data := source.recv(65536)):
+                        return
+                    (inner if source is outer else outer).sendall(data)
 
     def accept() -> None:
         with suppress(OSError):
             while outer := listening.accept()[0]:
-                with device.machine.inside(), suppress(ConnectionError), outer:
-                    inner = socket.create_connection(listening.getsockname())
-                    for pair in ((outer.dup(), inner), (inner.dup(), outer.dup())):
-                        threading.Thread(target=copy, args=pair, daemon=True).start()
+                threading.Thread(target=serve, args=[outer], daemon=True).start()
 
     threading.Thread(target=accept, daemon=True).start()
 
@@ -80,16 +84,24 @@ def anywhere(page) -> str:
     return page.get_by_role("textbox", name="Invitation").input_value()
 
 
+def welcome_screen(device):
+    device.process = device.spawn("--browser")
+    line = next(each for each in device.process.stdout if "http://" in each)
+    port, token = int(line.rpartition(":")[2]), (device.home / "token").read_text()
+    device.api = MachineApi(port, token, device.machine)
+    return device
+
+
 def inviter(servers: PublicServers):
     ada = servers.person("ada", servers.lab.home, is_on=False)
     ada.command("internet", "--ntfy", URL)
     return ada
 
 
-def test_a_new_person_reads_a_note_after_four_actions(lab: Lab, open_app) -> None:
-    """Paste, the switch, Connect and Join, besides the recovery phrase."""
+def test_a_new_person_reads_a_note_after_five_actions(lab: Lab, open_app) -> None:
+    """Paste, the switch, Connect, Join and the note, besides the recovery phrase."""
     servers = PublicServers(lab)
-    ada, ben = inviter(servers), servers.device("ben", lab.away).start("--browser")
+    ada, ben = inviter(servers), welcome_screen(servers.device("ben", lab.away))
     ada.command("space", "new", "family", "--as", "Ada")
     save_files(lab.folder / "family", {"Roof.md": "Of slate.\n"})
     ada.command("folder", "add", str(lab.folder / "family"), "--space", "family")
@@ -118,7 +130,7 @@ def test_a_new_person_reads_a_note_after_four_actions(lab: Lab, open_app) -> Non
         field.fill(words[int(number) - 1])
     press(there, "Confirm")
 
-    open_view(there, "Roof")
+    there.get_by_role("main").get_by_role("link", name="Roof").click()
     expect(there.get_by_role("textbox", name="Text")).to_have_text("Of slate.")
     expect(here.get_by_role("listitem", name="Ben")).to_contain_text("Writer")
     expect(here.get_by_role("dialog")).to_have_count(0)
