@@ -181,10 +181,13 @@ def test_members_forward_the_offers_of_a_circle(servers) -> None:
 
 
 @pytest.mark.timeout(1200)
-def test_a_day_costs_a_device_at_most_80_messages(servers) -> None:
+def test_a_day_costs_a_device_at_most_80_messages(lab: Lab) -> None:
     """Two computers, a shared space and a circle of ten; each wakes up five times."""
+    servers = PublicServers(
+        lab, "--visitor-request-limit-burst=9999"
+    )  # a day in minutes
     desk, laptop = two_computers(servers)
-    homes = (servers.lab.home, servers.lab.away, servers.lab.add_home())
+    homes = (lab.home, lab.away, lab.add_home())
     others = [servers.person(f"p{at}", homes[at % 3]) for at in range(9)]
     others[1].command("space", "join", invite_to_space(desk), "--yes")
     route, ticket = found_circle(desk, 9)
@@ -208,7 +211,7 @@ def test_a_day_costs_a_device_at_most_80_messages(servers) -> None:
         asleep = device
 
     sent = [sent_by(each) - first for each, first in zip(devices, before, strict=True)]
-    print("messages for joining:", before, "and in the day:", sent)
+    print("messages for joining:", before, "in the day:", sent)  # noqa: T201  # for -s
     assert max(sent) <= 80
 
 

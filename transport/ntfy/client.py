@@ -38,6 +38,12 @@ _GATHER_SECONDS: Final = 0.1
 _MAX_EVENT_BYTES: Final = 16 * 1024
 _HEADERS: Final = {"Cache": "no", "Firebase": "no"}
 """Otherwise the server stores each message, and passes it on to Google."""
+_SLOW_IMPORTS: Final = (
+    "aiohttp.client",
+    "urllib.request",
+    "transport.relay.tunnel",
+    "transport.relay.websocket",
+)
 _Result = TypeVar("_Result")
 
 
@@ -131,6 +137,8 @@ class NtfyClient:
             while True:
                 await asyncio.sleep(_GATHER_SECONDS)
                 self._is_due.clear()
+                if self._reading is not None and self._reading.done():
+                    self._disconnect()
                 wanted, began = frozenset(self._subscribers), clock()
                 if not wanted or self._beyond_quota():
                     self._disconnect()
@@ -222,8 +230,7 @@ class NtfyClient:
             return socket
 
         try:
-            if self.server.url.startswith("https:"):
-                self._context = await asyncio.to_thread(client_context)
+            await self._prepare()
             async with self._requested(connect) as socket:
                 is_open.set_result(True)
                 async for each in socket:
@@ -233,6 +240,16 @@ class NtfyClient:
             await self._note(error)
             if not is_open.done():
                 is_open.set_result(False)
+
+    async def _prepare(self) -> None:
+        """Load the libraries and certificates, off the loop. Raises `_RequestError`."""
+        try:
+            for name in _SLOW_IMPORTS:
+                await asyncio.to_thread(import_module, name)
+            if self.server.url.startswith("https:"):
+                self._context = await asyncio.to_thread(client_context)
+        except OSError:  # no file descriptor is free
+            raise _RequestError from None
 
     def _deliver(self, data: object) -> None:
         with suppress(msgspec.DecodeError):
@@ -258,9 +275,6 @@ class NtfyClient:
 
         The system's proxy is tried first. Raises `_RequestError`.
         """
-        # These take a tenth of a second to import.
-        for name in ("urllib.request", "transport.relay.tunnel", "aiohttp.client"):
-            await asyncio.to_thread(import_module, name)
         from aiohttp.client import ClientError, ClientSession, ClientTimeout
 
         from transport.relay.tunnel import TunnelConnector

@@ -157,7 +157,8 @@ class Introductions:
     async def take_enrolment(self, device: DeviceId, encoded: bytes) -> None:
         """Store the enrolment of an unknown device. Raises a `FractalityError`."""
         roster, person = self._roster(), self._identity.person_public_key
-        if encoded and roster.member(device) is None:
+        is_new = encoded and roster.member(device) is None
+        if is_new and self._rates.take("ntfy", self._clocks.steady_ms()):
             await self._receive(own_statements(roster, person, device, [encoded]))
 
     async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:

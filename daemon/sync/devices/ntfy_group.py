@@ -1,4 +1,4 @@
-"""What a space tells other devices at ntfy servers, and what it learns there."""
+"""Connects a space's roster and addresses with its rendezvous at ntfy servers."""
 
 from collections.abc import Callable, Sequence
 

@@ -22,8 +22,8 @@ interface Warning {
   accepted: Partial<JoinCircleContent>;
 }
 
-/** `first` is an invitation that was pasted elsewhere. */
-export function Join({ first = "", onJoined }: { first?: string; onJoined?: () => void }) {
+/** In a dialog, `first` is the invitation that was pasted, and `onClose` closes it. */
+export function Join({ first = "", onClose }: { first?: string; onClose?: () => void }) {
   const { enter } = texts.circles;
   const [ticket, setTicket] = useState(first);
   const pasted = usePasted(ticket);
@@ -35,7 +35,7 @@ export function Join({ first = "", onJoined }: { first?: string; onJoined?: () =
     }
     try {
       await enterBy({ ticket: ticket.trim(), alias: alias.trim() || null, ...accepted });
-      onJoined?.();
+      onClose?.();
     } catch (error) {
       if (!(error instanceof Problem && error.field?.startsWith("accepts_"))) {
         throw error;
@@ -45,7 +45,7 @@ export function Join({ first = "", onJoined }: { first?: string; onJoined?: () =
   };
   return (
     <section>
-      <h2>{enter.join}</h2>
+      {!onClose && <h2>{enter.join}</h2>}
       <Labelled name={enter.ticket}>
         {(ids) => (
           <textarea
@@ -62,7 +62,8 @@ export function Join({ first = "", onJoined }: { first?: string; onJoined?: () =
       <Field name={enter.alias} hint={enter.aliasMeans} value={alias} onText={setAlias} />
       <Button kind="others" disabled={ticket.trim() === ""} onClick={() => join({})}>
         {enter.joinNow}
-      </Button>
+      </Button>{" "}
+      {onClose && <Button onClick={onClose}>{texts.common.cancel}</Button>}
       {warning !== null && (
         <Question
           title={TITLES[warning.problem.field ?? ""] ?? enter.isOpen}

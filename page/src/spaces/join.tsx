@@ -30,8 +30,8 @@ export function PasteInvitation({ text, onClose }: { text: string; onClose: () =
   }
   if (found?.kind === "circle") {
     return (
-      <Dialog title={texts.internet.paste} onClose={onClose}>
-        <JoinCircle first={code} onJoined={onClose} />
+      <Dialog title={texts.circles.enter.join} onClose={onClose}>
+        <JoinCircle first={code} onClose={onClose} />
       </Dialog>
     );
   }
