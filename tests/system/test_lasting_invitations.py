@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.daemons.daemons import Daemon, make_home
+from tests.support.daemons.daemons import Daemon, make_home, serving
 from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.spaces import invite, join_space, listed, new_space
 from tests.support.replicas.replicas import scratch_folder
@@ -77,3 +77,17 @@ def test_a_removed_member_cannot_return_by_one(people):
 
     assert ask(cem, ada, text).status == 404
     assert [each["name"] for each in listed(ada, space)["members"]] == ["Ada"]
+
+
+def test_its_server_replaces_a_default_that_nobody_agreed_to(tmp_path):
+    """A server that the person has chosen stays."""
+    first, second = "http://127.0.0.1:1", "http://127.0.0.1:2"
+
+    def agree(url):
+        wish = {"enabled": True, "invited_at": [url]}
+        answer = daemon.api.request("PATCH", "/v1/internet", wish).document
+        return [each["url"] for each in answer["ntfy_servers"]]
+
+    with serving(tmp_path / "home") as daemon:
+        assert agree(first) == [first]
+        assert agree(second) == [first, second]

@@ -81,10 +81,10 @@ async def patch_internet(call: Call, body: InternetPatch) -> web.Response:
         "turn_server": body.turn_server,
     }
     changes = {name: value for name, value in given.items() if value is not UNSET}
-    settings = msgspec.structs.replace(internet.settings, **changes)
-    if body.invited_at:
+    settings = internet.settings
+    if body.invited_at:  # first, while it shows whether the default was agreed to
         settings = settings.with_servers(parse_server(e).url for e in body.invited_at)
-    internet.change(settings)
+    internet.change(msgspec.structs.replace(settings, **changes))
     return json_response(_document(internet))
 
 
