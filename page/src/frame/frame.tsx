@@ -151,7 +151,8 @@ function SignedIn() {
 /** Stands over the screen, and gives the focus back to it. */
 function Search() {
   const [opener] = useState(focused);
-  useEffect(
+  // An ordinary effect has no clean-up yet if the search closes within a frame.
+  useLayoutEffect(
     () => () => {
       requestAnimationFrame(() => {
         if (document.activeElement === document.body && opener instanceof HTMLElement) {
