@@ -80,6 +80,11 @@ async def test_frames_arrive_whole_and_in_order(pair: Pair, *, is_bulk: bool) ->
 async def test_a_frame_sent_at_once_overtakes_none(pair: Pair) -> None:
     """A short frame goes at once only if there is room, and none is on its way."""
     a, b = pair
+
+    async def keep_sending() -> None:
+        while True:
+            await a.send(bytes(64 * 1024), is_bulk=True)
+
     async with asyncio.timeout(60):
         is_sent = a.send_at_once(b"first")
         await a.send(b"second")
@@ -87,7 +92,12 @@ async def test_a_frame_sent_at_once_overtakes_none(pair: Pair) -> None:
 
         assert not a.send_at_once(bytes(64 * 1024))
         await sent_until_full(a, bytes(64 * 1024), is_bulk=True)
+        # On a busy machine, room can return after that; but then a frame is waiting.
+        sending = asyncio.create_task(keep_sending())
+        await asyncio.sleep(0)
         assert not a.send_at_once(b"late", is_bulk=True)
+        sending.cancel()
+        await asyncio.wait([sending])
         await a.aclose()
         assert not a.send_at_once(b"last")
 
