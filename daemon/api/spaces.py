@@ -9,7 +9,7 @@ import msgspec
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from crdt.errors import ConflictError
+from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.records import MINOR_TYPES
 from crdt.ids import format_id
 from crdt.roster.member_names import device_part, member_of
@@ -323,7 +323,10 @@ async def post_request(call: Call, body: RequestContent) -> web.Response:
 @route("DELETE /v1/spaces/requests/{id}", "Withdraw a request to join", {204: None})
 async def delete_request(call: Call) -> web.Response:
     """Stop waiting for an inviter, or forget why joining has failed."""
-    await call.service.waiting_spaces.withdraw(call.path["id"])
+    waiting = call.service.waiting_spaces
+    if call.path["id"] not in waiting.requests:
+        raise NotFoundError(Message("space.no_request", "No such request is waiting."))
+    await waiting.withdraw(call.path["id"])
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

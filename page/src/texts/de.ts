@@ -3064,6 +3064,7 @@ export const messages: MessageTable = {
   "space.no_invitation": "Dieses Gerät hat keine offene Einladung für {name}.",
   "space.no_member": "Dieser Bereich hat kein Mitglied namens {name}.",
   "space.no_offer": "Keine Einladung wartet auf deine Antwort. Gib ihren Code noch einmal ein.",
+  "space.no_request": "Eine solche Anfrage wartet nicht.",
   "space.not_admin": "Nur ein Admin dieses Bereichs kann Personen einladen oder entfernen.",
   "space.not_admitted": "Dieses Gerät kann im Bereich schreiben, sobald das Gerät eines Admins es hinzugefügt hat. Nichts wurde geändert.",
   "space.not_lasting": "Das ist keine mehrtägige Einladung in einen geteilten Bereich.",

@@ -512,7 +512,7 @@ EXAMPLES: Final = {
     "POST /v1/spaces/requests": Example(
         document={"code": _EXPIRED_INVITATION}, refusal=409, broken={"device": (1, [])}
     ),
-    "DELETE /v1/spaces/requests/{id}": Example("absent"),
+    "DELETE /v1/spaces/requests/{id}": Example("absent", refusal=404),
     "POST /v1/invitations/read": Example(document={"code": "7-orbit-ladder"}),
     "GET /v1/internet": Example(),
     "PATCH /v1/internet": Example(  # nothing here may turn it on
