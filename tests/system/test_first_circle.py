@@ -19,6 +19,7 @@ PEOPLE: Final = ("ada", "ben", "cleo")
 SAYS_AT_ONCE: Final = ("found", "invite", "join", "add", "publish", "vote", "withdraw")
 """Commands whose answer has to be right the first time."""
 CHANCE: Final = (
+    (r"^It works only in this network.*\n", ""),  # not with a public address
     (r"\b[0-9a-f]{8,64}\b", "HEX"),
     (r"\b20\d\d-\d\d-\d\d( \d\d:\d\d)?", "DATE"),
     (r"\b[01]\.\d\d\b", "SCORE"),
