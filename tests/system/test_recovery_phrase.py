@@ -84,7 +84,7 @@ def test_a_browser_confirms_it_before_data_leaves(started):
     api = started.api
     browser = sign_in(api)[0]
     gated = [each for each in ROUTES if each.needs_phrase]
-    assert len(gated) == 8
+    assert len(gated) == 9
     for each in gated:
         assert (
             browser.request(each.method, each.path).document["code"]

@@ -25,7 +25,7 @@ KEY_BYTES: Final = 4 + ID_BYTES
 MAX_RULE_BYTES: Final = 32
 MAX_COUNT: Final = 2**53 - 1
 _FORWARD_SIGNAL: Final = 64
-_MAX_SIGNAL_BYTES: Final = 8 * 1024
+MAX_FORWARDED_BYTES: Final = 8 * 1024
 
 
 class CircleFarewell(IntEnum):
@@ -208,7 +208,7 @@ class Bye(_Frame, frozen=True, tag=7):
 class ForwardSignal(_Frame, frozen=True, tag=_FORWARD_SIGNAL):
     """An offer or answer for another device. Releases up to 0.9.0 ignore it."""
 
-    content: Annotated[bytes, msgspec.Meta(max_length=_MAX_SIGNAL_BYTES)]
+    content: Annotated[bytes, msgspec.Meta(max_length=MAX_FORWARDED_BYTES)]
 
 
 CircleFrame: TypeAlias = (
