@@ -1,6 +1,7 @@
 """How a device reaches the others when it starts."""
 
 import asyncio
+from contextlib import suppress
 
 from msgspec.structs import replace
 
@@ -17,12 +18,16 @@ from transport.dialing.address_book import AddressBook
 async def test_who_starts_dials_at_once() -> None:
     """No device waits for the others to dial first, whatever its id: it was off."""
     numbers = sorted(range(TEAM), key=lambda number: identity(number).device)
-    was_dialled = asyncio.Event()
+    was_dialled, has_hung_up = asyncio.Event(), asyncio.Event()
 
     async def hear(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         if await reader.read(1):
             was_dialled.set()
+        # If this end closed first, the caller would connect again while the test ends.
+        with suppress(ConnectionError):
+            await reader.read()
         writer.close()
+        has_hung_up.set()
 
     listening = await asyncio.start_server(hear, "127.0.0.1", 0)
     port = listening.sockets[0].getsockname()[1]
@@ -43,4 +48,5 @@ async def test_who_starts_dials_at_once() -> None:
             mesh = Mesh(replace(parts, clocks=standing), start)
             async with mesh, asyncio.timeout(60):
                 await was_dialled.wait()
+    await has_hung_up.wait()
     listening.close()
