@@ -1,4 +1,4 @@
-"""The route that says what a pasted invitation is for, without contacting anybody."""
+"""The route that parses a pasted invitation: its kind, name, expiry and servers."""
 
 from typing import Annotated, Literal
 

@@ -144,7 +144,9 @@ class SpaceJoiner(Generic[Served]):
     async def join_as_invited(
         self, invitation: PastedInvitation, device: str | None, *, waits: bool
     ) -> SharedSpace[Served]:
-        """Join without a further question, if the inviter offers what it had said."""
+        """Join the space of an accepted invitation. Raises `ConflictError` if the
+        inviter proposes another space name or role than the invitation has.
+        """
         self._spaces.check_room()
         attempt = _Attempt[Served]()
         attempt.accepted = invitation

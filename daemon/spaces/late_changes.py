@@ -70,7 +70,7 @@ class _Moved(msgspec.Struct, frozen=True):
     departure: Departure
     now: NoteVersion
     edit: Edit | None
-    """What its successor lacks; None if that is not known."""
+    """The note's edit that its copy in the other space lacks; None if unknown."""
 
     @property
     def key(self) -> NodeKey:
@@ -155,7 +155,7 @@ class LateChanges:
     def _read(
         self, space: str, keys: Sequence[NodeKey], replica: Replica
     ) -> list[_Moved]:
-        """Return those of some notes that are away since this device moved them."""
+        """Return the notes among `keys` that this device moved out of `space`."""
         found: list[_Moved] = []
         for key in keys:
             departure = replica.read_store(partial(read_departure, key=key))

@@ -134,7 +134,9 @@ def _close(
     now_ms: int,
     replica: Replica,
 ) -> None:
-    """Store the `targets` of departures, and give up those that have waited a week."""
+    """Store the successors of notes that left this space. Stop looking for a
+    successor that was not found within a week.
+    """
     present = replica.read_store(read_pending)
     due = {
         key: each

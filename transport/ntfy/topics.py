@@ -67,7 +67,7 @@ class _Part(msgspec.Struct, frozen=True, array_like=True):
 
 
 class NtfyTopic:
-    """Seals messages for one topic, and reassembles those that arrive there."""
+    """The name and key of an ntfy topic; splits, encrypts and reassembles messages."""
 
     def __init__(self, secret: bytes) -> None:
         self.name: Final = f"fractality-{derive(secret, 'ntfy topic').hex()[:32]}"

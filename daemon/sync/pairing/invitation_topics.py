@@ -187,7 +187,7 @@ def works_from_anywhere(addresses: Sequence[str]) -> bool:
 
 
 def why_unanswered(internet: Internet, addresses: Sequence[str]) -> str:
-    """Return why the inviter with these addresses was not reached, and what to do."""
+    """Return the error text for an inviter that answered at none of its `addresses`."""
     named, clients = servers_in(addresses), clients_for(internet, addresses)
     if not named:
         return Message(

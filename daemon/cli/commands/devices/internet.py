@@ -85,8 +85,8 @@ def internet(
 
 
 def read_invitation(client: Client, text: str, *, may_use_internet: bool) -> Document:
-    """Return what an invitation says; connect over the internet if it needs that, and
-    the person agrees.
+    """Return the API's `InvitationDocument` for a pasted text. With the person's
+    consent, also turn on the setting `internet` with the invitation's ntfy servers.
     """
     found: Document = client.call("POST", "/v1/invitations/read", {"code": text})
     servers = found["needed_servers"]

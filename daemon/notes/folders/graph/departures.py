@@ -170,7 +170,7 @@ class Successors:
         return not isinstance(outcomes[1], RefusedError)
 
     def rename(self, paths: Mapping[NodeKey, NewPath]) -> None:
-        """Give notes new paths, except those that other notes keep."""
+        """Rename notes by key; skip a note whose new path another note occupies."""
         commands: list[Executable] = []
         for key, source, item in self._renames(paths):
             shown = ShownNotes(source, has_new_thoughts=False)

@@ -270,7 +270,9 @@ def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]
 
 
 def _changes(replica: Replica, key: NodeKey) -> Iterator[tuple[Before, int]]:
-    """Yield an empty change, and only then read those of a node's history."""
+    """Yield a node's changes with their devices, lazily. The first is empty, and
+    stands for the node's present state.
+    """
     yield Before(), OWN_DEVICE
     yield from ((each.before, each.device) for each in _past(replica, key))
 
