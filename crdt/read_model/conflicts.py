@@ -150,13 +150,17 @@ def _recorded(
     order = {
         n: (records[n].part, e.start, -len(e.passage), n) for n, e in found.items()
     }
-    ends = {"front": -1, "text": -1}
+    ends, offered = {"front": -1, "text": -1}, set[str]()
     for name in sorted(found, key=order.__getitem__):
         (start, passage, sides, authors), record = found[name], records[name]
         # With three versions, one conflict is a side of another, which comes first.
-        if start + len(passage) <= ends[record.part]:
+        # But a line of a stale save may stand in the inner conflict alone.
+        lines = {line for each in (passage, *sides) for line in each.splitlines()}
+        if start + len(passage) > ends[record.part]:
+            ends[record.part], offered = start + len(passage), set()
+        elif lines <= offered:
             continue
-        ends[record.part] = start + len(passage)
+        offered |= lines
         start += len(passage) - len(passage.lstrip("\r\n"))
         line = text.count("\n", 0, start) + 1 if record.part == "text" else None
         identity = name.removeprefix(CONFLICT)

@@ -556,6 +556,7 @@ class FolderCycle:
             refused=self._writes.refused,
             likely=self._renames.likely(notes),
             displaced=self._renames.displaced(notes),
+            swapped=self._renames.swapped(notes),
             heirs=self._graph.heirs(nodes.absent) if has_new or new else {},
             erased=erased,
             has=self._disk.has,

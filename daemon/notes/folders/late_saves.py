@@ -106,6 +106,8 @@ class LateSaves:
             return []  # it was renamed back, or is the other note's own file
         versions = graph.read(partial(last_contents, key=key))
         held = graph.contents([there])[there.node] if there else b""
+        if there and _resembles(self._content(entry.path), held):
+            return []  # the two notes have swapped their names back
         # An unchanged text may be a copy that was made on purpose.
         is_copy = saved in versions and there is None and path not in self._forwarded
         if is_copy or not _is_save_of(saved, versions) or _resembles(saved, held):

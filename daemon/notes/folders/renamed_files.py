@@ -35,6 +35,13 @@ class RenamedFiles:
         gone = _gone(notes, self._baseline) if found else []
         return self._likely(*self._own_texts(gone), found) if gone else {}
 
+    def swapped(self, notes: Scanned) -> dict[str, NodeKey]:
+        """Map known paths to the other known notes whose lines they now mostly have."""
+        if not (mixed := _mixed_up(notes, self._baseline)):
+            return {}
+        found = self._likely(*self._own_texts(mixed), [each.path for each in mixed])
+        return {at: key for at, key in found.items() if self._baseline.paths[at] != key}
+
     def displaced(self, notes: Scanned) -> dict[str, NodeKey]:
         """Return, by new path, the notes that moved while another text took their old
         path.
@@ -116,6 +123,24 @@ def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
         else:
             gone.append(note)
     return gone
+
+
+def _mixed_up(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
+    """Return the entries of changed notes of which one has another's former content,
+    or which have exchanged their inodes. Other changed notes need no comparison.
+    """
+    known = ((baseline.at(path), file) for path, file in files.items())
+    changed = [(e, file) for e, file in known if e and file and e.digest != file.digest]
+    by_digest = {entry.digest: entry for entry, _ in changed}
+    by_inodes = {(entry.file.inode, file.mark.inode): entry for entry, file in changed}
+    mixed: dict[NodeKey, BaselineEntry] = {}
+    for entry, file in changed:
+        other = by_digest.get(file.digest)
+        if other is None and file.mark.inode != entry.file.inode:
+            other = by_inodes.get((file.mark.inode, entry.file.inode))
+        if other is not None:
+            mixed |= {entry.node: entry, other.node: other}
+    return [*mixed.values()]
 
 
 def _own(content: bytes, template: Set[str]) -> str:

@@ -95,7 +95,11 @@ def is_blind_edit(saved: bytes, held: bytes, base: bytes) -> bool:
     old, new, own = (_lines(each) - {""} for each in (note.old, note.new, note.saved))
     if not own - old - new or own & (new - old):
         return False
-    return old < new or any(each.saved == each.old for each in _passages(note))
+    return (
+        old < new
+        or _has_removed_line(note)
+        or any(each.saved == each.old for each in _passages(note))
+    )
 
 
 def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:
@@ -128,7 +132,13 @@ def _is_stale(
         undone = [e for e in undone if _has_removed_words(e)]
     if undone:
         return not all(_is_typo(each, is_usual) for each in undone)
-    # Among similar lines, the differences may put a removed line at another place.
+    return _has_removed_line(note)
+
+
+def _has_removed_line(note: _Versions) -> bool:
+    """Whether the save has a line that the change removed or replaced. Among similar
+    lines, `_passages` may pair that line with the wrong one.
+    """
     restored = (_lines(note.old) - _lines(note.new)) & _lines(note.saved)
     return any(map(_WORD.search, restored))
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 import msgspec
 
-from crdt.ids import NodeKey
+from crdt.ids import NodeKey, format_id
 from crdt.merging.conflict_records import (
     MAX_RECORD_BYTES,
     MAX_RECORDS,
@@ -98,11 +98,8 @@ class StaleSaves:
         former = self._former(replica, read, LATE_MS)
         node = visible_node(replica, agreed.node)
         listed = [*records_in(node.metadata).values()] if node else []
-        # The first text that was replaced is the last one that was saved here. Its
-        # merge has left a conflict whose second side differs from the note.
-        if former[:1] == [saved] and any(
-            each.kind == "stale_save" and each.sides[1] for each in listed
-        ):
+        # The first text that was replaced is the last one that was saved here.
+        if former[:1] == [saved] and any(_is_of_own_save(replica, e) for e in listed):
             if self._count_repeat(agreed.node, read) <= MAX_REPEATS:
                 return SaveOrigin(saved)
             return SaveOrigin(held, _dropped(saved, saved, held, ()) or ())
@@ -182,6 +179,13 @@ class StaleSaves:
     def _last_ms(self, replica: Replica, node: NodeKey) -> int | None:
         read = partial(last_replaced_ms, folder=self._source.folder, node=node)
         return replica.read_store(read)
+
+
+def _is_of_own_save(replica: Replica, conflict: ConflictRecord) -> bool:
+    """Whether a conflict was left by the merge of a stale save on this device."""
+    # Conflicts in front matter name no authors.
+    is_own = conflict.authors[1].device in ("", format_id(replica.identity.device))
+    return is_own and conflict.kind == "stale_save" and bool(conflict.sides[1])
 
 
 def _dropped(

@@ -157,6 +157,8 @@ def _swapped(
         if len(paths := passed_on.get(entry.digest, ())) == 1
         if kind_at(paths[0]) is kind_at(entry.path)
     }
+    edited = {known.baseline.entries[e].path: at for at, e in known.swapped.items()}
+    targets = edited | targets
     moved: dict[NodeKey, str] = {}
     for start in [*targets]:
         chain, path = dict[NodeKey, str](), start

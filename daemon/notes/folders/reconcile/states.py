@@ -112,6 +112,8 @@ class Known(msgspec.Struct, frozen=True):
     """Likely renames: new files that have most lines of a note whose file is gone."""
     displaced: Mapping[str, NodeKey] = {}
     """New files that have most lines of a note whose path now has another text."""
+    swapped: Mapping[str, NodeKey] = {}
+    """Known files that now have most lines of another known note."""
     heirs: Mapping[NodeKey, NodeKey] = {}
     """Maps a visible successor to the deleted node that it replaced."""
     erased: Container[str] = ()

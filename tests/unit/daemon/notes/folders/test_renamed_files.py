@@ -189,6 +189,40 @@ def test_an_edit_follows_its_note_when_names_are_swapped(two, count) -> None:
     assert laptop.read() == notes == phone.read()
 
 
+@pytest.mark.parametrize("more", ["", "Cold.\n"])
+def test_names_are_swapped_before_an_edit_was_read(two, more) -> None:
+    """One of the two files has changed, or both."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    laptop.write("milk.md", "White.\n")
+    exchange(*two)
+
+    (laptop.folder / "tea.md").write_text("Hot.\nGreen.\nBlack.\n")
+    (laptop.folder / "milk.md").write_text(f"White.\n{more}")
+    for old, new in (("tea", "cup"), ("milk", "tea"), ("cup", "milk")):
+        rename(laptop, f"{old}.md", f"{new}.md")
+    phone.write("tea.md", "Green.\nBlack.\nRed.\n")
+    exchange(*two)
+
+    notes = {"milk.md": "Hot.\nGreen.\nBlack.\nRed.\n", "tea.md": f"White.\n{more}"}
+    assert laptop.read() == notes == phone.read()
+
+
+def test_names_that_another_device_swapped_are_swapped_back(two) -> None:
+    """Neither file is taken for a late save under its former name."""
+    notes = {"tea.md": "Green.\n", "milk.md": "White.\n"}
+    for each in notes.items():
+        two[0].write(*each)
+    exchange(*two)
+
+    for one in two:
+        for old, new in (("tea", "cup"), ("milk", "tea"), ("cup", "milk")):
+            rename(one, f"{old}.md", f"{new}.md")
+        exchange(*two)
+
+    assert two[0].read() == notes == two[1].read()
+
+
 TEMPLATES = {
     "headings": ("---\ntype: plant\n---\n## Name\n{}\n## Care\n## Uses\n", 0),
     "lines that other notes have": ("{}\n- [ ] water\n- [ ] cut\n- [ ] feed\n", 2),
