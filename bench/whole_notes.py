@@ -30,6 +30,7 @@ from consensus.records.contribution import (
     sign_contribution,
 )
 from consensus.records.excerpt import sign_excerpt, write_excerpt
+from consensus.records.reply import Reply, sign_reply
 from consensus.records.whole_note import (
     MAX_WHOLE_NOTE_BYTES,
     sign_whole_note,
@@ -66,17 +67,9 @@ def main() -> int:
         "--notes", type=int, default=5000, choices=(500, 5000), help="in the circle"
     )
     count = parser.parse_args().notes
-    model = find_model(None)
-    if model is None or (tag := folder_tag(model)) is None:
-        parser.error("the English model is missing: run 'fractality model'")
     sys.stdout.write(machine() + "\n")
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
-        homes = [Path(folder, name) for name in ("founder", "reader")]
-        for home in homes:
-            initialise(home, home.name, "key-file", None)
-        with DaemonProcess(homes[0]) as founder:
-            founder.ask("POST", "/v1/circles", {"name": "bench"})
-        asyncio.run(_fill(homes[0], count, tag, _titles(model, count // 4)))
+        homes = filled_homes(Path(folder), MEMBERS, count)
         with DaemonProcess(homes[0]) as founder, DaemonProcess(homes[1]) as reader:
             figures = _measure_joining(founder, reader, count)
             delays = [_seconds_to_show(founder, reader, each) for each in range(5)]
@@ -95,6 +88,23 @@ def main() -> int:
     return 0 if is_fast and figures["whole notes by then"] < count else 1
 
 
+def filled_homes(
+    folder: Path, members: int, count: int, replies: int = 0
+) -> list[Path]:
+    """Return the home of a founder whose circle has `count` posts, and an empty one."""
+    model = find_model(None)
+    if model is None or (tag := folder_tag(model)) is None:
+        sys.exit("The English model is missing: run 'fractality model'.")
+    homes = [folder / name for name in ("founder", "reader")]
+    for home in homes:
+        initialise(home, home.name, "key-file", None)
+    with DaemonProcess(homes[0]) as founder:
+        founder.ask("POST", "/v1/circles", {"name": "bench"})
+    titles = _titles(model, count // 4)
+    asyncio.run(_fill(homes[0], count, tag, titles, members=members, replies=replies))
+    return homes
+
+
 def _titles(model: Path, count: int) -> dict[str, bytes]:
     """Return about `count` titles with their vectors."""
     dice = Random(0)
@@ -104,19 +114,25 @@ def _titles(model: Path, count: int) -> dict[str, bytes]:
 
 
 async def _fill(
-    home: Path, count: int, model: bytes, vectors: Mapping[str, bytes]
+    home: Path,
+    count: int,
+    model: bytes,
+    vectors: Mapping[str, bytes],
+    *,
+    members: int,
+    replies: int,
 ) -> None:
-    """Add members and `count` whole notes to the circle of a stopped daemon."""
+    """Add members, `count` whole notes and replies to a stopped daemon's circle."""
     with Database(home, open_key(home, None, environment={}).key) as database:
         (stored,) = read_circles(database.writer)
         own = load_secrets(database.writer).identity
         records = await open_circle(UnservedStore(database.writer), stored, own, CLOCKS)
         founding = decode_founding(stored.founding, stored.id)
-        for member in range(MEMBERS):
+        for member in range(members):
             who = circle_identity(made_up_person(member, 0), founding)
             applicant = apply_to_circle(who.author, founding.space)
             await records.add_statement(partial(invite, applicant=applicant))
-            titles = Random(member).sample([*vectors], count // MEMBERS)
+            titles = Random(member).sample([*vectors], count // members)
             posts = [
                 contribute(
                     who.circle,
@@ -131,6 +147,26 @@ async def _fill(
                 for number, title in enumerate(titles)
             ]
             await _store(records, who.author.signing_key(), posts)
+            await _reply(records, who.author.signing_key(), replies // members)
+
+
+async def _reply(records: CircleRecords, key: SigningKey, count: int) -> None:
+    """Store a member's replies, so that the first posts get one of each member."""
+    replies = (
+        Reply(
+            circle=records.circle,
+            author=key.public_key,
+            slot=number.to_bytes(16),
+            sequence=0,
+            post_author=post.author,
+            post_reference=post.slot,
+            text=_text(Random(number))[:300],
+        )
+        for number, post in enumerate(records.arrivals.latest_first()[::-1][:count])
+    )
+    await records.keep(
+        ItemKind.REPLY, [e.encoded + sign_reply(key, e) for e in replies]
+    )
 
 
 async def _store(

@@ -243,11 +243,16 @@ class CirclePost(msgspec.Struct, frozen=True):
     whole: bool = False
     """Whether this device has the whole note, too."""
     new: bool = False
-    """Whether it is another member's, and was not marked as seen on this device."""
+    """Whether it is another member's, and this version was not marked as seen."""
     arrived: str | None = None
-    """When it arrived on this device; null if 0.8.0 or an older version received it."""
+    """When it or its last update arrived; null if 0.8.0 or older received it."""
     author: str = ""
     """The id of the member."""
+    key: str = ""
+    """Names the post like `id`, but stays the same when its title changes."""
+    updated: bool = False
+    """Whether this device has had another member's post with another title or text."""
+    replies: int = 0
 
 
 class PostMatch(msgspec.Struct, frozen=True):

@@ -4,7 +4,7 @@ Specification: docs/protocol/circle-items.md.
 """
 
 from collections.abc import Callable, Mapping
-from typing import Final, TypeAlias
+from typing import Final, TypeAlias, TypeVar
 
 import msgspec
 
@@ -26,6 +26,13 @@ from consensus.records.moderation import (
     ModerationRecord,
     decode_moderation,
     verify_moderation,
+)
+from consensus.records.reply import (
+    MAX_REPLY_RECORD_BYTES,
+    REPLIES_OF_AN_AUTHOR,
+    Reply,
+    decode_reply,
+    verify_reply,
 )
 from consensus.records.vote import (
     MAX_VOTE_BYTES,
@@ -53,7 +60,10 @@ from crdt.ids import AuthorKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 
 TextRecord: TypeAlias = Excerpt | WholeNote
-Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | TextRecord
+Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | TextRecord | Reply
+_Signed = TypeVar(
+    "_Signed", Contribution, Vote, ModerationRecord, Excerpt, WholeNote, Reply
+)
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
 """The posts and retractions stored per author; half of them can take part
@@ -65,6 +75,15 @@ replacing their texts cost a device about six embeddings per second.
 """
 
 
+class TextAnchors(msgspec.Struct, frozen=True):
+    """The post and the excerpt to which an excerpt or a whole note belongs."""
+
+    post: LwwEntry
+    """The post's entry, without its week, which is unknown."""
+    excerpt: LwwEntry | None
+    """The excerpt's entry; set only for a whole note."""
+
+
 class Written(msgspec.Struct, frozen=True):
     """A decoded record, not yet verified."""
 
@@ -73,6 +92,8 @@ class Written(msgspec.Struct, frozen=True):
     value: Value
     verify: Callable[[], None]
     """Raises `ForgedError` unless the signatures are right."""
+    anchors: TextAnchors | None = None
+    """The records on which it depends, if there are any."""
 
 
 class Form(msgspec.Struct, frozen=True):
@@ -88,20 +109,9 @@ class Form(msgspec.Struct, frozen=True):
     """Decodes a record. Raises `MalformedError`."""
 
 
-def _read_contribution(content: bytes) -> Written:
-    record, signature = _split(content)
-    contribution = decode_contribution(record)
-    return Written(
-        contribution.circle,
-        LwwEntry(
-            AuthorKey(contribution.author),
-            contribution.reference,
-            contribution.sequence,
-            ItemName(contribution.epoch, contribution.id),
-        ),
-        contribution,
-        lambda: verify_contribution(contribution, signature),
-    )
+def _place_of_post(post: Contribution) -> LwwEntry:
+    name = ItemName(post.epoch, post.id)
+    return LwwEntry(AuthorKey(post.author), post.reference, post.sequence, name)
 
 
 def place_of_vote(vote: Vote) -> LwwEntry:
@@ -110,41 +120,16 @@ def place_of_vote(vote: Vote) -> LwwEntry:
     return LwwEntry(AuthorKey(vote.author), vote.key, vote.sequence, name)
 
 
-def _read_vote(content: bytes) -> Written:
-    record, signature = _split(content)
-    vote = decode_vote(record)
-    return Written(
-        vote.circle,
-        place_of_vote(vote),
-        vote,
-        lambda: verify_vote(vote, signature),
-    )
-
-
 def place_of_decision(record: ModerationRecord) -> LwwEntry:
     """Return a moderation record's entry in the last-writer-wins map."""
     name = ItemName(0, record.id)
     return LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name)
 
 
-def _read_moderation(content: bytes) -> Written:
-    encoded, signature = _split(content)
-    record = decode_moderation(encoded)
-    return Written(
-        record.circle,
-        place_of_decision(record),
-        record,
-        lambda: verify_moderation(record, signature),
-    )
-
-
-class TextAnchors(msgspec.Struct, frozen=True):
-    """The post and the excerpt to which an excerpt or a whole note belongs."""
-
-    post: LwwEntry
-    """The post's entry, without its week, which is unknown."""
-    excerpt: LwwEntry | None
-    """The excerpt's entry; set only for a whole note."""
+def place_of_reply(reply: Reply) -> LwwEntry:
+    """Return a reply's entry in the last-writer-wins map."""
+    name = ItemName(0, reply.id)
+    return LwwEntry(AuthorKey(reply.author), reply.slot, reply.sequence, name)
 
 
 def place_of_text(text: TextRecord) -> LwwEntry:
@@ -152,8 +137,10 @@ def place_of_text(text: TextRecord) -> LwwEntry:
     return _in_slot_of(text, text.sequence, text.id)
 
 
-def anchors_of(text: TextRecord) -> TextAnchors:
+def _anchors_of(text: Value) -> TextAnchors | None:
     """Return the map entries of the post and the excerpt that a text refers to."""
+    if not isinstance(text, TextRecord):
+        return None
     post = _in_slot_of(text, text.post_sequence, text.post)
     if isinstance(text, Excerpt):
         return TextAnchors(post, None)
@@ -165,66 +152,76 @@ def _in_slot_of(text: TextRecord, sequence: int, identity: bytes) -> LwwEntry:
     return LwwEntry(AuthorKey(text.author), text.reference, sequence, name)
 
 
-def _read_excerpt(content: bytes) -> Written:
-    record, signature = _split(content)
-    excerpt = decode_excerpt(record)
-    return Written(
-        excerpt.circle,
-        place_of_text(excerpt),
-        excerpt,
-        lambda: verify_excerpt(excerpt, signature),
-    )
-
-
-def _read_whole_note(content: bytes) -> Written:
-    record, signature = _split(content)
-    note = decode_whole_note(record)
-    return Written(
-        note.circle,
-        place_of_text(note),
-        note,
-        lambda: verify_whole_note(note, signature),
-    )
-
-
 def _read_card(content: bytes) -> Written:
     card = decode_card(content)
     placed = LwwEntry(card.author, card.device, card.sequence, card.item.name)
     return Written(card.circle, placed, card, lambda: verify_card(card))
 
 
-def _split(content: bytes) -> tuple[bytes, bytes]:
-    return content[:-SIGNATURE_BYTES], content[-SIGNATURE_BYTES:]
+def _signed_form(
+    max_record_bytes: int,
+    of_an_author: int,
+    decode: Callable[[bytes], _Signed],
+    verify: Callable[[_Signed, bytes], None],
+    place_of: Callable[[_Signed], LwwEntry],
+) -> Form:
+    """Return the form of records that are followed by their author's signature."""
+
+    def read(content: bytes) -> Written:
+        value, signature = (
+            decode(content[:-SIGNATURE_BYTES]),
+            content[-SIGNATURE_BYTES:],
+        )
+        return Written(
+            value.circle,
+            place_of(value),
+            value,
+            lambda: verify(value, signature),
+            _anchors_of(value),
+        )
+
+    return Form(max_record_bytes + SIGNATURE_BYTES, of_an_author, _REFILL_MS, read)
 
 
 FORMS: Final[Mapping[ItemKind, Form]] = {
     ItemKind.CARD: Form(MAX_CARD_BYTES, MAX_CARD_DEVICES, 10_000, _read_card),
-    ItemKind.CONTRIBUTION: Form(
-        MAX_RECORD_BYTES + SIGNATURE_BYTES,
+    ItemKind.CONTRIBUTION: _signed_form(
+        MAX_RECORD_BYTES,
         RECORDS_OF_AN_AUTHOR,
-        _REFILL_MS,
-        _read_contribution,
+        decode_contribution,
+        verify_contribution,
+        _place_of_post,
     ),
-    ItemKind.VOTE: Form(
-        MAX_VOTE_BYTES + SIGNATURE_BYTES, VOTES_OF_AN_AUTHOR, _REFILL_MS, _read_vote
+    ItemKind.VOTE: _signed_form(
+        MAX_VOTE_BYTES, VOTES_OF_AN_AUTHOR, decode_vote, verify_vote, place_of_vote
     ),
-    ItemKind.MODERATION: Form(
-        MAX_MODERATION_BYTES + SIGNATURE_BYTES,
+    ItemKind.MODERATION: _signed_form(
+        MAX_MODERATION_BYTES,
         DECISIONS_OF_A_FOUNDER,
-        _REFILL_MS,
-        _read_moderation,
+        decode_moderation,
+        verify_moderation,
+        place_of_decision,
     ),
     # The same limit as for posts, so the text of a current post never exceeds it.
-    ItemKind.EXCERPT: Form(
-        MAX_EXCERPT_RECORD_BYTES + SIGNATURE_BYTES,
+    ItemKind.EXCERPT: _signed_form(
+        MAX_EXCERPT_RECORD_BYTES,
         RECORDS_OF_AN_AUTHOR,
-        _REFILL_MS,
-        _read_excerpt,
+        decode_excerpt,
+        verify_excerpt,
+        place_of_text,
     ),
-    ItemKind.WHOLE_NOTE: Form(
-        MAX_WHOLE_NOTE_RECORD_BYTES + SIGNATURE_BYTES,
+    ItemKind.WHOLE_NOTE: _signed_form(
+        MAX_WHOLE_NOTE_RECORD_BYTES,
         RECORDS_OF_AN_AUTHOR,
-        _REFILL_MS,
-        _read_whole_note,
+        decode_whole_note,
+        verify_whole_note,
+        place_of_text,
+    ),
+    ItemKind.REPLY: _signed_form(
+        MAX_REPLY_RECORD_BYTES,
+        REPLIES_OF_AN_AUTHOR,
+        decode_reply,
+        verify_reply,
+        place_of_reply,
     ),
 }

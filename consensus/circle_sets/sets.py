@@ -5,8 +5,8 @@ Rules of this file:
 1. Only members have records here. When somebody stops being a member, their records
    leave the sets, on every device that knows the same statements; if that is undone,
    the records come back. The same holds for founders and their moderation records.
-2. Contributions, excerpts and whole notes stay in the store. Other records are needed
-   all the time.
+2. Contributions, excerpts, whole notes and replies stay in the store. Other records
+   are needed all the time.
 3. An excerpt leaves its set when its post leaves or is hidden, and a whole note leaves
    with its excerpt.
 """
@@ -191,9 +191,7 @@ class RecordSets:
     def load_places(
         self, places: Iterable[LwwEntry], kind: ItemKind = ItemKind.CONTRIBUTION
     ) -> None:
-        """Load the map entries of stored posts, excerpts or whole notes, without
-        contents.
-        """
+        """Load the map entries of stored records, without their contents."""
         held = self.maps[kind]
         plan = held.plan(places)
         held.apply(plan)
@@ -231,7 +229,7 @@ class RecordSets:
             self._statement_sum = self._statement_sum.plus(each)
 
     def _drop_dependents(self, kind: ItemKind, gone: Sequence[LwwEntry]) -> None:
-        for dependent in DEPENDENT_KINDS.get(kind, ()):
+        for dependent in DEPENDENT_KINDS[kind]:
             places = self.in_slots_of(gone, dependent)
             self.maps[dependent].remove(each.name.id for each in places)
 

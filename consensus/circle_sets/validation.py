@@ -19,10 +19,8 @@ import msgspec
 from consensus.circle_sets.forms import (
     FORMS,
     TextAnchors,
-    TextRecord,
     Value,
     Written,
-    anchors_of,
 )
 from consensus.circle_sets.sets import RecordSets
 from consensus.errors import InvalidRecordError
@@ -123,7 +121,7 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
         return RecordFault.VECTOR
     if placed.name.id in sets.quarantined:
         return RecordFault.QUARANTINED
-    if isinstance(value, TextRecord) and (fault := text_fault(sets, anchors_of(value))):
+    if written.anchors and (fault := text_fault(sets, written.anchors)):
         return fault
     fall = sets.maps[kind].rejection_of(placed)
     if fall is not None:

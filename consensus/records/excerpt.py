@@ -182,7 +182,7 @@ def decode_text_record(
     most_bytes: int,
     check_text: Callable[[str], None],
 ) -> _Decoded:
-    """Decode an excerpt or a whole note; check its size, sequences, text and encoding.
+    """Decode a record with Markdown; check its size, sequences, text and encoding.
 
     Raises `InvalidRecordError`, whose message begins with `noun`.
     """

@@ -27,6 +27,10 @@ VERSION: Final = 1
 MAX_WHOLE_NOTE_BYTES: Final = 16_000
 MAX_WHOLE_NOTE_RECORD_BYTES: Final = 16_192
 """More than any record needs; longer ones are refused before decoding."""
+POST_LINK: Final = re.compile(
+    r"\[(?P<words>[^\[\]\n]*+)\]\(post:(?P<reference>[0-9a-f]{32})\)"
+)
+"""A link in a whole note, to another post of its author."""
 _LINK_TARGET: Final = re.compile(rf"post:([0-9a-f]{{{2 * REFERENCE_BYTES}}})")
 
 
@@ -85,6 +89,11 @@ def check_whole_note_text(text: str) -> None:
 def linked_references(text: str) -> set[Reference]:
     """Return the references that a whole note's text names as `post:HEX`."""
     return {bytes.fromhex(each) for each in _LINK_TARGET.findall(text)}
+
+
+def without_post_links(text: str) -> str:
+    """Return a whole note's text with the words of its links in their places."""
+    return POST_LINK.sub(r"\g<words>", text)
 
 
 def write_whole_note(excerpt: Excerpt, text: str) -> WholeNote:

@@ -63,7 +63,7 @@ class AllMatches(msgspec.Struct, frozen=True):
 
     matches: Sequence[RowMatch]
     closest: _Floats
-    """For each post, the score of the closest note."""
+    """For each post, the score of the closest note that is not empty."""
 
 
 def compared_texts(
@@ -117,15 +117,22 @@ def nearest_posts(
 
 
 def all_matches(
-    notes: ComparedTexts, posts: ComparedTexts, authors: NDArray[np.intp]
+    notes: ComparedTexts,
+    posts: ComparedTexts,
+    authors: NDArray[np.intp],
+    empty: Sequence[int] = (),
 ) -> AllMatches:
-    """Return the matches of all notes, computed in one pass."""
+    """Return the matches of all notes in one pass; `empty` are rows of `notes`."""
+    has_text = ~np.isin(np.arange(len(notes)), empty)
+    covered = np.zeros(len(posts), np.float32)
     closest, found = np.zeros(len(posts), np.float32), list[RowMatch]()
     for author in np.unique(authors):
         own, candidates = np.flatnonzero(authors == author), list[RowMatch]()
         for some in _parts(notes):
             scores = _scores(notes, some, posts, own)
             closest[own] = np.maximum(closest[own], scores.max(0))
+            written = scores.max(0, initial=0, where=has_text[some, None])
+            covered[own] = np.maximum(covered[own], written)
             best = scores.argmax(1)
             candidates += (
                 RowMatch(
@@ -136,7 +143,7 @@ def all_matches(
                 for at in np.flatnonzero(scores.max(1) >= MATCH_FROM)
             )
         found += (e for e in candidates if e.score >= closest[e.post] - _ROUNDING)
-    return AllMatches(sorted(found, key=lambda each: -each.score), closest)
+    return AllMatches(sorted(found, key=lambda each: -each.score), covered)
 
 
 def relevance(

@@ -29,15 +29,51 @@ class ItemKind(IntEnum):
     """The text, parent and links of a post. Devices of 0.7.0 do not know this set."""
     WHOLE_NOTE = 6
     """The full text behind an excerpt. Devices of 0.8.0 do not know this set."""
+    REPLY = 7
+    """A member's answer to a post. Devices of 0.9.0 do not know this set."""
 
 
-TEXT_KINDS: Final = (ItemKind.EXCERPT, ItemKind.WHOLE_NOTE)
-"""The texts behind the title of a post. They are erased when the post goes."""
+class KindRules(msgspec.Struct, frozen=True, kw_only=True):
+    """How stores, sessions, mailboxes and relays treat the records of one kind."""
+
+    belongs_to: tuple[ItemKind, ...] = ()
+    """It goes when a record of these kinds with its author and slot goes."""
+    accepted_after: frozenset[ItemKind] = frozenset()
+    """The sets that decide whether it is accepted, besides the roster."""
+    is_text: bool = False
+    """It is erased from stores and former mailboxes, and yields at a full relay."""
+    is_deferred: bool = False
+    """In a mailbox it is fetched last, and evicted first."""
+    is_for_open_relay: bool = False
+    """The relay of an open circle gets it."""
+
+
+KIND_RULES: Final[Mapping[ItemKind, KindRules]] = {
+    ItemKind.STATEMENT: KindRules(is_for_open_relay=True),
+    ItemKind.CARD: KindRules(),
+    ItemKind.CONTRIBUTION: KindRules(is_for_open_relay=True),
+    ItemKind.VOTE: KindRules(is_for_open_relay=True),
+    ItemKind.MODERATION: KindRules(is_for_open_relay=True),
+    ItemKind.EXCERPT: KindRules(
+        belongs_to=(ItemKind.CONTRIBUTION,),
+        accepted_after=frozenset({ItemKind.CONTRIBUTION, ItemKind.MODERATION}),
+        is_text=True,
+    ),
+    ItemKind.WHOLE_NOTE: KindRules(
+        belongs_to=(ItemKind.CONTRIBUTION, ItemKind.EXCERPT),
+        accepted_after=frozenset({ItemKind.EXCERPT}),
+        is_text=True,
+        is_deferred=True,
+    ),
+    ItemKind.REPLY: KindRules(is_text=True),
+}
 DEPENDENT_KINDS: Final[Mapping[ItemKind, tuple[ItemKind, ...]]] = {
-    ItemKind.CONTRIBUTION: TEXT_KINDS,
-    ItemKind.EXCERPT: (ItemKind.WHOLE_NOTE,),
+    kind: tuple(each for each in ItemKind if kind in KIND_RULES[each].belongs_to)
+    for kind in ItemKind
 }
 """When a record goes, so do the records of these kinds with its author and slot."""
+TEXT_KINDS: Final = DEPENDENT_KINDS[ItemKind.CONTRIBUTION]
+"""The texts behind the title of a post."""
 
 
 class ItemName(msgspec.Struct, frozen=True, order=True):

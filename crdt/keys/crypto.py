@@ -105,6 +105,7 @@ class Domain(Enum):
     MODERATION = b"fractality/1 moderation\0"
     EXCERPT = b"fractality/1 excerpt\0"
     WHOLE_NOTE = b"fractality/1 whole note\0"
+    REPLY = b"fractality/1 reply\0"
     GUEST_PROPOSAL = b"fractality/1 guest proposal\0"
     FOUNDER = b"fractality/1 founder\0"
     MEMBER_KEY = b"fractality/1 member key\0"

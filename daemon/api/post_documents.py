@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from consensus.records.reply import post_key
 from crdt.ids import AuthorKey
 from daemon.api.routing import ScopedCall
 from daemon.circles.members.circle import Circle
@@ -12,6 +13,7 @@ from daemon.formats.timestamps import format_time
 from fractality_client.shapes import CirclePost, PostMatch
 
 if TYPE_CHECKING:
+    from consensus.records.contribution import Contribution
     from daemon.circles.matching.comparison import NoteMatch
     from daemon.circles.matching.post_index import IndexedPost
 
@@ -45,7 +47,7 @@ async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
 
 def post_document(circle: Circle, post: "IndexedPost") -> CirclePost:
     """Return a post with its excerpt."""
-    return _document(circle, post.id, post.author, post.title, post.excerpt)
+    return _document(circle, post, post.title, post.excerpt)
 
 
 async def stored_post_documents(
@@ -56,16 +58,17 @@ async def stored_post_documents(
     posts = await records.contributions_by_id(ids)
     texts = {post: each.text for post, each in (await records.excerpts(ids)).items()}
     return [
-        _document(circle, each.id, each.author, each.text, texts.get(each.id, ""))
+        _document(circle, each, each.text, texts.get(each.id, ""))
         for each in posts
         if records.arrivals.is_readable(each.id)
     ]
 
 
 def _document(
-    circle: Circle, post: bytes, author: bytes, title: str, excerpt: str
+    circle: Circle, of: "IndexedPost | Contribution", title: str, excerpt: str
 ) -> CirclePost:
-    records = circle.records
+    records, post, author = circle.records, of.id, of.author
+    replies = records.replies.of_post(author, of.reference)
     arrived_ms = records.arrivals.time_ms(post)
     return CirclePost(
         id=post.hex(),
@@ -79,6 +82,9 @@ def _document(
         new=records.arrivals.is_unseen(post),
         arrived=None if arrived_ms is None else format_time(arrived_ms),
         author=author.hex(),
+        key=post_key(author, of.reference).hex(),
+        updated=records.arrivals.of(post).is_updated,
+        replies=sum(not records.replies.is_hidden(each) for each in replies),
     )
 
 

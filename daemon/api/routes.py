@@ -41,6 +41,8 @@ from daemon.api.circles import (
     opinions,
     post_lists,
     reading,
+    replies,
+    saved_posts,
     topics,
 )
 from daemon.api.devices import (
@@ -91,7 +93,7 @@ def _declared(*modules: ModuleType) -> list[Route]:
 
 _OF_CIRCLES: Final = (
     *_declared(circles, contributions, consensus, opinions, moderation),
-    *_declared(matches, reading, topics),
+    *_declared(matches, reading, replies, saved_posts, topics),
     *_declared(guests, collective, post_lists, note_posts),
 )
 _DECLARED: Final = (

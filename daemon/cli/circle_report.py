@@ -17,10 +17,10 @@ _BLOCK: Final = re.compile(r"^[-+]|(?<=\d)[.)](?= |$)")
 _TALLY: Final = "These are the totals."
 TALLIES: Final = {
     "too_few": (
-        "Too few votes to find opinion groups: that needs 20 people with 7 votes"
+        "Too few votes to find leanings: that needs 20 people with 7 votes"
         f" each. {_TALLY}"
     ),
-    "no_sides": f"The votes show no distinct opinion groups beyond chance. {_TALLY}",
+    "no_sides": f"The votes show no distinct leanings beyond chance. {_TALLY}",
 }
 WITHOUT_GUESTS: Final = (
     "This counts only members' votes. Founders, and all members once it is public, get"
@@ -35,11 +35,11 @@ _VERDICTS: Final = {
     "too_few": "Too few votes",
 }
 _WITH_GROUPS: Final = {
-    "common": "Each group agrees, and so do more than two thirds of all who decided.",
+    "common": "Each leaning agrees, and so do more than two thirds of all who decided.",
     "rejected": (
-        "Each group disagrees, and so do more than two thirds of all who decided."
+        "Each leaning disagrees, and so do more than two thirds of all who decided."
     ),
-    "divided": "One group agrees, and another disagrees.",
+    "divided": "One leaning agrees, and another disagrees.",
 }
 _WITHOUT_GROUPS: Final = {
     "common": "More than two thirds of those who decided agree.",
@@ -111,12 +111,13 @@ def result_lines(report: Document) -> Iterator[str]:
 def _group_lines(report: Document) -> Iterator[str]:
     texts = {each["id"]: each for each in report["texts"]}
     yield (
-        f"## Opinion groups\n\nThe votes show {len(report['groups'])} opinion groups,"
-        " which may be parts of a spectrum. Who is in which group is not shown. People"
-        " with fewer than 7 votes are in no group, but count in the totals."
+        f"## Leanings\n\nThe votes show {len(report['groups'])} leanings. Many people"
+        " usually stand between them. Who leans which way is not shown. People"
+        " with fewer than 7 votes are in none, but count in the totals."
     )
     for at, group in enumerate(report["groups"]):
-        yield f"\n**Group {_NAMES[at]}**, {_people(group['people'])}, stands out on:\n"
+        people = _people(group["people"])
+        yield f"\n**Leaning {_NAMES[at]}**, {people}, stands out on:\n"
         for each in filter(None, map(texts.get, group["distinctive"])):
             votes = each["groups"][at]
             stance = "Agrees" if _lead(votes) > 0 else "Disagrees"

@@ -23,6 +23,8 @@ def print_posts(
     for post in posts:
         who = "you" if post["mine"] else post["alias"]
         who = f"{who} in {post['circle_name']}" if names_circle else who
+        if count := post.get("replies"):
+            who += f", {count} {'reply' if count == 1 else 'replies'}"
         click.echo(
             f"  {safe_line(post['title'])}  {click.style(safe_line(who), dim=True)}"
         )

@@ -2,11 +2,12 @@
 
 from collections.abc import Mapping
 from functools import partial
+from pathlib import Path
 from typing import Final
 
 from daemon.client import Document
 from daemon.demo.looking import circle_of
-from daemon.demo.study_notes import PARENTS, STUDY_NOTES, UNPOSTED
+from daemon.demo.study_notes import MISTAKE, PARENTS, STUDY_NOTES, UNPOSTED
 from daemon.demo.town import DemoDevice, wait_for
 
 STUDY_GROUP: Final = "Astronomy course"
@@ -39,11 +40,38 @@ def found_study_group(laptops: Mapping[str, DemoDevice]) -> str:
         return bool(counts["contributions"] == count and is_read)
 
     wait_for(has_all, "the notes of the study group to be compared")
+    _correct_mistake(founder, laptops[MISTAKE[0]], circle)
     return circle
 
 
+def _correct_mistake(reader: DemoDevice, author: DemoDevice, circle: str) -> None:
+    """Let a reader point out a mistake, and the author correct it and answer."""
+    (name, title, wrong, right), route = MISTAKE, f"/v1/circles/{circle}"
+    posts = reader.client.get(f"{route}/posts", {"q": title})["items"]
+    key = next(e["key"] for e in posts if (e["alias"], e["title"]) == (name, title))
+    replies = f"{route}/posts/{key}/replies"
+    doubt = f"> {wrong}\n\nWith your formula I get 2,950 m. Should that be km?"
+    reader.client.call("POST", replies, {"text": doubt})
+    file = _vault(author) / f"{title}.md"
+    file.write_text(file.read_text("utf-8").replace(wrong, right), "utf-8")
+    _post(name, author, circle)
+    author.client.call(
+        "POST", replies, {"text": "Yes, thank you! I have corrected it."}
+    )
+
+    def has_arrived() -> bool:
+        post = reader.client.get(f"{route}/posts/{key}")
+        return right in (post["text"] or "") and post["replies"] > 1
+
+    wait_for(has_arrived, "the corrected post")
+
+
+def _vault(laptop: DemoDevice) -> Path:
+    return laptop.home.with_name(f"{laptop.home.name}-notes") / _SOURCE
+
+
 def _add_vault(person: str, laptop: DemoDevice) -> None:
-    vault = laptop.home.with_name(f"{laptop.home.name}-notes") / _SOURCE
+    vault = _vault(laptop)
     vault.mkdir(parents=True)
     for title, text in STUDY_NOTES[person].items():
         front = f'---\nup: "[[{PARENTS[title]}]]"\n---\n' if title in PARENTS else ""

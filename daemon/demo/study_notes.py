@@ -13,6 +13,8 @@ PARENTS: Final = {
     "Comets": "The solar system",
 }
 UNPOSTED: Final = {("Ada", "Tides"), ("Ada", "Phases of the Moon")}
+MISTAKE: Final = ("Ben", "Black holes", "its radius is 3 m.", "its radius is 3 km.")
+"""An author, a title, wrong words, and their correction."""
 STUDY_NOTES: Final[Mapping[str, Mapping[str, str]]] = {
     "Ada": {
         "Stars": ("A star is a ball of gas that gravity squeezes until it shines."),
@@ -54,7 +56,7 @@ STUDY_NOTES: Final[Mapping[str, Mapping[str, str]]] = {
         "Black holes": (
             "Within the event horizon, even light is too slow to escape:\n"
             "$$r_s = \\frac{2GM}{c^2}$$\n"
-            "For the mass of the Sun, its radius is 3 km."
+            "For the mass of the Sun, its radius is 3 m."
         ),
         "The solar system": (
             "Rocky planets formed near the Sun, where it was too warm for ice; the"

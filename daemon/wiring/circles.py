@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from daemon.circles.consensus.vector_checks import VectorCheckers
+from daemon.circles.members.circle import Circle
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import JoinCircleDeps
 from daemon.circles.members.participation import ParticipationDeps
@@ -16,6 +17,7 @@ from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.live_results import LiveResults
 from daemon.circles.publishing.note_posting import NamesReader, NotePosting
 from daemon.circles.publishing.publishing import Publishing
+from daemon.circles.publishing.seen_marks import SeenMarks
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.circles.records.store import OwnerStore
 from daemon.core.writer.graph import Graph
@@ -62,7 +64,10 @@ async def connect_circles(
     bridge = Bridge(graph, ledger, results.tell)
     run_apart(parts, results.run(bridge))
     checkers = await parts.enter_async_context(VectorCheckers(records, models.of))
-    circles = _make_circles(store, mesh, checkers, results)
+    marks = SeenMarks(graph)
+    store.listeners.append(marks.committed)
+    run_apart(parts, marks.run())
+    circles = _make_circles(store, mesh, checkers, results, marks)
     publishing = Publishing(models.embedded, ledger, clocks.wall_ms)
     posting = NotePosting(graph, names, ledger, models.all_embedded, clocks.wall_ms)
     later = await parts.enter_async_context(AsyncExitStack())
@@ -82,11 +87,23 @@ async def connect_circles(
 
 
 def _make_circles(
-    store: OpenStore, mesh: Mesh, checkers: VectorCheckers, results: LiveResults
+    store: OpenStore,
+    mesh: Mesh,
+    checkers: VectorCheckers,
+    results: LiveResults,
+    marks: SeenMarks,
 ) -> Circles:
     def announce() -> None:
         for announcement in circles.greeting():
             mesh.broadcast(announcement)
+
+    def opened(circle: Circle) -> None:
+        checkers.opened(circle.records)
+        marks.changed(circle)
+
+    def changed(circle: Circle) -> None:
+        results.changed(circle)
+        marks.changed(circle)
 
     circles = Circles(
         store.held.identity,
@@ -107,8 +124,8 @@ def _make_circles(
         join_deps=JoinCircleDeps(
             store.clocks.randomness, internet=store.common.internet
         ),
-        on_open=lambda circle: checkers.opened(circle.records),
-        on_change=results.changed,
+        on_open=opened,
+        on_change=changed,
     )
     if store.personal is None:  # other members must not announce circles to it
         mesh.register(circles)

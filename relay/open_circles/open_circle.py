@@ -107,7 +107,7 @@ class OpenCircle:
         """Validate records, and store the valid ones durably.
 
         Cards are ignored: they have addresses, which a relay does not need. So are
-        excerpts and whole notes, which are for members only.
+        excerpts, whole notes and replies, which are for members only.
         """
         if kind not in SHARED:
             return KeptRecords(0, Counter())

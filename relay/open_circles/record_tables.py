@@ -90,7 +90,7 @@ async def store_records(connection: PostgresConnection, records: NewRecords) -> 
             await _store(connection, records, "circle_moderation", "record_id")
         case ItemKind.CONTRIBUTION:
             await _store_contributions(connection, records)
-        case ItemKind.CARD | ItemKind.EXCERPT | ItemKind.WHOLE_NOTE:
+        case _:
             raise ValueError(records.kind)
 
 

@@ -319,7 +319,7 @@ def test_a_guest_sees_their_group_and_saves_the_report_without_it(browser, town)
             tap(page, "I disagree")
         says(page, "7 votes saved.")
         follow(page, "Report")
-        says(page, "Your votes are closest to group B.")
+        says(page, "Your votes are closest to leaning B.")
         look(page, "groups")
         with page.expect_download() as saved:
             tap(page, "Save as HTML")

@@ -158,7 +158,7 @@ def test_sides_and_facets_are_shown(browser, circle):
         page.route("**/report", lambda route: route.fulfill(json=report))
         page.route(f"**/consensus/{node['key']}", lambda x: x.fulfill(json=detail))
         for part, seen in (
-            ("report", "What sets group B apart (10 people)"),
+            ("report", "What sets leaning B apart (10 people)"),
             (node["key"], "12 people posted about it. On this post:"),
         ):
             go(page, circle, part)

@@ -21,6 +21,7 @@ from tests.support.household.playing import (
     failure_report,
     play_on_real_processes,
     shrink,
+    simulator_environment,
 )
 from tests.support.household.steps.all_steps import WEIGHTS
 from tests.support.household.stories import new_story, parse
@@ -113,6 +114,18 @@ def test_the_command_replays_a_story_exactly(simulators, tmp_path):
     outcome = simulators.play(story)
     assert str(outcome.trace) in (tmp_path / "out").read_text()
     assert outcome.symptom != BROKE_OFF
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_the_stores_of_a_circle_have_just_what_they_should(seed, tmp_path):
+    """Members post, decline, reply, correct, withdraw and leave."""
+    command = sys.executable, "-m", "tests.support.household.circle_stories", str(seed)
+
+    done = subprocess.run(
+        command, cwd=tmp_path, env=simulator_environment(), check=False
+    )
+
+    assert done.returncode == 0
 
 
 @pytest.mark.timeout(900)

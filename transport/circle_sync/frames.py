@@ -91,16 +91,14 @@ class CircleSetState(_Frame, frozen=True):
     """None if the sender does not know excerpts, like 0.7.0."""
     whole_notes: SetSummary | None = None
     """None if the sender does not know whole notes, like 0.8.0."""
+    replies: SetSummary | None = None
+    """None if the sender does not know replies, like 0.9.0."""
 
     def summary(self, kind: ItemKind) -> SetSummary | None:
         """Return the summary of a set, None if the sender does not know it."""
-        if kind is ItemKind.MODERATION:
-            return self.moderation.summary if self.moderation else None
-        if kind is ItemKind.EXCERPT:
-            return self.excerpts
-        if kind is ItemKind.WHOLE_NOTE:
-            return self.whole_notes
-        return self.sets[kind]
+        moderation = self.moderation.summary if self.moderation else None
+        later = moderation, self.excerpts, self.whole_notes, self.replies
+        return (*self.sets, *later)[kind]
 
     def count(self, kind: ItemKind) -> int:
         """Return how many items of a kind the sender has."""

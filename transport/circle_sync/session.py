@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from enum import Enum, auto
 from typing import Final, TypeAlias, assert_never
 
-from crdt.circle_records.items import ItemKind, ItemName
+from crdt.circle_records.items import KIND_RULES, ItemKind, ItemName
 from crdt.errors import MalformedError
 from transport.circle_sync.actions import (
     END_CAUSES,
@@ -55,10 +55,6 @@ HELLO_MS: Final = 15_000
 TICK_MS: Final = 1000
 REST_MS: Final = 60_000
 """The timer interval, instead of `TICK_MS`, while the session is idle."""
-_OF_POSTS: Final = frozenset({ItemKind.CONTRIBUTION, ItemKind.MODERATION})
-"""The sets that decide which posts can have an excerpt."""
-_OF_EXCERPTS: Final = frozenset({ItemKind.EXCERPT})
-"""The set that decides which posts can have a whole note."""
 
 ActionsOrEnd: TypeAlias = list[CircleAction] | CircleEnd
 
@@ -189,7 +185,7 @@ class CircleSession:
         changed = [k for k in ItemKind if before.summary(k) != after.summary(k)]
         for kind in changed:
             self._comparison.note_change(kind, now_ms)
-        for deciding in (_OF_POSTS, _OF_EXCERPTS):
+        for deciding in (each.accepted_after for each in KIND_RULES.values()):
             if deciding.intersection(changed) and all(
                 map(self._status.is_set_equal, deciding)
             ):

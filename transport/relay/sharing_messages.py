@@ -8,7 +8,7 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from crdt.circle_records.items import ItemKind
+from crdt.circle_records.items import KIND_RULES, ItemKind
 from crdt.confidential import Confidential
 from crdt.decoding import read_msgpack
 from crdt.roster.statement import MAX_STATEMENT_BYTES
@@ -18,12 +18,7 @@ from transport.relay.guest_messages import FounderAnswer, FounderRequest
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
 SHARING_PATH: Final = "/v1/open-circle"
-SHARED: Final = (
-    ItemKind.STATEMENT,
-    ItemKind.CONTRIBUTION,
-    ItemKind.VOTE,
-    ItemKind.MODERATION,
-)
+SHARED: Final = tuple(each for each in ItemKind if KIND_RULES[each].is_for_open_relay)
 """The record kinds that are uploaded. Excerpts and cards (which have addresses) stay
 among the members. A relay of 0.5.0, which sends no sums, would refuse moderation
 records.

@@ -12,7 +12,7 @@ import apsw
 
 from crdt.circle_records.items import (
     DEPENDENT_KINDS,
-    TEXT_KINDS,
+    KIND_RULES,
     Item,
     ItemKind,
     ItemName,
@@ -24,6 +24,7 @@ from crdt.store.circles.remains import note_remains
 
 _SEQUENCE_BYTES: Final = 8
 IN_SLOT: Final = f"circle = {CIRCLE_NUMBER} AND kind = ? AND author = ? AND slot = ?"
+_NO_TEXTS: Final = tuple(int(each) for each in ItemKind if not KIND_RULES[each].is_text)
 
 
 def read_items(
@@ -107,7 +108,7 @@ def count_large_items(
 def read_items_of(
     connection: apsw.Connection, circle: CircleId, authors: Iterable[AuthorKey]
 ) -> list[StoredItem]:
-    """Return all records of some authors, except excerpts and whole notes."""
+    """Return all records of some authors, except the kinds that are texts."""
     return [
         StoredItem(
             ItemKind(kind), _placed(author, slot, sequence, epoch, identity), content
@@ -115,7 +116,7 @@ def read_items_of(
         for author in authors
         for kind, slot, sequence, epoch, identity, content in connection.execute(
             "SELECT kind, slot, sequence, epoch, hash, content FROM circle_item"
-            f" WHERE circle = {CIRCLE_NUMBER} AND kind IN (1, 2, 3, 4) AND author = ?",
+            f" WHERE circle = {CIRCLE_NUMBER} AND kind IN {_NO_TEXTS} AND author = ?",
             (circle, author),
         )
     ]
@@ -175,9 +176,8 @@ def delete_items(
 
     A contribution's excerpt is deleted with it, and so is an excerpt's whole note.
     """
-    if kind in DEPENDENT_KINDS:
-        delete_texts(connection, circle, DEPENDENT_KINDS[kind], entries)
-    if kind in TEXT_KINDS and entries:
+    delete_texts(connection, circle, DEPENDENT_KINDS[kind], entries)
+    if KIND_RULES[kind].is_text and entries:
         note_remains(connection)
     connection.executemany(
         f"DELETE FROM circle_item WHERE {IN_SLOT} AND hash = ?",

@@ -120,6 +120,7 @@ class StoredInvitation(msgspec.Struct, frozen=True):
     secret_hash: bytes
     uses_left: int
     expires_ms: int
+    is_admin: bool = False
 
 
 def find_invitation(
@@ -127,14 +128,14 @@ def find_invitation(
 ) -> StoredInvitation | None:
     """Return a ticket of a circle, also if it is used up or expired."""
     row = connection.execute(
-        "SELECT uses_left, expires_ms FROM circle_invitation"
+        "SELECT uses_left, expires_ms, is_admin FROM circle_invitation"
         f" WHERE secret_hash = ? AND circle = {CIRCLE_NUMBER}",
         (secret_hash, circle),
     ).fetchone()
     if row is None:
         return None
-    uses_left, expires_ms = row
-    return StoredInvitation(circle, secret_hash, uses_left, expires_ms)
+    uses_left, expires_ms, is_admin = row
+    return StoredInvitation(circle, secret_hash, uses_left, expires_ms, bool(is_admin))
 
 
 def read_open_invitations(
@@ -159,13 +160,14 @@ def write_invitation(connection: apsw.Connection, invitation: StoredInvitation) 
     """
     connection.execute(
         "INSERT OR REPLACE INTO circle_invitation"
-        " (secret_hash, circle, uses_left, expires_ms)"
-        f" VALUES (?, {CIRCLE_NUMBER}, ?, ?)",
+        " (secret_hash, circle, uses_left, expires_ms, is_admin)"
+        f" VALUES (?, {CIRCLE_NUMBER}, ?, ?, ?)",
         (
             invitation.secret_hash,
             invitation.circle,
             invitation.uses_left,
             invitation.expires_ms,
+            invitation.is_admin,
         ),
     )
 

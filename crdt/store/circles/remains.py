@@ -1,4 +1,4 @@
-"""Notes that free space in the store may still hold a deleted excerpt or whole note.
+"""Notes that free space in the store may still hold a deleted text of a circle.
 
 The note is written in the transaction that deletes, so it survives a crash. The store's
 maintenance acts on it.
@@ -12,13 +12,13 @@ _NAME: Final = "excerpts deleted"
 
 
 def note_remains(connection: apsw.Connection) -> None:
-    """Note that an excerpt or a whole note was deleted."""
+    """Note that an excerpt, a whole note or a reply was deleted."""
     insert = "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
     connection.execute(insert, (_NAME,))
 
 
 def has_remains(connection: apsw.Connection) -> bool:
-    """Whether an excerpt or a whole note was deleted since `forget_remains`."""
+    """Whether a text of a circle was deleted since `forget_remains`."""
     query = "SELECT 1 FROM setting WHERE name = ?"
     return bool(connection.execute(query, (_NAME,)).get)
 

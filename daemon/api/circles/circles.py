@@ -99,7 +99,9 @@ async def leave_circle(call: Call) -> web.Response:
 )
 async def post_invite(call: Call, body: shapes.InviteContent) -> web.Response:
     """Make a ticket with which others can join a circle."""
-    ticket, expires_ms = await circle_of(call).invite(body.uses, body.valid_seconds)
+    ticket, expires_ms = await circle_of(call).invite(
+        body.uses, body.valid_seconds, is_admin=body.admin
+    )
     anywhere = works_from_anywhere(parse_ticket(ticket).addresses)
     document = shapes.InviteDocument(
         ticket, format_time(expires_ms), body.uses, anywhere
@@ -166,7 +168,7 @@ async def post_anchor(call: Call, body: shapes.AnchorContent) -> web.Response:
 async def delete_member(call: Call) -> web.Response:
     """Remove a member permanently; if it is this person, leave the circle."""
     circle = circle_of(call)
-    person = _person(call)
+    person = named_member(call)
     if person == circle.records.author:
         await circle.leave()
     else:
@@ -182,7 +184,7 @@ async def delete_member(call: Call) -> web.Response:
 async def post_vouch(call: Call) -> web.Response:
     """Vouch for a member, who from then on begins a branch of invitations."""
     circle = circle_of(call)
-    await circle.vouch(_person(call))
+    await circle.vouch(named_member(call))
     return json_response(await circle_document(call, circle))
 
 
@@ -231,6 +233,10 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
         has_guests=circle.has_guests,
         shows_guest_votes=_shows_guest_votes(circle),
         new_posts=len(circle.records.arrivals.unseen()) if circle.is_active else 0,
+        new_replies=len(circle.records.replies.news()) if circle.is_active else 0,
+        is_only_admin=circle.records.sets.founders
+        == {view.author}
+        != circle.records.members,
         has_votes=any(
             each.choice is not Choice.WITHDRAW or PASS_MARK in each.names
             for each in circle.records.sets.votes
@@ -284,7 +290,7 @@ def _member_document(member: MemberView, contributions: int) -> shapes.MemberDoc
     )
 
 
-def _person(call: Call) -> AuthorKey:
+def named_member(call: Call) -> AuthorKey:
     """Return the member whose id is in the path."""
     text = call.path["person"]
     try:

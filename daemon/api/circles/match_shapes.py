@@ -56,7 +56,31 @@ class SavedNoteDocument(OwnNoteDocument, frozen=True):
     """A note that was saved from a circle."""
 
     later_posts: int
-    """How many posts saving again would add."""
+    """How many posts saving again would add or update."""
+    updated_posts: int = 0
+    """How many of these the note has in an earlier version."""
+
+
+class SavedPostDocument(SavedNoteDocument, frozen=True, kw_only=True):
+    """A note that was saved from one post."""
+
+    post: str
+    """The key of the post."""
+
+
+class SavedPostList(msgspec.Struct, frozen=True):
+    """The notes that were saved from posts which are still in the circle."""
+
+    items: list[SavedPostDocument]
+    next: None = None
+
+
+class SavedMemberPosts(msgspec.Struct, frozen=True):
+    """How many notes were made or updated from the posts of a member."""
+
+    added: int
+    updated: int
+    unchanged: int
 
 
 class MatchingProgress(WithMessages, frozen=True, kw_only=True):
@@ -105,7 +129,7 @@ class TopicSummary(msgspec.Struct, frozen=True):
     key: str
     label: str
     titles: list[str]
-    """The label, and up to two other titles of its posts."""
+    """The label, and one more title of its posts if that names something else."""
     people: int
     holders: list[str]
     """The aliases of the other members who have a post in it."""

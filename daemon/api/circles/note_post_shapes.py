@@ -37,6 +37,33 @@ class NoteSelection(Request, frozen=True):
         return bool(self.keys or self.folder or self.folders or self.tag)
 
 
+class LinkNameChoice(Request, frozen=True):
+    """Whether the names in links to unposted notes are sent as plain words."""
+
+    send: bool | None = None
+    """Null keeps the last choice in this circle, which at first is no."""
+    names: Annotated[dict[str, bool], msgspec.Meta(max_length=10 * MAX_ITEMS)] = (
+        msgspec.field(default_factory=dict)
+    )
+    """Ticked and unticked names. When posting, give all that the preview has listed."""
+
+
+class LinkName(msgspec.Struct, frozen=True):
+    """The name of an unposted note, to which a ticked item links."""
+
+    name: str
+    ticked: bool
+    new: bool
+    """Whether it was neither sent nor left out before."""
+
+
+class ChangedLines(msgspec.Struct, frozen=True):
+    """Lines of a post, and those that an update puts in their place."""
+
+    removed: list[str]
+    added: list[str]
+
+
 class NotePreviewContent(NoteSelection, frozen=True):
     """The notes and options for a preview of posting them to a circle."""
 
@@ -53,6 +80,8 @@ class NotePreviewContent(NoteSelection, frozen=True):
     """Offer the whole notes, too."""
     with_new: bool = False
     """With `changed`: also offer the new notes of posted folders."""
+    link_names: LinkNameChoice | None = None
+    """Without it, the names of unposted notes are hidden."""
 
 
 class RelatedPost(msgspec.Struct, frozen=True):
@@ -95,6 +124,8 @@ class NotePreviewItem(msgspec.Struct, frozen=True):
     """The whole note, if that is asked for or posted, and is not too long."""
     whole_too_long: bool
     posted_whole: bool
+    difference: list[ChangedLines]
+    """How the text differs from the posted one."""
 
 
 class NotePreview(msgspec.Struct, frozen=True):
@@ -109,6 +140,10 @@ class NotePreview(msgspec.Struct, frozen=True):
     """Who can read the excerpts, parents and links."""
     declined: int
     """How many items start unticked because they were unticked or withdrawn before."""
+    link_names: list[LinkName]
+    """The new ones first."""
+    sends_link_names: bool
+    """Whether the texts have the ticked names."""
 
 
 class NotePostItem(Request, frozen=True):
@@ -144,6 +179,8 @@ class NotePostsContent(Request, frozen=True):
     """Keys of new notes that are not to be offered again."""
     unticked: Annotated[list[NoteOrHeading], _FEW] = msgspec.field(default_factory=list)
     """Like `declined`, for notes and headings. They start unticked from now on."""
+    link_names: LinkNameChoice | None = None
+    """The choice with which the texts were previewed. It is remembered."""
 
 
 class NotePostsResult(msgspec.Struct, frozen=True):

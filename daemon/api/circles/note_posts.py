@@ -13,7 +13,7 @@ from crdt.read_model.graph_reader import GraphReader
 from daemon.api.circles import note_post_shapes as shapes
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.contributions import consent_for
-from daemon.api.circles.note_preview import preview_items, source_of
+from daemon.api.circles.note_preview import PreviewedNames, preview_items, source_of
 from daemon.api.posted_notes import posts_of_notes
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
@@ -60,10 +60,19 @@ async def preview_note_posts(
     notice = consent_for(circle)
 
     def preview(own: OwnPosts) -> shapes.NotePreview:
-        items = preview_items(own, body, _with_folders(own, body, keys))
+        names = PreviewedNames(own, body.link_names)
+        items = preview_items(own, body, _with_folders(own, body, keys), names)
         more = _excerpt_consent(circle, has_whole=any(each.whole for each in items))
         declined = sum(each.reason == "declined" for each in items)
-        return shapes.NotePreview(items, room_of(own), notice, more, declined)
+        return shapes.NotePreview(
+            items,
+            room_of(own),
+            notice,
+            more,
+            declined,
+            names.listed(),
+            names.chosen.are_sent,
+        )
 
     return json_response(await call.service.note_posting.read(circle.records, preview))
 
@@ -99,10 +108,19 @@ async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Resp
         )
         for each in body.items
     ]
-    done = await posting.post(circle.records, wanted)
+    stored = await posting.link_names(circle.records)
+    choice = body.link_names or shapes.LinkNameChoice(send=False)
+    may_name = stored.after(choice.names, send=choice.send).allows
+    done = await posting.post(circle.records, wanted, may_name)
+    names = stored.changes(choice.names, send=choice.send) if body.link_names else {}
     posted = [each.source for each in wanted]
     await posting.remember_choices(
-        circle.records, body.folders, extent, posted=posted, unticked=unticked
+        circle.records,
+        body.folders,
+        extent,
+        posted=posted,
+        unticked=unticked,
+        names=names,
     )
     notice = consent_for(circle)
     if body.with_excerpts:

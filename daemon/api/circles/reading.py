@@ -6,6 +6,7 @@ Rule: no member learns which posts were read.
 import asyncio
 from collections import Counter
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Final
 
 import msgspec
@@ -18,17 +19,16 @@ from crdt.errors import InvalidError, NotFoundError
 from crdt.ids import AuthorKey
 from daemon.api.circles import reading_shapes as shapes
 from daemon.api.circles.circles import circle_of
-from daemon.api.circles.contributions import has_words
 from daemon.api.paging import page_of
 from daemon.api.post_documents import stored_post_documents
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from fractality_client.messages import Message
 
-_NO_POST: Final = Message(
+NO_POST: Final = Message(
     "circle.post_not_here",
-    "This post is not in the circle. It may have been withdrawn, renamed or hidden, or"
-    " it has not arrived yet.",
+    "This post is not in the circle. It may have been withdrawn or hidden, or it"
+    " has not arrived yet.",
 )
 
 
@@ -52,8 +52,10 @@ async def list_arrived_posts(
         if author in (None, each.author)
         and query.new in (None, arrivals.is_unseen(each.name.id))
     ]
-    if query.q:
-        found = await _posts_with_words(call, circle, query.q)
+    if query.q and query.q.strip():
+        found = {
+            e.id for e in await call.service.matching().with_words(circle, query.q)
+        }
         ids = [each for each in ids if each in found]
     if query.matches_first and ids:
         matching = await _matching_posts(call, circle)
@@ -72,7 +74,7 @@ async def list_arrived_posts(
     phones=True,
 )
 async def post_seen(call: Call, body: shapes.SeenPostsContent) -> web.Response:
-    """Mark posts as seen, on this device only. Unknown ids are ignored."""
+    """Mark posts and replies as seen, on the person's devices. Ignores unknown ids."""
     circle = circle_of(call)
     arrivals = circle.records.arrivals
     if (body.ids is None) == (body.up_to is None):
@@ -101,18 +103,28 @@ async def get_whole_post(call: Call) -> web.Response:
 async def whole_post_of(call: Call) -> shapes.WholePostDocument:
     """Return the post that the path names, or raise `NotFoundError`."""
     circle = circle_of(call)
-    try:
-        identity = bytes.fromhex(call.path["post"])
-    except ValueError:
-        raise NotFoundError(_NO_POST) from None
+    identity = named_post(circle, call.path["post"]).name.id
     found = await stored_post_documents(circle, [identity])
     if not found:
-        raise NotFoundError(_NO_POST)
+        raise NotFoundError(NO_POST)
     text = (await circle.records.whole_notes([identity])).get(identity)
     post = msgspec.structs.replace(found[0], whole=text is not None)
-    links = _links(circle, AuthorKey(bytes.fromhex(post.author)), text or "")
+    author = AuthorKey(bytes.fromhex(post.author))
     fields = msgspec.structs.asdict(post)
-    return shapes.WholePostDocument(**fields, text=text, links=links)
+    return shapes.WholePostDocument(
+        **fields,
+        text=text,
+        links=_links(circle, author, text or ""),
+        author_gets_replies=circle.records.replies.reach(author),
+    )
+
+
+def named_post(circle: Circle, name: str) -> LwwEntry:
+    """Return the readable post with an id, key or former id; else `NotFoundError`."""
+    with suppress(ValueError):
+        if post := circle.records.arrivals.find(bytes.fromhex(name)):
+            return post
+    raise NotFoundError(NO_POST)
 
 
 def _links(circle: Circle, author: AuthorKey, text: str) -> dict[str, str]:
@@ -123,13 +135,6 @@ def _links(circle: Circle, author: AuthorKey, text: str) -> dict[str, str]:
         for each in targets
         if each is not None and circle.records.arrivals.is_readable(each.name.id)
     }
-
-
-async def _posts_with_words(call: Call, circle: Circle, search: str) -> set[bytes]:
-    posts = await call.service.matching().posts(circle)
-    return await asyncio.to_thread(
-        lambda: {e.id for e in posts if has_words(f"{e.title}\n{e.excerpt}", search)}
-    )
 
 
 async def _matching_posts(call: Call, circle: Circle) -> set[bytes]:

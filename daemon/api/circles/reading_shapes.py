@@ -7,18 +7,18 @@ import msgspec
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from fractality_client.shapes import CirclePost
 
-_Id: TypeAlias = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
+HexId: TypeAlias = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
 
 
 class ArrivedPostsQuery(Request, frozen=True):
     """Which posts of a circle to list."""
 
-    author: _Id | None = None
+    author: HexId | None = None
     """Only the posts of the member with this id."""
     new: bool | None = None
     """Only unseen posts, or only the others."""
     q: Annotated[str, msgspec.Meta(max_length=1000)] | None = None
-    """Only posts with all these words in their title or excerpt."""
+    """Only posts with all these words in their title, excerpt or whole note."""
     matches_first: bool = False
     """Begin with the posts that match a note of the person and have a text."""
     limit: Limit = DEFAULT_LIMIT
@@ -56,12 +56,14 @@ class WholePostDocument(CirclePost, frozen=True, kw_only=True):
     links: dict[str, str]
     """For each `post:REFERENCE` in the text, the id of that post of the same author.
     References to withdrawn or hidden posts are left out."""
+    author_gets_replies: bool
+    """False if the author's devices may all be too old to show a reply."""
 
 
 class SeenPostsContent(Request, frozen=True):
-    """The posts to mark as seen: give one of both fields."""
+    """The posts or replies to mark as seen: give one of both fields."""
 
-    ids: Annotated[list[_Id], msgspec.Meta(max_length=1000)] | None = None
+    ids: Annotated[list[HexId], msgspec.Meta(max_length=1000)] | None = None
     up_to: Annotated[int, msgspec.Meta(ge=0)] | None = None
     """The `mark` of a list of posts."""
 

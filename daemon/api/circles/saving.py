@@ -5,7 +5,7 @@ This loads what reads notes, so it is imported on first use.
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 import msgspec
@@ -20,7 +20,7 @@ from crdt.read_model.graph_view import body_text
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.circles.matching.note_index import IndexedNote
 from daemon.circles.matching.post_index import IndexedPost
-from daemon.circles.matching.topics import MemberTopic, MemberTopics
+from daemon.circles.matching.topics import MemberTopic, MemberTopics, identity_of
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing import saved_notes
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
@@ -37,15 +37,45 @@ class SavedPart(msgspec.Struct, frozen=True):
     """A post, a topic or a group of topics, with its place in a saved map."""
 
     label: str
-    posts: Sequence[IndexedPost] = ()
+    posts: Sequence[saved_notes.QuotedPost] = ()
     own_notes: Sequence[IndexedNote] = ()
     depth: int = 0
     linked: Sequence[str] = ()
-    whole_notes: Mapping[bytes, str] = {}
-    """The texts of whole notes by post id; they replace the excerpts."""
+    folder: str = ""
+    """The name of a subfolder for a new note, without that of the circle."""
 
 
-def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
+async def whole_quotes(
+    circle: Circle, posts: Sequence[IndexedPost]
+) -> list[saved_notes.QuotedPost]:
+    """Return the other members' posts, with their whole notes where they have any."""
+    # The versions are taken first, so a text that arrives meanwhile is offered again.
+    quotes = _quotes(circle, posts)
+    whole = await circle.records.whole_notes(quotes)
+    return [
+        msgspec.structs.replace(each, text=whole.get(id_, each.text))
+        for id_, each in quotes.items()
+    ]
+
+
+def _quotes(
+    circle: Circle, posts: Sequence[IndexedPost]
+) -> dict[bytes, saved_notes.QuotedPost]:
+    return {
+        each.id: saved_notes.QuotedPost(
+            identity_of(circle, each),
+            shown_text(circle.alias(AuthorKey(each.author))),
+            shown_text(each.title),
+            each.excerpt,
+        )
+        for each in posts
+        if each.author != circle.records.author
+    }
+
+
+def map_parts(
+    circle: Circle, found: MemberTopics, arranged: TopicMap
+) -> list[SavedPart]:
     """Flatten a circle's mind map into topics and groups of topics, parents first."""
     labels = {each.key: each.label for each in found.topics}
     linked = defaultdict[bytes, list[str]](list)
@@ -55,7 +85,8 @@ def map_parts(found: MemberTopics, arranged: TopicMap) -> list[SavedPart]:
 
     def part(topic: MemberTopic, depth: int) -> SavedPart:
         label = " / ".join(topic.titles)
-        return SavedPart(label, topic.posts, topic.own_notes, depth, linked[topic.key])
+        quotes = [*_quotes(circle, topic.posts).values()]
+        return SavedPart(label, quotes, topic.own_notes, depth, linked[topic.key])
 
     grouped = {key for each in arranged.groups for key in each}
     parts = [
@@ -83,14 +114,17 @@ def create(
     name = f"{_file_name(label)} ({_file_name(circle.name)})"
     key, place = NodeKey(new_thought_key(name, ending)), NewNotePlace(replica, None)
     local = sorted(e.source for e in replica.read_store(read_notes_folders).values())
-    path = place.for_file(name + SUFFIX, None)
-    path = path or next((place.for_file(name + SUFFIX, each) for each in local), None)
+    file = name + SUFFIX
+    if folder := parts[0].folder:
+        file = f"{_file_name(folder)} ({_file_name(circle.name)})/{file}"
+    path = place.for_file(file, None)
+    path = path or next((place.for_file(file, each) for each in local), None)
     scope, origin = LinkScope(key), list[Executable]()
     if path is not None:
         source, _, item = path.removesuffix(SUFFIX).partition("/")
         scope, origin = LinkScope(key, source, item), [placing(key, path)]
         name = item.rpartition("/")[2]
-    topics = [_saved_topic(circle, each, request, scope) for each in parts]
+    topics = [_saved_topic(each, request, scope) for each in parts]
     text = saved_notes.new_text(circle.id, shown_text(circle.name), topics, kind)
     check_body(text)
     _apply(request, [AddNode(key, name, NOTE_TYPE), PutBody(key, text), *origin])
@@ -100,12 +134,12 @@ def create(
 
 
 def update(
-    circle: Circle, parts: Sequence[SavedPart], key: NodeKey, request: LinkRequest
+    parts: Sequence[SavedPart], key: NodeKey, request: LinkRequest
 ) -> tuple[NodeKey, int]:
-    """Add newer posts to a saved note; return its key and the number added."""
+    """Write new and updated posts into a saved note; return its key and their count."""
     node = request.names.node(key)
     former = body_text(request.linker.replica, key)
-    topics = [_saved_topic(circle, each, request, scope_of(node)) for each in parts]
+    topics = [_saved_topic(each, request, scope_of(node)) for each in parts]
     text, added = saved_notes.with_later_posts(former, topics)
     if added:
         _apply(request, [PutBody(key, text)])
@@ -121,23 +155,13 @@ def _apply(request: LinkRequest, commands: Sequence[Executable]) -> None:
 
 
 def _saved_topic(
-    circle: Circle, part: SavedPart, request: LinkRequest, scope: LinkScope
+    part: SavedPart, request: LinkRequest, scope: LinkScope
 ) -> saved_notes.SavedTopic:
     names = request.names
     own = filter(None, (names.node(each.key) for each in part.own_notes))
-    posts = [
-        saved_notes.QuotedPost(
-            saved_notes.post_mark(each.id, each.excerpt_id),
-            shown_text(circle.alias(AuthorKey(each.author))),
-            shown_text(each.title),
-            part.whole_notes.get(each.id, each.excerpt),
-        )
-        for each in part.posts
-        if each.author != circle.records.author
-    ]
     return saved_notes.SavedTopic(
         shown_text(part.label),
-        posts,
+        part.posts,
         [*filter(None, (names.link_to(each, scope) for each in own))],
         part.depth,
         [*map(shown_text, part.linked)],

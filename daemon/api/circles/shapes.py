@@ -57,6 +57,8 @@ class InviteContent(Request, frozen=True):
 
     uses: Annotated[int, msgspec.Meta(ge=1, le=100)] = 1
     valid_seconds: Annotated[int, msgspec.Meta(ge=60, le=2_592_000)] = 604_800
+    admin: bool = False
+    """Whether those who use it become admins. Only an admin can give such a ticket."""
 
 
 class JoinCircleContent(Confidential, Request, frozen=True):
@@ -183,7 +185,11 @@ class CircleDocument(WithMessages, frozen=True):
     shows_guest_votes: bool = False
     """Whether this person may read the report with guests' votes."""
     new_posts: int = 0
-    """Number of other members' posts that were not marked as seen on this device."""
+    """Number of other members' posts that are new or updated, and unseen."""
+    new_replies: int = 0
+    """Number of unseen replies to posts that this person wrote or replied to."""
+    is_only_admin: bool = False
+    """Whether this person's leaving would leave the other members without an admin."""
     has_votes: bool = False
     """Whether a member has a vote that is not withdrawn."""
     connecting: bool = False

@@ -14,7 +14,6 @@ from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from daemon.api.circles import match_shapes as shapes
 from daemon.api.circles.circles import circle_of
-from daemon.api.circles.reading import whole_post_of
 from daemon.api.excluded_nodes import excluded_nodes
 from daemon.api.paging import page_of
 from daemon.api.post_documents import post_document
@@ -112,40 +111,14 @@ async def get_circle_map(call: Call) -> web.Response:
 )
 async def post_topic_note(call: Call) -> web.Response:
     """Write a note with the members' excerpts, or add later posts to the saved one."""
-    from daemon.api.circles.saving import SavedPart
+    from daemon.api.circles.saving import SavedPart, whole_quotes
 
     circle = circle_of(call)
     async with call.service.matching().saving:
         topic = await _named(call, circle)
-        whole = await circle.records.whole_notes([each.id for each in topic.posts])
-        part = SavedPart(topic.label, topic.posts, topic.own_notes, whole_notes=whole)
+        quotes = await whole_quotes(circle, topic.posts)
+        part = SavedPart(topic.label, quotes, topic.own_notes)
         return await _save(call, circle, "topic", [part], topic.saved)
-
-
-@route(
-    "POST /v1/circles/{id}/posts/{post}/note",
-    "Save a post as a note",
-    _SAVED,
-    phones=True,
-)
-async def post_post_note(call: Call) -> web.Response:
-    """Write a note with another member's post, or add its update to the saved one."""
-    from daemon.api.circles.saving import SavedPart
-    from daemon.circles.matching.topics import saved_note
-
-    circle, matching = circle_of(call), call.service.matching()
-    async with matching.saving:
-        post = await whole_post_of(call)
-        if post.mine:
-            message = Message(
-                "circle.own_post_saved", "This post is yours. Nothing was saved."
-            )
-            raise ConflictError(message)
-        posts = [e for e in await matching.posts(circle) if e.id.hex() == post.id]
-        whole = {each.id: post.text for each in posts if post.text}
-        saved = saved_note([*(await matching.notes.notes()).values()], posts, "post")
-        part = SavedPart(post.title, posts, whole_notes=whole)
-        return await _save(call, circle, "post", [part], saved)
 
 
 @route(
@@ -163,7 +136,7 @@ async def post_map_note(call: Call) -> web.Response:
                 "circle.no_topics", "This circle has no topics yet. Nothing was saved."
             )
             raise ConflictError(message)
-        parts = map_parts(found, await found.map())
+        parts = map_parts(circle, found, await found.map())
         return await _save(call, circle, "map", parts, found.saved_map)
 
 
@@ -174,16 +147,27 @@ async def _save(
     parts: Sequence["SavedPart"],
     saved: "SavedNote | None",
 ) -> web.Response:
+    answer = await save_note(call, circle, kind, parts, saved)
+    return json_response(answer, HTTPStatus.OK if saved else HTTPStatus.CREATED)
+
+
+async def save_note(
+    call: Call,
+    circle: Circle,
+    kind: SavedKind,
+    parts: Sequence["SavedPart"],
+    saved: "SavedNote | None",
+) -> shapes.SavingDocument:
+    """Write posts into a new note, or into the `saved` one."""
     from daemon.api.circles import saving
 
     if saved is None:
         ending = secrets.token_bytes(END_BYTES)
         write = partial(saving.create, circle, parts, kind, ending)
     else:
-        write = partial(saving.update, circle, parts, saved.note.key)
+        write = partial(saving.update, parts, saved.note.key)
     key, added = await call.service.wikilinks.run(write)
-    answer = shapes.SavingDocument(key, call.service.reader.node(key).label, added)
-    return json_response(answer, HTTPStatus.OK if saved else HTTPStatus.CREATED)
+    return shapes.SavingDocument(key, call.service.reader.node(key).label, added)
 
 
 async def _topics(call: Call, circle: Circle) -> "MemberTopics":
@@ -227,4 +211,6 @@ def _summary(circle: Circle, topic: "MemberTopic") -> dict[str, Any]:
 def _saved_document(saved: "SavedNote | None") -> shapes.SavedNoteDocument | None:
     if saved is None:
         return None
-    return shapes.SavedNoteDocument(saved.note.key, saved.note.title, saved.later_posts)
+    return shapes.SavedNoteDocument(
+        saved.note.key, saved.note.title, saved.later_posts, saved.updated_posts
+    )

@@ -9,9 +9,9 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Final, TypeAlias
 
-from consensus.circle_sets.forms import FORMS, TextRecord
+from consensus.circle_sets.forms import FORMS
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
-from crdt.circle_records.items import ItemKind, SetSum
+from crdt.circle_records.items import KIND_RULES, ItemKind, SetSum
 from crdt.circle_records.lww_map import RejectionReason
 from crdt.errors import PeerError
 from crdt.keys.crypto import device_id
@@ -98,8 +98,8 @@ class BoxContents:
             written = FORMS[kind].read(content)
         except PeerError:
             return False
-        if isinstance(written.value, TextRecord):
-            return self.texts.note(name, kind, written.value)
+        if KIND_RULES[kind].is_text:
+            return self.texts.note(name, kind, written)
         return self._records.sets.maps[kind].rejection_of(written.placed) in _FINAL
 
     async def _places_of(self, kind: ItemKind) -> ItemPlaces:
@@ -117,4 +117,4 @@ class BoxContents:
 
     def _name(self, kind: ItemKind, identity: bytes) -> bytes:
         name = self._keys.name(kind, identity, is_lasting=kind is ItemKind.STATEMENT)
-        return self._keys.deferred(name) if kind is ItemKind.WHOLE_NOTE else name
+        return self._keys.deferred(name) if KIND_RULES[kind].is_deferred else name

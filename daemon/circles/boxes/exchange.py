@@ -7,16 +7,16 @@ Specification: docs/protocol/circle-box.md. Rules of this file:
 2. Items that the relay lost, or that somebody removed, are uploaded again.
 3. A superseded item is removed after its replacement is uploaded, so an interruption
    leaves one of them. Only at a full relay is it removed first.
-4. Texts are uploaded last, whole notes after excerpts, and are evicted in reverse order
-   at a full relay. None is left in a box that the circle no longer uses: nobody would
-   remove it when it is withdrawn.
+4. Excerpts, whole notes and replies are uploaded last. A full relay loses whole notes
+   first. No such text is left in a box that the circle no longer uses: nobody
+   would remove it when it is withdrawn.
 """
 
 from collections.abc import Callable
 from functools import partial
 
 from crdt.circle_records.box_keys import is_lasting
-from crdt.circle_records.items import TEXT_KINDS, ItemKind
+from crdt.circle_records.items import KIND_RULES
 from daemon.circles.boxes.contents import BoxContents, ItemPlaces
 from daemon.sync.store_and_forward.box_client import (
     ITEMS_AT_ONCE,
@@ -58,15 +58,15 @@ async def bring_in_step(
         return True
     if not await _bring_evicting(client, view, contents, others, texts):
         raise BoxRefusedError(BoxRefusal.FULL)
-    notes = {name for name, (kind, _) in places.items() if kind is ItemKind.WHOLE_NOTE}
+    notes = {name for name, (kind, _) in places.items() if KIND_RULES[kind].is_deferred}
     shorter = {name: each for name, each in places.items() if name not in notes}
     has_excerpts = await _bring_evicting(client, view, contents, shorter, notes)
     return has_excerpts and await bringing(places)
 
 
 async def remove_texts(client: BoxClient, view: BoxView, contents: BoxContents) -> None:
-    """Read a mailbox's new items, then remove its excerpts and whole notes. `view` must
-    hold a listing of the mailbox.
+    """Read a mailbox's new items, then remove the texts of posts and replies. `view`
+    must hold a listing of the mailbox.
     """
     if all(map(is_lasting, view.names)):
         return
@@ -148,4 +148,4 @@ async def _bring_if_room(
 
 
 def _texts_among(places: ItemPlaces) -> set[bytes]:
-    return {name for name, (kind, _) in places.items() if kind in TEXT_KINDS}
+    return {name for name, (kind, _) in places.items() if KIND_RULES[kind].is_text}

@@ -1,4 +1,4 @@
-"""Remembers the excerpts and whole notes read in a box, and why they were not kept.
+"""Remembers the excerpts, whole notes and replies read in a box, and their faults.
 
 Specification: docs/protocol/excerpt.md, "Mailboxes". Such a text can be read before its
 post or excerpt, or before their withdrawal. It is read again only when that changes.
@@ -11,9 +11,7 @@ import msgspec
 
 from consensus.circle_sets.forms import (
     TextAnchors,
-    TextRecord,
-    anchors_of,
-    place_of_text,
+    Written,
 )
 from consensus.circle_sets.sets import RecordSets
 from consensus.circle_sets.validation import RecordFault, text_fault
@@ -21,7 +19,12 @@ from crdt.circle_records.items import ItemKind
 from crdt.circle_records.lww_map import LwwEntry
 
 _UNWANTED: Final = frozenset(
-    {RecordFault.SUPERSEDED, RecordFault.HIDDEN, RecordFault.FORM}
+    {
+        RecordFault.SUPERSEDED,
+        RecordFault.BEYOND_BOUND,
+        RecordFault.HIDDEN,
+        RecordFault.FORM,
+    }
 )
 """Reasons to remove a text from a mailbox. Quarantine is not one: other devices may
 decide otherwise, and would upload the text again.
@@ -31,12 +34,12 @@ decide otherwise, and would upload the text again.
 class _Read(msgspec.Struct, frozen=True):
     kind: ItemKind
     place: LwwEntry
-    anchors: TextAnchors
+    anchors: TextAnchors | None
     fault: RecordFault | None
 
 
 class ReadTexts:
-    """The excerpts and whole notes that were read from one mailbox, by item name."""
+    """The texts that were read from one mailbox, by item name."""
 
     def __init__(self, sets: RecordSets) -> None:
         self._sets = sets
@@ -44,16 +47,16 @@ class ReadTexts:
 
     @property
     def names(self) -> Collection[bytes]:
-        """The mailbox item names of the excerpts and whole notes that were refused, or
-        read since `take_changed`.
+        """The mailbox item names of the texts that were refused, or read since
+        `take_changed`.
         """
         return self._read.keys()
 
-    def note(self, name: bytes, kind: ItemKind, text: TextRecord) -> bool:
-        """Record the validation result of an excerpt or whole note; return whether to
-        remove it from the mailbox.
+    def note(self, name: bytes, kind: ItemKind, text: Written) -> bool:
+        """Record the validation result of a text; return whether to remove it from the
+        mailbox.
         """
-        place, anchors = place_of_text(text), anchors_of(text)
+        place, anchors = text.placed, text.anchors
         fault = self._fault(kind, place, anchors)
         self._read[name] = _Read(kind, place, anchors, fault)
         return fault in _UNWANTED
@@ -81,10 +84,10 @@ class ReadTexts:
         return waiting.keys() - self._read.keys()
 
     def _fault(
-        self, kind: ItemKind, place: LwwEntry, anchors: TextAnchors
+        self, kind: ItemKind, place: LwwEntry, anchors: TextAnchors | None
     ) -> RecordFault | None:
         # The post comes first: texts of different posts do not replace each other.
-        fault = text_fault(self._sets, anchors)
+        fault = None if anchors is None else text_fault(self._sets, anchors)
         if fault is not None:
             return fault
         reason = self._sets.maps[kind].rejection_of(place)

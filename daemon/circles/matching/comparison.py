@@ -103,8 +103,9 @@ class Comparison:
 
     @cached_property
     def _all(self) -> matches.AllMatches:
+        empty = [at for at, each in enumerate(self.own.notes) if each.is_empty]
         return matches.all_matches(
-            self.own.texts, self.others.texts, self.others.authors
+            self.own.texts, self.others.texts, self.others.authors, empty
         )
 
     def _with_text_first(self, found: Sequence[matches.RowMatch]) -> list[NoteMatch]:

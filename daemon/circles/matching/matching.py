@@ -13,7 +13,6 @@ This module imports numpy, so it is itself imported only on first use.
 """
 
 import asyncio
-import unicodedata
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -161,11 +160,15 @@ class Matching:
             return [], found
         return await asyncio.to_thread(found.comparison.matches_of, key), found
 
+    async def with_words(self, circle: Circle, text: str) -> list[IndexedPost]:
+        """Return the posts that contain all the words, best title matches first."""
+        return await self._of(circle).index.with_words(text)
+
     async def search(self, circle: Circle, text: str, limit: int) -> list[IndexedPost]:
         """Search others' posts: first those with all the words, then similar ones."""
         posts, me = await self.posts(circle), circle.records.author
         others = [each for each in posts if each.author != me]
-        found = await asyncio.to_thread(_with_words, others, text)
+        found = [e for e in await self.with_words(circle, text) if e.author != me]
         model = self._models.of(circle.preset)
         if len(found) < limit and others and await model.why_missing() is None:
             compared = (await self._comparison(circle, model, None)).others
@@ -260,16 +263,3 @@ class Matching:
             )
             state.compared = pending, await made
         return state.compared[1]
-
-
-def _with_words(posts: Sequence[IndexedPost], text: str) -> list[IndexedPost]:
-    """Return the posts that contain all the words, best title matches first."""
-    words = unicodedata.normalize("NFC", text).casefold().split()
-    found = []
-    for post in posts if words else ():
-        title = post.title.casefold()
-        rest = [word for word in words if word not in title]
-        excerpt = post.excerpt.casefold() if rest else ""
-        if all(word in excerpt for word in rest):
-            found.append(((len(rest), len(title), post.id), post))
-    return [post for _, post in sorted(found, key=lambda each: each[0])]

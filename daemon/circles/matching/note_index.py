@@ -11,7 +11,8 @@ import msgspec
 from consensus.records.published_text import MAX_TEXT_BYTES
 from crdt.errors import NotFoundError
 from crdt.graph.energy import SETTINGS_TYPE
-from crdt.graph.records import MINOR_TYPES, OTHER_VERSION
+from crdt.graph.origin import origin_of
+from crdt.graph.records import MINOR_TYPES, OTHER_VERSION, Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.meaning.model_input import digest
@@ -19,13 +20,16 @@ from crdt.read_model.node_lists import RecentQuery
 from crdt.replica.results import Committed
 from crdt.store.circles.match_vectors import NoteTextId
 from daemon.circles.publishing import asking_map, kept_nodes
-from daemon.circles.publishing.note_excerpts import says_nothing
+from daemon.circles.publishing.note_excerpts import has_text, says_nothing
 from daemon.circles.publishing.saved_notes import SavedPosts, saved_posts
 from daemon.core.writer.graph import Graph
+from daemon.formats.markdown.visible_text import visible_blocks
 
 MOST_NOTES: Final = 20_000
 """The most notes that are compared; the most recently changed are chosen."""
 _AT_ONCE: Final = 200
+_MAX_EMPTY: Final = 500
+"""A note with this many characters is not parsed to see whether it is empty."""
 _NO_NOTES: Final = frozenset(
     {
         *MINOR_TYPES,
@@ -49,6 +53,8 @@ class IndexedNote(msgspec.Struct, frozen=True):
     """The posts that the note quotes, if it was saved from a circle. It would match all
     of them.
     """
+    is_empty: bool = False
+    """Whether it is a file without text. A node without a file may be a statement."""
 
     @property
     def texts(self) -> dict[NoteTextId, str]:
@@ -59,11 +65,16 @@ class IndexedNote(msgspec.Struct, frozen=True):
         }
 
 
-def indexed_note(key: NodeKey, label: str, body: str) -> IndexedNote:
+def indexed_note(
+    key: NodeKey, label: str, body: str, *, is_file: bool = False
+) -> IndexedNote:
     """Extract the texts by which a note is matched with posts."""
     title, text = " ".join(label[:MAX_TEXT_BYTES].split()), digest(label, body)
     compared = "" if text == label else text
-    return IndexedNote(key, title, compared, not says_nothing(title), saved_posts(body))
+    is_empty = is_file and len(body) < _MAX_EMPTY and not has_text(visible_blocks(body))
+    return IndexedNote(
+        key, title, compared, not says_nothing(title), saved_posts(body), is_empty
+    )
 
 
 class OwnNoteIndex:
@@ -119,17 +130,20 @@ def _recent_keys(reader: GraphReader) -> list[NodeKey]:
     return [node.key for _, node in reader.recent_nodes(query, limit=MOST_NOTES)]
 
 
-def _texts(
-    reader: GraphReader, keys: Iterable[NodeKey]
-) -> list[tuple[NodeKey, str, str]]:
+def _texts(reader: GraphReader, keys: Iterable[NodeKey]) -> list[tuple[Node, str]]:
     found = []
     for key in keys:
         with suppress(NotFoundError):
             node = reader.node(key)
             if node.type not in _NO_NOTES:
-                found.append((node.key, node.label, reader.body(key)))
+                found.append((node, reader.body(key)))
     return found
 
 
-def _indexed(texts: Sequence[tuple[NodeKey, str, str]]) -> dict[NodeKey, IndexedNote]:
-    return {each[0]: indexed_note(*each) for each in texts}
+def _indexed(texts: Sequence[tuple[Node, str]]) -> dict[NodeKey, IndexedNote]:
+    return {
+        node.key: indexed_note(
+            node.key, node.label, body, is_file=origin_of(node) is not None
+        )
+        for node, body in texts
+    }

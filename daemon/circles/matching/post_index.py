@@ -1,13 +1,15 @@
 """Holds the visible posts of a circle in memory, with their excerpts."""
 
 import asyncio
-from collections.abc import Sequence
+import unicodedata
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import msgspec
 
 from consensus.records.contribution import Contribution, without_encoding
 from consensus.records.excerpt import Excerpt, decode_excerpt
+from consensus.records.whole_note import without_post_links
 from consensus.views.topic_map import MappedPost
 from crdt.circle_records.items import ItemKind
 from crdt.keys.crypto import SIGNATURE_BYTES
@@ -63,6 +65,8 @@ class PostIndex:
         self._contributions: dict[bytes, Contribution] = {}
         self._excerpts: dict[bytes, Excerpt] = {}
         self._posts: Sequence[IndexedPost] = ()
+        self._whole_notes: dict[bytes, str] = {}
+        """Case-folded texts by the ids of their excerpts, from the first search on."""
 
     async def posts(self) -> Sequence[IndexedPost]:
         """Return the posts sorted by id; the same object until they change."""
@@ -73,8 +77,22 @@ class PostIndex:
                 await self._read_excerpts()
                 hidden = self.records.sets.moderation.hidden
                 self._posts = await asyncio.to_thread(self._joined, {*hidden})
+                kept = self._whole_notes.keys() & self._excerpts.keys()
+                self._whole_notes = {each: self._whole_notes[each] for each in kept}
                 self._sums = sums
             return self._posts
+
+    async def with_words(self, text: str) -> list[IndexedPost]:
+        """Return the posts with all the words in their title, excerpt or whole note."""
+        posts, known = await self.posts(), self._whole_notes
+        unread = {e.id: e.excerpt_id for e in posts if e.excerpt_id not in known}
+        texts = await self.records.whole_notes(unread)
+        known |= await asyncio.to_thread(
+            lambda: {
+                unread[id_]: _folded(without_post_links(e)) for id_, e in texts.items()
+            }
+        )
+        return await asyncio.to_thread(_with_words, posts, known, _folded(text).split())
 
     async def _read_contributions(self) -> None:
         ids, known = self._ids(ItemKind.CONTRIBUTION), self._contributions
@@ -105,6 +123,24 @@ class PostIndex:
                 known = former.get((id_, excerpt.id if excerpt else b""))
                 found.append(known or indexed_post(post, excerpt))
         return found
+
+
+def _folded(text: str) -> str:
+    return unicodedata.normalize("NFC", text).casefold()
+
+
+def _with_words(
+    posts: Sequence[IndexedPost], whole_notes: Mapping[bytes, str], words: Sequence[str]
+) -> list[IndexedPost]:
+    """Return the posts that contain all the words, best title matches first."""
+    found = []
+    for post in posts if words else ():
+        title, whole = post.title.casefold(), whole_notes.get(post.excerpt_id, "")
+        rest = [word for word in words if word not in title]
+        excerpt = _folded(post.excerpt) if rest else ""
+        if all(word in excerpt or word in whole for word in rest):
+            found.append(((len(rest), len(title), post.id), post))
+    return [post for _, post in sorted(found, key=lambda each: each[0])]
 
 
 def _decoded(contents: Sequence[bytes]) -> list[Excerpt]:

@@ -3,11 +3,12 @@
 import asyncio
 import re
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 import msgspec
 
+from consensus.records.reply import post_key
 from consensus.views.topic_map import TopicMap, topic_map
 from crdt.ids import NodeKey
 from daemon.circles.matching.matching import ComparisonState, Matching
@@ -15,12 +16,18 @@ from daemon.circles.matching.note_index import IndexedNote
 from daemon.circles.matching.post_index import IndexedPost
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.bridge import Bridge
-from daemon.circles.publishing.saved_notes import SavedKind, post_mark
+from daemon.circles.publishing.saved_notes import (
+    PostIdentity,
+    SavedKind,
+    post_mark,
+    short_id,
+)
 
 _MOST_OWN: Final = 5
 _MAX_TITLES: Final = 3
-_SPELLING: Final = re.compile(r"(?<=\w{3})e?s\b|e\b|[^\w+#]|_")
-"""Plural endings and punctuation, which are ignored when titles are compared."""
+_APOSTROPHE: Final = re.compile("['\u2019]")
+_SPELLING: Final = re.compile(r"(?<=.)\([^()]*+\)|(?<=\w{3})e?s\b|e\b|[^\w+#]|_")
+"""Remarks in brackets, plural endings and punctuation do not tell titles apart."""
 
 
 class SavedNote(msgspec.Struct, frozen=True):
@@ -29,6 +36,8 @@ class SavedNote(msgspec.Struct, frozen=True):
     note: IndexedNote
     later_posts: int
     """The number of current posts that the saved note does not include."""
+    updated_posts: int
+    """How many of these it has in an earlier version."""
 
 
 class MemberTopic(msgspec.Struct, frozen=True):
@@ -46,12 +55,11 @@ class MemberTopic(msgspec.Struct, frozen=True):
 
     @property
     def titles(self) -> list[str]:
-        """The label, and the most frequent other titles of the posts."""
+        """The label, and the most frequent title that names something else."""
         counts = Counter(each.title for each in self.posts)
-        found: dict[str, str] = {}
-        for title in self.label, *sorted(counts, key=lambda e: (-counts[e], len(e), e)):
-            found.setdefault(_SPELLING.sub("", title.casefold()), title)
-        return [*found.values()][:_MAX_TITLES]
+        ranked = sorted(counts, key=lambda each: (-counts[each], len(each), each))
+        others = [each for each in ranked if not _is_same_subject(self.label, each)]
+        return [self.label, *others[:1]]
 
 
 class TopicGroup(msgspec.Struct, frozen=True):
@@ -78,7 +86,11 @@ class MemberTopics(msgspec.Struct, frozen=True):
         """Return the topics that the member has no note on, the most relevant first."""
         if (comparison := self.compared.comparison) is None:
             return []
-        open_ = {e.key: e for e in self.topics if not (e.is_posted or e.own_notes)}
+        open_ = {
+            e.key: e
+            for e in self.topics
+            if not e.is_posted and all(note.is_empty for note in e.own_notes)
+        }
         ids = {key: [post.id for post in each.posts] for key, each in open_.items()}
         return [open_[key] for key in await asyncio.to_thread(comparison.gaps, ids)]
 
@@ -132,6 +144,10 @@ async def member_topics(
         for match in await asyncio.to_thread(compared.comparison.all_matches):
             matched[match.post.id].append(match.note.key)
     saved = [e for e in notes.values() if e.saved and e.saved.is_of(circle.id)]
+
+    def identities(some: Sequence[IndexedPost]) -> list[PostIdentity]:
+        return [identity_of(circle, e) for e in some if saved and e.author != me]
+
     by_id, topics = {each.id: each for each in posts}, list[MemberTopic]()
     for node in nodes:
         own = _side_by_side(
@@ -148,11 +164,11 @@ async def member_topics(
                 own,
                 [notes[key] for key in dict.fromkeys(keys) if key in notes][:_MOST_OWN],
                 any(each.author == me for each in own),
-                saved_note(saved, [e for e in own if e.author != me], kind="topic"),
+                saved_note(saved, identities(own), kind="topic"),
             )
         )
     topics.sort(key=lambda each: (-each.people, -len(each.posts), each.key))
-    quoted = [post for each in topics for post in each.posts if post.author != me]
+    quoted = identities([post for each in topics for post in each.posts])
     return MemberTopics(topics, posts, compared, saved_note(saved, quoted, kind="map"))
 
 
@@ -164,19 +180,64 @@ def _side_by_side(
     return sorted(ordered, key=lambda each: first[each.author] is not each)
 
 
+def _is_same_subject(title: str, other: str) -> bool:
+    """Whether one title has all the words of the other, however they are spelled."""
+    one, two = (
+        _SPELLING.sub(" ", _APOSTROPHE.sub("", e.casefold())).split()
+        for e in (title, other)
+    )
+    return {*one} <= {*two} or {*two} <= {*one} or _joined(one) == _joined(two)
+
+
+def _joined(words: Sequence[str]) -> str:
+    # `_SPELLING` has dropped the last e of each word.
+    return "".join(words).replace("e", "")
+
+
+def identity_of(circle: Circle, post: IndexedPost) -> PostIdentity:
+    """Return the hashes by which saved notes know a post."""
+    arrivals = circle.records.arrivals
+    return PostIdentity(
+        post_mark(post.id, post.excerpt_id),
+        short_id(post_key(post.author, post.reference)),
+        short_id(arrivals.version(post.id)),
+        [*map(short_id, arrivals.of(post.id).former_ids)],
+    )
+
+
 def saved_note(
-    notes: Sequence[IndexedNote], posts: Sequence[IndexedPost], kind: SavedKind
+    notes: Sequence[IndexedNote], posts: Sequence[PostIdentity], kind: SavedKind
 ) -> SavedNote | None:
     """Return the saved note that includes the most of `posts`. Topic keys can change,
     so they are not used.
     """
-    marks = [post_mark(each.id, each.excerpt_id) for each in posts]
     found = [
-        (each.saved.shared_with(marks), each.key, {*marks} - each.saved.marks, each)
+        (sum(map(each.saved.has, posts)), each.key, each.saved, each)
         for each in notes
         if each.saved is not None and each.saved.kind == kind
     ]
     if not found:
         return None
-    shared, _, later, note = max(found, key=lambda each: each[:2])
-    return SavedNote(note, len(later)) if shared or kind == "map" else None
+    shared, _, saved, note = max(found, key=lambda each: each[:2])
+    later = [each for each in posts if not saved.has_latest(each)]
+    updated = sum(map(saved.has, later))
+    return SavedNote(note, len(later), updated) if shared or kind == "map" else None
+
+
+def notes_of_posts(
+    circle: Circle, notes: Iterable[IndexedNote], posts: Sequence[IndexedPost]
+) -> dict[bytes, SavedNote]:
+    """Return the notes that were saved from single `posts`, by the ids of these."""
+    by_name = {
+        name: each
+        for each in notes
+        if each.saved and each.saved.kind == "post" and each.saved.is_of(circle.id)
+        for name in each.saved.names
+    }
+    found = {}
+    for post in posts if by_name else ():
+        named = identity_of(circle, post)
+        own = [by_name[each] for each in named.names if each in by_name]
+        if saved := saved_note(own, [named], "post"):
+            found[post.id] = saved
+    return found

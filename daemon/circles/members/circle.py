@@ -177,12 +177,14 @@ class Circle:
         self.participation.ended.set()
         self._deps.changed(self)
 
-    async def invite(self, uses: int, valid_seconds: int) -> tuple[str, int]:
+    async def invite(
+        self, uses: int, valid_seconds: int, *, is_admin: bool = False
+    ) -> tuple[str, int]:
         """Return a ticket, and when it expires in Unix milliseconds.
 
         Raises `ConflictError`.
         """
-        made = await self.inviting.invite(uses, valid_seconds)
+        made = await self.inviting.invite(uses, valid_seconds, is_admin=is_admin)
         self.ticket_boxes.expect()
         self._ticket_topics.check_now()
         return made
@@ -250,9 +252,9 @@ class Circle:
             self.records, result_hash, now_ms, address, self.sharing
         )
 
-    async def mark_seen(self, posts: Collection[bytes]) -> None:
-        """Mark posts as seen on this device, and notify its event subscribers."""
-        if await self.records.mark_seen(posts):
+    async def mark_seen(self, names: Collection[bytes]) -> None:
+        """Mark posts and replies as seen, and notify the event subscribers."""
+        if await self.records.mark_seen(names):
             self._deps.changed(self)
 
     def overview(self) -> CircleView:

@@ -25,6 +25,7 @@ from crdt.roster.authoring import grant
 from crdt.roster.circle_roster import founding_of, invite, person
 from crdt.roster.rules import Member
 from crdt.roster.statement import Applicant
+from crdt.roster.statement_kinds import Role
 from crdt.store.circles.circles import (
     StoredInvitation,
     drop_expired_invitations,
@@ -34,6 +35,7 @@ from crdt.store.circles.circles import (
     write_invitation,
 )
 from crdt.store.database import Connection
+from daemon.circles.records.deciding import check_founder
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
 from fractality_client.messages import Message
@@ -100,14 +102,18 @@ class Inviting:
         self._one_at_a_time = asyncio.Lock()
         self._refusals = TokenBuckets[bytes](MAX_REFUSALS, per_second=0)
 
-    async def invite(self, uses: int, valid_seconds: int) -> tuple[str, int]:
+    async def invite(
+        self, uses: int, valid_seconds: int, *, is_admin: bool = False
+    ) -> tuple[str, int]:
         """Return a ticket, and when it expires in milliseconds since 1970.
 
-        Raises `ConflictError` if this person is not in the circle, or nobody could
-        reach this device.
+        Raises `ConflictError` if this person is not in the circle, invites an admin
+        without being one, or if nobody could reach this device.
         """
         if not self._deps.is_open():
             raise ConflictError(_NOT_IN_IT)
+        if is_admin:
+            check_founder(self._records.sets, self._records.author)
         addresses = self._deps.addresses()
         if not addresses:
             raise ConflictError(_UNREACHABLE)
@@ -122,7 +128,7 @@ class Inviting:
             addresses=addresses,
         )
         stored = StoredInvitation(
-            self._records.circle, secret_hash(secret), uses, ticket.expires_ms
+            self._records.circle, secret_hash(secret), uses, ticket.expires_ms, is_admin
         )
 
         def write(connection: Connection) -> None:
@@ -250,11 +256,14 @@ class Inviting:
             name=request.name,
             consent=request.consent,
         )
+        role = Role.ADMIN if stored.is_admin else Role.WRITER
         used = replace(stored, uses_left=stored.uses_left - 1)
         await self._store.write(lambda connection: write_invitation(connection, used))
         try:
             await self._records.add_statement(
-                lambda roster, author, keys: invite(roster, author, keys, applicant)
+                lambda roster, author, keys: invite(
+                    roster, author, keys, applicant, role
+                )
             )
         except FractalityError:
             await self._store.write(

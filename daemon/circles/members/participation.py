@@ -215,7 +215,7 @@ class Participation(RunningPart):
     def state(self) -> CircleSetState:
         """Return the set checksums, consensus hash and pause state to send to peers."""
         sums = (self._records.sets.sum(kind) for kind in ItemKind)
-        statements, cards, contributions, votes, moderation, excerpts, whole_notes = (
+        statements, cards, contributions, votes, moderation, *texts = (
             SetSummary(each.count, each.total.to_bytes(_SUM_BYTES)) for each in sums
         )
         result, is_hiding = self._result_hash(), self._records.sets.moderation.hidden
@@ -224,8 +224,7 @@ class Participation(RunningPart):
             None if is_hiding else result,
             self.is_paused,
             ModerationState(moderation, result if is_hiding else None),
-            excerpts,
-            whole_notes,
+            *texts,
         )
 
     def pause(self, *, is_paused: bool) -> None:
@@ -264,6 +263,8 @@ class Participation(RunningPart):
                 self._leaving[device] = until_ms
         if change.are_members_changed or change.kind is ItemKind.CARD:
             self._follow()
+        if change.kind in (ItemKind.CONTRIBUTION, ItemKind.REPLY):
+            self._is_due.set()
         if change.are_members_changed:
             # Items that were refused because a member or a key was missing may be
             # valid now.
@@ -359,6 +360,7 @@ class Participation(RunningPart):
             return
         await self._renew_card()
         await self._fulfil()
+        await self._records.add_due_replies()
 
     def _let_go(self) -> None:
         """End links with removed members after `FAREWELL_MS`."""

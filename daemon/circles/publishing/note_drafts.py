@@ -2,7 +2,8 @@
 
 Rule: only a public note can be a parent or link target. An excerpt shows the name in a
 link only if that leads to a public note: otherwise it might reveal an ignored or erased
-one. A note is public if it is posted already, or is posted at the same time.
+one. A note is public if it is posted already, or is posted at the same time. The author
+can allow other names, as plain words.
 """
 
 import re
@@ -20,9 +21,11 @@ from consensus.records.whole_note import MAX_WHOLE_NOTE_BYTES
 from crdt.errors import InvalidError
 from crdt.ids import NodeKey
 from daemon.circles.publishing.note_excerpts import (
+    MayName,
     excerpt_of,
-    has_content,
+    has_text,
     name_in,
+    no_names,
     says_nothing,
     whole_text,
 )
@@ -129,7 +132,10 @@ def offered_posts(
 
 
 def draft_of(
-    part: PostablePart, public: Container[PostSource], resolve: ResolveLink
+    part: PostablePart,
+    public: Container[PostSource],
+    resolve: ResolveLink,
+    may_name: MayName = no_names,
 ) -> PostDraft:
     """Draft the post for a note or heading. Its parent, links and excerpt refer only to
     the sources in `public`.
@@ -140,21 +146,29 @@ def draft_of(
         linked += map(PostSource, part.note.linked)
     links = [e for e in dict.fromkeys(linked) if e in public and e != part.source]
     parent = next((each for each in part.above if each in public), None)
-    excerpt = default_excerpt(part, public, resolve)
+    excerpt = default_excerpt(part, public, resolve, may_name)
     return PostDraft(part.source, part.title, excerpt, parent, links[:MAX_LINKS])
 
 
 def default_excerpt(
-    part: PostablePart, public: Container[PostSource], resolve: ResolveLink
+    part: PostablePart,
+    public: Container[PostSource],
+    resolve: ResolveLink,
+    may_name: MayName = no_names,
 ) -> str:
     """Return the start of a note or heading, hiding link names not in `public`."""
     return excerpt_of(
-        part.blocks, is_private=partial(_is_private, part, public, resolve)
+        part.blocks,
+        is_private=partial(_is_private, part, public, resolve),
+        may_name=may_name,
     )
 
 
 def default_whole(
-    part: PostablePart, public: Mapping[PostSource, Reference], resolve: ResolveLink
+    part: PostablePart,
+    public: Mapping[PostSource, Reference],
+    resolve: ResolveLink,
+    may_name: MayName = no_names,
 ) -> str | None:
     """Return the whole text of a part with links to `public`; None if too long."""
 
@@ -163,7 +177,7 @@ def default_whole(
         return None if meant is None or meant == part.source else public.get(meant)
 
     is_private = partial(_is_private, part, public, resolve)
-    text = whole_text(part.blocks, is_private, reference_of)
+    text = whole_text(part.blocks, is_private, reference_of, may_name)
     return text if len(text.encode()) <= MAX_WHOLE_NOTE_BYTES else None
 
 
@@ -179,6 +193,7 @@ def as_default(
     excerpt: str,
     public: Container[PostSource],
     resolve: ResolveLink,
+    may_name: MayName = no_names,
 ) -> str | None:
     """Return `excerpt` if it is the part's default excerpt for some set of public
     notes; else None.
@@ -194,13 +209,13 @@ def as_default(
             return meant is None
         name = name_in(target)
         is_shown = bool(name) and name.casefold() in folded
-        if is_shown and meant not in public:
+        if is_shown and meant not in public and not may_name(name):
             private.add(name)
         return not is_shown
 
-    if excerpt == default_excerpt(part, public, resolve):
+    if excerpt == default_excerpt(part, public, resolve, may_name):
         return excerpt
-    if excerpt != excerpt_of(part.blocks, is_private=was_private):
+    if excerpt != excerpt_of(part.blocks, is_private=was_private, may_name=may_name):
         return None
     for name in sorted(private, key=len, reverse=True):
         excerpt = re.sub(rf"(?i)(?<![A-Za-z]){re.escape(name)}", "…", excerpt)
@@ -232,8 +247,7 @@ def _against_part(part: PostablePart) -> UntickedReason | None:
         return "says_nothing"
     # A node without a file may be a statement, and a heading may be a parent.
     is_file = part.source.heading is None and part.note.path
-    has_text = any(has_content(each) and not each.level for each in part.blocks)
-    return "empty" if is_file and not has_text else None
+    return "empty" if is_file and not has_text(part.blocks) else None
 
 
 def _against_heading(

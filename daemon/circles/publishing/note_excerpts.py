@@ -6,13 +6,15 @@ Rule: both are made from `visible_blocks` alone, so nothing hidden is in them.
 import re
 import unicodedata
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
-from itertools import dropwhile
+from functools import partial
+from itertools import chain, dropwhile, pairwise
 from typing import Final, TypeAlias
 
 import msgspec
 
 from consensus.records.contribution import Reference
 from consensus.records.published_text import MAX_TEXT_BYTES, fitting_characters
+from consensus.records.whole_note import POST_LINK
 from crdt.read_model.text_search.plain_text import plain_text
 from daemon.formats.markdown.inline_spans import split_at_spans
 from daemon.formats.markdown.visible_inline import OMISSION, VISIBLE_LINK
@@ -20,13 +22,11 @@ from daemon.formats.markdown.visible_text import VisibleBlock, line_markers
 
 _IsPrivate: TypeAlias = Callable[[str], bool]
 """Whether the target of a link is no post, so that its name must not be shown."""
+MayName: TypeAlias = Callable[[str], bool]
+"""Whether the author sends the name of a note that is no post, as plain words."""
 
 USUAL_BYTES: Final = 700
 """The length of an excerpt that its author has not edited."""
-POST_LINK: Final = re.compile(
-    r"\[(?P<words>[^\[\]\n]*+)\]\(post:(?P<reference>[0-9a-f]{32})\)"
-)
-"""A link in a whole note, to another post of its author."""
 _PRIVATE_NAME: Final = "…"
 _LEAST_WORDS: Final = 4
 _LABELLED: Final = re.compile(
@@ -38,6 +38,9 @@ _LABELLED: Final = re.compile(
 """Matches a property-like line at the start of a note, such as `Tags: …` or a date."""
 _LINK_ITEM: Final = re.compile(rf"\s*+[-*+] {VISIBLE_LINK.pattern}")
 _DOTTED_NAME: Final = re.compile(r"[\w-]++(?>\.[\w-]++)++(?:#.*)?")
+_BARE_CALLOUT: Final = re.compile(r"[> ]++\[![^\]\n]*+\](?:[-+].*+| *+[\w:]{0,12}+ *+)")
+"""The first line of a callout that can be folded, or whose title is one word."""
+_FORMULA: Final = re.compile(r"\$|(?<!=)=(?!=)")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
 _WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
 _SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？\n]")  # noqa: RUF001  # Chinese
@@ -57,6 +60,11 @@ _GENERIC: Final = frozenset(
 )
 
 
+def no_names(_name: str) -> bool:
+    """Hide the names of all unposted notes; the default `MayName`."""
+    return False
+
+
 def says_nothing(title: str) -> bool:
     """Whether a title names no subject, like `Chapter 2`, `Summary` or a date."""
     words = _TITLE_WORD.findall(title.casefold())
@@ -69,15 +77,17 @@ def excerpt_of(
     blocks: Iterable[VisibleBlock],
     most_bytes: int = USUAL_BYTES,
     is_private: _IsPrivate = lambda _: False,
+    may_name: MayName = no_names,
 ) -> str:
     """Return the first blocks as Markdown, without code and tables; empty without text.
 
     If these fill less than half of `most_bytes`, the next block may reach up to twice
     `most_bytes`. Only a block that is longer still is cut.
     """
+    words = partial(_words, is_private=is_private, may_name=may_name)
     shown = (
-        _with_text(e, VISIBLE_LINK.sub(lambda link: _words(link, is_private), e.text))
-        for e in _excerpt_blocks(blocks)
+        _with_text(each, VISIBLE_LINK.sub(words, each.text))
+        for each in _excerpt_blocks(blocks)
     )
     taken, size = list[VisibleBlock](), 0
     for block in _with_merged_omissions(shown):
@@ -99,14 +109,19 @@ def whole_text(
     blocks: Iterable[VisibleBlock],
     is_private: _IsPrivate,
     reference_of: Callable[[str], Reference | None],
+    may_name: MayName = no_names,
 ) -> str:
     """Return all blocks as Markdown; a link to a post becomes a `POST_LINK`."""
 
     def linked(link: re.Match[str]) -> str:
-        words, reference = _words(link, is_private), reference_of(link["target"])
+        words = _words(link, is_private, may_name)
+        reference = reference_of(link["target"])
         return words if reference is None else f"[{words}](post:{reference.hex()})"
 
-    shown = (_with_text(each, VISIBLE_LINK.sub(linked, each.text)) for each in blocks)
+    shown = (
+        _with_text(each, VISIBLE_LINK.sub(linked, each.text))
+        for each in _without_empty_callouts(blocks)
+    )
     return _joined([*_with_merged_omissions(shown)])
 
 
@@ -156,12 +171,31 @@ def has_content(block: VisibleBlock) -> bool:
     return bool(text.strip(f"{OMISSION} \t\n#*_=>|,.;:()-"))
 
 
-def _words(link: re.Match[str], is_private: _IsPrivate) -> str:
+def has_text(blocks: Iterable[VisibleBlock]) -> bool:
+    """Whether a note says anything. A heading does if it is a sentence or a formula."""
+    return any(
+        not each.level
+        or _FORMULA.search(each.text)
+        or len(_WORD.findall(each.text)) >= _LEAST_WORDS
+        for each in filter(has_content, _without_empty_callouts(blocks))
+    )
+
+
+def _without_empty_callouts(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
+    """Drop callouts that have no content left, unless their title says something."""
+    for block, following in pairwise(chain(blocks, [VisibleBlock("")])):
+        has_more = following.separator != "\n\n" and following.text.startswith(">")
+        if has_more or not _BARE_CALLOUT.fullmatch(block.text):
+            yield block
+
+
+def _words(link: re.Match[str], is_private: _IsPrivate, may_name: MayName) -> str:
     target, words = link["target"], link["words"]
     name = name_in(target)
     is_named = not words or name.casefold() in words.casefold()
     # Dendron writes the name last.
-    if name and (is_named or _DOTTED_NAME.fullmatch(words)) and is_private(target):
+    shown = words if _DOTTED_NAME.fullmatch(words) else name if is_named else ""
+    if name and shown and is_private(target) and not may_name(shown):
         return _PRIVATE_NAME
     return words or name or target.lstrip("#^")
 
@@ -171,7 +205,7 @@ def _excerpt_blocks(blocks: Iterable[VisibleBlock]) -> Iterator[VisibleBlock]:
     tables with `OMISSION`.
     """
     has_begun = is_below_label = False
-    for block in blocks:
+    for block in _without_empty_callouts(blocks):
         if block.kind != "text":
             markers = line_markers(block.text)
             text = (markers if markers.strip() else "") + OMISSION

@@ -43,8 +43,13 @@ from daemon.circles.publishing.edited_excerpts import (
     with_excerpt,
 )
 from daemon.circles.publishing.ledger import Ledger
+from daemon.circles.publishing.link_names import LinkNames
 from daemon.circles.publishing.note_drafts import as_default, draft_of
-from daemon.circles.publishing.note_excerpts import without_unposted_links
+from daemon.circles.publishing.note_excerpts import (
+    MayName,
+    no_names,
+    without_unposted_links,
+)
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
@@ -182,7 +187,10 @@ class NotePosting:
         return await self._names.read(answer)
 
     async def post(
-        self, records: CircleRecords, wanted: Sequence[WantedPost]
+        self,
+        records: CircleRecords,
+        wanted: Sequence[WantedPost],
+        may_name: MayName = no_names,
     ) -> PostingResult:
         """Send the wanted posts that are new or changed.
 
@@ -190,7 +198,7 @@ class NotePosting:
         for a former member; then nothing was sent.
         """
         async with self._turn:
-            plan = await self.read(records, lambda own: _plan(own, wanted))
+            plan = await self.read(records, lambda own: _plan(own, wanted, may_name))
             posts = await self._send_titles(records, plan)
             due = [each for each in plan if not each.is_unchanged]
             await records.put_excerpts(
@@ -206,6 +214,11 @@ class NotePosting:
         added = sum(each.former is None for each in due)
         return PostingResult(added, len(due) - added, len(plan) - len(due))
 
+    async def link_names(self, records: CircleRecords) -> LinkNames:
+        """Return the stored choices about the names of unposted notes."""
+        fields = await self._graph.read(lambda reader: reader.shared_state())
+        return LinkNames(records.identity, fields)
+
     async def remember_choices(
         self,
         records: CircleRecords,
@@ -214,15 +227,17 @@ class NotePosting:
         *,
         posted: Sequence[PostSource],
         unticked: Sequence[PostSource],
+        names: Metadata,
     ) -> None:
         """Record the posted folders and the unticked rows of a preview in the shared
-        state node, for later previews.
+        state node, for later previews. `names` are the `LinkNames.changes`.
         """
 
         def changes(own: OwnPosts) -> list[Metadata]:
             # A folder's field loses the former keys of renamed notes at each write.
             earlier = map(PostSource, left_out(own))
             marks = [*declined_fields(own, [*unticked, *earlier], posted).items()]
+            marks += names.items()
             offered = [e.key for e in posted] + [
                 e.key for e in unticked if not e.heading
             ]
@@ -354,7 +369,9 @@ def room_of(own: OwnPosts) -> int:
     return max(0, QUOTA - len(own.by_reference))
 
 
-def _plan(own: OwnPosts, wanted: Sequence[WantedPost]) -> list[_Planned]:
+def _plan(
+    own: OwnPosts, wanted: Sequence[WantedPost], may_name: MayName
+) -> list[_Planned]:
     references: dict[PostSource, Reference] = {}
     for at, each in enumerate(wanted):
         if each.source in references:
@@ -372,7 +389,10 @@ def _plan(own: OwnPosts, wanted: Sequence[WantedPost]) -> list[_Planned]:
         )
         raise ConflictError(message)
     references |= own.references
-    return [_planned(own, _checked(e, at), references) for at, e in enumerate(wanted)]
+    return [
+        _planned(own, _checked(e, at), references, may_name)
+        for at, e in enumerate(wanted)
+    ]
 
 
 def _checked(post: WantedPost, at: int) -> WantedPost:
@@ -389,7 +409,10 @@ def _checked(post: WantedPost, at: int) -> WantedPost:
 
 
 def _planned(
-    own: OwnPosts, post: WantedPost, public: dict[PostSource, Reference]
+    own: OwnPosts,
+    post: WantedPost,
+    public: dict[PostSource, Reference],
+    may_name: MayName,
 ) -> _Planned:
     reference = public[post.source]
     former = own.by_reference.get(reference)
@@ -400,7 +423,7 @@ def _planned(
         draft = draft_of(part, public, own.notes.resolve)
         parent, links = draft.parent, draft.links
     others = [e for e in dict.fromkeys(links or ()) if e in public and e != post.source]
-    excerpt, edit = _excerpt(own, post, post.excerpt, public)
+    excerpt, edit = _excerpt(own, post, post.excerpt, public, may_name)
     return _Planned(
         post.source.key,
         reference,
@@ -415,7 +438,11 @@ def _planned(
 
 
 def _excerpt(
-    own: OwnPosts, post: WantedPost, excerpt: str, public: Container[PostSource]
+    own: OwnPosts,
+    post: WantedPost,
+    excerpt: str,
+    public: Container[PostSource],
+    may_name: MayName,
 ) -> tuple[str, str | None]:
     """Return the excerpt to send, and its `digest_of` hashes if it was edited."""
     if post.digest is not None and not is_digest_of(post.digest, excerpt):
@@ -423,6 +450,7 @@ def _excerpt(
     part = own.notes.part(post.source)
     if part is None:
         return excerpt, None
-    if (default := as_default(part, excerpt, public, own.notes.resolve)) is not None:
+    default = as_default(part, excerpt, public, own.notes.resolve, may_name)
+    if default is not None:
         return default, None
     return excerpt, digest_of(excerpt, part.text) if post.digest is None else None

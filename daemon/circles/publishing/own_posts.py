@@ -16,11 +16,13 @@ from daemon.circles.publishing.heading_references import (
     note_of_heading,
 )
 from daemon.circles.publishing.ledger import PublishedText
+from daemon.circles.publishing.link_names import LinkNames
 from daemon.circles.publishing.note_drafts import (
     default_excerpt,
     default_whole,
     draft_of,
 )
+from daemon.circles.publishing.note_excerpts import MayName, no_names
 from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 
@@ -75,6 +77,7 @@ class OwnPosts:
         self.withdrawn = withdrawn
         self.fields = fields
         self.identity = identity
+        self.link_names = LinkNames(identity, fields)
         self.by_source: dict[PostSource, OwnPost] = {}
         self.by_reference: dict[Reference, OwnPost] = {}
         # Of merged notes, the post of the one that stayed comes first.
@@ -125,28 +128,50 @@ class OwnPosts:
         links = [held[each] for each in post.record.links if each in held]
         return held.get(post.record.parent or b""), links
 
-    def changes(self, post: OwnPost, part: PostablePart) -> list[PostChange]:
+    def changes(
+        self,
+        post: OwnPost,
+        part: PostablePart,
+        public: Mapping[PostSource, Reference] | None = None,
+        may_name: MayName | None = None,
+    ) -> list[PostChange]:
         """Return the ways in which a post differs from its note. Manual edits of the
         excerpt do not count.
+
+        `public` are the posts to which it may link, by default the present ones.
+        Without `may_name`, it may have been sent with the allowed names or with none.
         """
+        public = self.references if public is None else public
+        found = self._changes(post, part, public, may_name or self.link_names.allows)
+        if found and may_name is None and self.link_names.are_sent:
+            return min(found, self._changes(post, part, public, no_names), key=len)
+        return found
+
+    def _changes(
+        self,
+        post: OwnPost,
+        part: PostablePart,
+        public: Mapping[PostSource, Reference],
+        may_name: MayName,
+    ) -> list[PostChange]:
         found: list[PostChange] = [] if post.title == part.title else ["title"]
         if post.excerpt is None:
             return found
         resolve = self.notes.resolve
-        draft = draft_of(part, self.by_source, resolve)
+        draft = draft_of(part, public, resolve, may_name)
         parent, linked = self.relatives(post)
         links = {each.source for each in linked}
         if post.edit is not None:
             is_same = post.edit == digest_of(post.excerpt, part.text)
         else:  # a linked note that was posted later changes only the links
             is_same = post.excerpt == draft.excerpt or post.excerpt == default_excerpt(
-                part, {*filter(None, links)}, resolve
+                part, {*filter(None, links)}, resolve, may_name
             )
         if not is_same:
             found.append("excerpt")
         if (parent and parent.source, links) != (draft.parent, {*draft.links}):
             found.append("links")
-        if post.whole and post.whole != default_whole(part, self.references, resolve):
+        if post.whole and post.whole != default_whole(part, public, resolve, may_name):
             found.append("whole")
         return found
 

@@ -1,22 +1,26 @@
-"""Writes the Markdown of a saved post, topic or map, and adds later posts to it.
+"""Writes the Markdown of a saved post, topic or map, and updates it.
 
 Rules of this file:
 
 1. Other people's text keeps its formatting, but cannot create links, embeds or tags, or
    run code.
-2. An update only inserts. A comment in the note lists all posts ever inserted, so one
-   that the person deleted does not come back.
+2. A comment in the note lists all posts ever inserted, so one that the person deleted
+   does not come back, unless its author updates it.
+3. A second comment has a hash of each quote. An updated post replaces its quote only if
+   that is unchanged; else it is added with a remark. 0.9.0 reads the first one alone.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
 from itertools import chain
 from typing import Final, Literal, TypeAlias
 
 import msgspec
 
+from consensus.records.whole_note import without_post_links
 from crdt.ids import CircleId
-from daemon.circles.publishing.note_excerpts import POST_LINK
+from daemon.circles.publishing.edited_excerpts import short_hash
 from daemon.formats.escaping import escaped_foreign
 from daemon.formats.markdown.foreign_markdown import inert_quote
 
@@ -28,32 +32,72 @@ _COMMENT: Final = re.compile(
     r"((?> [0-9a-f]{10})*+) -->$",
     re.MULTILINE,
 )
+_QUOTES_START: Final = (
+    "<!-- Fractality updates these quotes unless you have edited them."
+)
+_QUOTES: Final = re.compile(
+    rf"\n{re.escape(_QUOTES_START)}((?> [0-9a-f]{{24}}[0-9]{{1,6}}+)*+) -->$",
+    re.MULTILINE,
+)
+_UPDATED: Final = " *(updated by its author)*"
 _HEADING: Final = re.compile(r"^#{1,6} (.*)$", re.MULTILINE)
 _DEEPEST: Final = 6
 _POST_DIGITS: Final = 8
 
 
-class SavedPosts(msgspec.Struct, frozen=True):
+class PostIdentity(msgspec.Struct, frozen=True):
+    """Short hashes by which a saved note knows a post."""
+
+    mark: str
+    """The `post_mark`, which is all that 0.9.0 recorded."""
+    key: str
+    version: str
+    former_ids: Sequence[str] = ()
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """Its key, and the ids that it has had."""
+        return self.key, self.mark[:_POST_DIGITS], *self.former_ids
+
+
+class _Quote(msgspec.Struct, frozen=True):
+    version: str
+    hash: str
+    lines: int
+
+
+class SavedPosts(msgspec.Struct, frozen=True, dict=True):
     """The record of the posts that were ever inserted into a saved note."""
 
     kind: str
     circle: str
     marks: frozenset[str]
+    quotes: Mapping[str, _Quote]
+    """By the keys of their posts."""
 
     def is_of(self, circle: CircleId) -> bool:
         """Whether the note was saved from `circle`."""
         return circle.hex().startswith(self.circle)
 
-    def shared_with(self, marks: Iterable[str]) -> int:
-        """Count the `post_mark` ids whose post was ever inserted, with any excerpt."""
-        own = {each[:_POST_DIGITS] for each in self.marks}
-        return sum(each[:_POST_DIGITS] in own for each in marks)
+    def has(self, post: PostIdentity) -> bool:
+        """Whether any version of a post was ever inserted."""
+        return not self.names.isdisjoint(post.names)
+
+    def has_latest(self, post: PostIdentity) -> bool:
+        """Whether the present version of a post was inserted."""
+        quote = self.quotes.get(post.key)
+        return quote.version == post.version if quote else post.mark in self.marks
+
+    @cached_property
+    def names(self) -> set[str]:
+        """The keys and ids of its posts."""
+        return {each[:_POST_DIGITS] for each in self.marks}.union(self.quotes)
 
 
 class QuotedPost(msgspec.Struct, frozen=True):
     """A post of another member."""
 
-    mark: str
+    identity: PostIdentity
     alias: str
     title: str
     text: str
@@ -74,7 +118,11 @@ class SavedTopic(msgspec.Struct, frozen=True):
 
 def post_mark(post: bytes, excerpt: bytes) -> str:
     """Return a short id for a post and the version of its excerpt."""
-    return post.hex()[:_POST_DIGITS] + (excerpt or b"\0").hex()[:2]
+    return short_id(post) + (excerpt or b"\0").hex()[:2]
+
+
+def short_id(id_: bytes) -> str:
+    return id_.hex()[:_POST_DIGITS]
 
 
 def saved_posts(body: str) -> SavedPosts | None:
@@ -82,7 +130,11 @@ def saved_posts(body: str) -> SavedPosts | None:
     found = _COMMENT.search(body) if _START in body else None
     if found is None:
         return None
-    return SavedPosts(found[1], found[2], frozenset(found[3].split()))
+    listed = more[1].split() if (more := _QUOTES.search(body)) else []
+    quotes = {
+        each[:8]: _Quote(each[8:16], each[16:24], int(each[24:])) for each in listed
+    }
+    return SavedPosts(found[1], found[2], frozenset(found[3].split()), quotes)
 
 
 def new_text(
@@ -92,34 +144,62 @@ def new_text(
     parts = [f"From the circle {_inline(name)}."]
     for topic in topics:
         parts += _section(topic) if kind == "map" else _content(topic)
-    marks = frozenset(post.mark for topic in topics for post in topic.posts)
-    saved = SavedPosts(kind, circle.hex()[:16], marks)
-    return "\n\n".join([*parts, _comment(saved)]) + "\n"
+    saved = SavedPosts(kind, circle.hex()[:16], frozenset(), {})
+    quotes = [(post, _quoted(post)) for topic in topics for post in topic.posts]
+    return "\n\n".join([*parts, _comments(saved, quotes)]) + "\n"
 
 
 def with_later_posts(body: str, topics: Sequence[SavedTopic]) -> tuple[str, int]:
-    """Insert the posts that a saved note never had; return the text and their count."""
-    saved, found = saved_posts(body), _COMMENT.search(body)
-    if saved is None or found is None:
+    """Write new and updated posts into a saved note; return it and their count."""
+    saved, bare = saved_posts(body), _QUOTES.sub("", body)
+    if saved is None or (found := _COMMENT.search(bare)) is None:
         return body, 0
-    text, rest, added = body[: found.start()], body[found.end() :], set[str]()
+    text, rest = bare[: found.start()], bare[found.end() :]
+    written: list[tuple[QuotedPost, str]] = []
     for topic in topics:
-        new = [each for each in topic.posts if each.mark not in saved.marks]
-        if not new:
-            continue
-        added.update(each.mark for each in new)
-        end = _section_end(text, topic) if saved.kind == "map" else len(text)
-        if end is None:
-            at_top = msgspec.structs.replace(topic, posts=new, depth=0)
-            end, parts = len(text), _section(at_top)
-        else:
-            parts = [*map(_quoted, new)]
-        gap = "\n" * (2 - min(2, end - len(text[:end].rstrip("\n"))))
-        text = text[:end] + gap + "\n\n".join(parts) + "\n\n" + text[end:]
-    if not added:
-        return body, 0
-    comment = _comment(msgspec.structs.replace(saved, marks=saved.marks | added))
-    return text + comment + rest, len(added)
+        new = []
+        for post in (
+            each for each in topic.posts if not saved.has_latest(each.identity)
+        ):
+            text, quote = _replaced(text, saved.quotes.get(post.identity.key), post)
+            if quote is None:
+                new.append(quote := _quoted(post, _UPDATED * saved.has(post.identity)))
+            written.append((post, quote))
+        text = _inserted(text, topic, new, is_map=saved.kind == "map") if new else text
+    return (
+        (text + _comments(saved, written) + rest, len(written))
+        if written
+        else (body, 0)
+    )
+
+
+def _replaced(
+    text: str, former: _Quote | None, post: QuotedPost
+) -> tuple[str, str | None]:
+    """Put a post in place of its unedited quote. Return the text and the new quote;
+    None for that if the post is still to be inserted.
+    """
+    if former is None:
+        return text, None
+    for remark in ("", _UPDATED):
+        if short_hash(quote := _quoted(post, remark)) == former.hash:
+            return text, quote  # only its links have changed
+    lines = text.split("\n")
+    for at in (at for at, line in enumerate(lines) if line.startswith("**")):
+        end = at + former.lines
+        if short_hash("\n".join(lines[at:end])) == former.hash:
+            quote = _quoted(post, _UPDATED * lines[at].endswith(_UPDATED))
+            return "\n".join([*lines[:at], quote, *lines[end:]]), quote
+    return text, None
+
+
+def _inserted(text: str, topic: SavedTopic, quotes: list[str], *, is_map: bool) -> str:
+    end = _section_end(text, topic) if is_map else len(text)
+    if end is None:
+        at_top = msgspec.structs.replace(topic, posts=(), depth=0)
+        end, quotes = len(text), _section(at_top) + quotes
+    gap = "\n" * (2 - min(2, end - len(text[:end].rstrip("\n"))))
+    return text[:end] + gap + "\n\n".join(quotes) + "\n\n" + text[end:]
 
 
 def _section_end(text: str, topic: SavedTopic) -> int | None:
@@ -149,14 +229,24 @@ def _content(topic: SavedTopic) -> list[str]:
     return [*([f"My notes: {links}"] if links else []), *map(_quoted, topic.posts)]
 
 
-def _quoted(post: QuotedPost) -> str:
-    quote = inert_quote(POST_LINK.sub(r"\g<words>", post.text))
+def _quoted(post: QuotedPost, remark: str = "") -> str:
+    quote = inert_quote(without_post_links(post.text))
     alias = _inline(post.alias, ends_word=False)
-    return f"**{alias}**: {_inline(post.title)}\n{quote}".rstrip()
+    return f"**{alias}**: {_inline(post.title)}{remark}\n{quote}".rstrip()
 
 
-def _comment(saved: SavedPosts) -> str:
-    return " ".join([_START, saved.kind, saved.circle, *sorted(saved.marks), "-->"])
+def _comments(saved: SavedPosts, written: Iterable[tuple[QuotedPost, str]]) -> str:
+    """Return a note's record, extended by posts with the quotes that they have got."""
+    marks, quotes = {*saved.marks}, {**saved.quotes}
+    for post, quote in written:
+        named = post.identity
+        marks.add(named.mark)
+        quotes[named.key] = _Quote(
+            named.version, short_hash(quote), quote.count("\n") + 1
+        )
+    hashes = sorted(f"{key}{e.version}{e.hash}{e.lines}" for key, e in quotes.items())
+    first = " ".join([_START, saved.kind, saved.circle, *sorted(marks), "-->"])
+    return " ".join([f"{first}\n{_QUOTES_START}", *hashes, "-->"])
 
 
 def _inline(text: str, *, ends_word: bool = True) -> str:

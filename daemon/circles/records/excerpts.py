@@ -10,7 +10,6 @@ Specification: docs/protocol/excerpt.md and whole-note.md. Rules of this file:
 """
 
 import asyncio
-import logging
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from operator import attrgetter
 from typing import Final, TypeVar
@@ -43,7 +42,6 @@ from consensus.records.whole_note import (
 )
 from crdt.circle_records.items import TEXT_KINDS, Item, ItemKind
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
-from crdt.errors import StoreError
 from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.roster.circle_keys import CircleIdentity
 from crdt.store.circles.circle_items import (
@@ -58,8 +56,6 @@ from crdt.store.circles.circle_items import (
 from crdt.store.database import Connection
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.store import CircleStore
-
-logger = logging.getLogger(__name__)
 
 _Text = TypeVar("_Text", Excerpt, WholeNote)
 
@@ -149,15 +145,8 @@ class StoredTexts:
     async def follow(self) -> None:
         """Update the sets and stored texts for the current members and hidden posts."""
         now = self._sets.members, self._sets.moderation.hidden
-        if now == self._followed:
-            return
-        try:
+        if now != self._followed:
             await self._follow()
-        except StoreError as error:
-            # The change that led here is durable, so it must not be reported as failed.
-            # This is tried again after the next one.
-            logger.warning("excerpts were not erased: %s", type(error).__name__)
-        else:
             self._followed = now
 
     async def _follow(self) -> None:

@@ -1,7 +1,7 @@
 """Reads and changes the records of one circle, and notifies listeners of changes.
 
 The records form one set per kind: roster statements, contributions (posts), excerpts,
-whole notes, votes and moderation. Except for statements, the sets merge by
+whole notes, replies, votes and moderation. Except for statements, the sets merge by
 last-writer-wins. Local and remote records pass the same validation. The *ledger* is
 this device's private list of which node each of the user's posts came from.
 
@@ -16,15 +16,19 @@ Specification: docs/protocol/circle-items.md. Rules of this file:
 """
 
 import asyncio
+import logging
 from collections import Counter
 from collections.abc import (
     Callable,
     Collection,
+    Container,
     Iterable,
     Mapping,
     Sequence,
 )
 from typing import Final, TypeVar
+
+from msgspec.structs import replace
 
 from consensus.circle_sets.forms import FORMS
 from consensus.circle_sets.sets import MAX_QUARANTINED, RecordSets
@@ -47,11 +51,12 @@ from consensus.records.contribution import (
 )
 from consensus.records.excerpt import Excerpt
 from consensus.records.moderation import Decision
+from consensus.records.reply import Reply, sign_reply
 from consensus.records.vote import Choice, cast_vote, next_vote_sequence, sign_vote
 from consensus.rule.parameters import PRESETS, Preset
 from crdt.circle_records.items import Item, ItemKind, ItemName, SetSum
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
-from crdt.errors import ConflictError, NotFoundError
+from crdt.errors import ConflictError, NotFoundError, StoreError
 from crdt.ids import AuthorKey, CircleId, DeviceId, NodeKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.keys.identity import Identity
@@ -61,7 +66,7 @@ from crdt.roster.circle_roster import circle_preset, present_founders, present_m
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import MAX_STATEMENTS_OF_AN_AUTHOR, Roster
 from crdt.roster.statement import statement_hash
-from crdt.store.circles.arrivals import read_arrivals, write_arrivals, write_seen
+from crdt.store.circles.arrivals import read_arrivals, write_arrivals
 from crdt.store.circles.circle_items import (
     count_large_items,
     delete_items,
@@ -82,11 +87,15 @@ from daemon.circles.records.arrivals import PostArrivals
 from daemon.circles.records.changes import KeepResult, RecordsChange, entered
 from daemon.circles.records.deciding import signed_decisions
 from daemon.circles.records.excerpts import ExcerptDraft, StoredTexts
+from daemon.circles.records.replies import StoredReplies
+from daemon.circles.records.replying import OwnReplies
 from daemon.circles.records.store import CircleStore
 from daemon.core.clocks import Clocks
 from daemon.core.serial_tasks import SerialTasks, serial
 from fractality_client.messages import Message
 from transport.rate_limit import TokenBuckets
+
+logger = logging.getLogger(__name__)
 
 Taken = TypeVar("Taken")
 
@@ -132,6 +141,7 @@ class CircleRecords:
         self.sets: Final = sets
         """The current records, in memory. Only this class changes them."""
         self.arrivals: Final = PostArrivals(sets, identity.author_key)
+        self.replies: Final = StoredReplies(identity, sets, self.arrivals, store)
         self.refused: Final = Counter[RecordFault]()
         """How many records were refused since the circle was opened, by fault."""
         self.changes: Final = SerialTasks()
@@ -147,6 +157,9 @@ class CircleRecords:
         )
         self._live: tuple[SetSum, Mapping[AuthorKey, int]] | None = None
         self._texts = StoredTexts(identity, sets, store, self._notify)
+        self._own_replies = OwnReplies(
+            identity, sets, self.arrivals, self.replies, clocks
+        )
 
     @property
     def circle(self) -> CircleId:
@@ -264,32 +277,47 @@ class CircleRecords:
     @serial
     async def finish_opening(self) -> None:
         """Add the stored texts to their sets, and read when the posts arrived."""
-        await self._texts.follow()
+        await self._follow()
         circle = self.circle
         rows = await self._store.read(
-            lambda connection: read_arrivals(connection, circle, _LEAST_LIVE_BYTES)
+            lambda connection: read_arrivals(
+                connection, circle, ItemKind.CONTRIBUTION, _LEAST_LIVE_BYTES
+            )
         )
-        self.arrivals.load(rows)
+        self.arrivals.put(rows)
 
     @serial
-    async def mark_seen(self, posts: Collection[bytes]) -> int:
-        """Durably mark posts as seen, on this device; return how many were unseen."""
-        circle = self.circle
-        places = [each for each in self.arrivals.unseen() if each.name.id in posts]
-        if places:
-            await self._store.write(lambda each: write_seen(each, circle, places))
-            self.arrivals.mark_seen(places)
-        return len(places)
+    async def mark_seen(self, names: Container[bytes]) -> int:
+        """Durably mark posts and replies as seen; return how many were unseen.
 
-    async def put_excerpt(
-        self,
-        post: Contribution,
-        text: str,
-        parent: Reference | None,
-        links: Sequence[Reference],
-    ) -> None:
-        """Store this person's excerpt of a post, see `put_excerpts`."""
-        await self.put_excerpts([ExcerptDraft(post, text, parent, links)])
+        `names` has the ids of their records, or the `PostArrivals.version` of posts.
+        """
+        circle, arrivals = self.circle, self.arrivals
+        posts = {
+            each: replace(arrivals.of(id_), is_unseen=False)
+            for each in arrivals.unseen()
+            if (id_ := each.name.id) in names or arrivals.version(id_) in names
+        }
+        replies = [
+            replace(each, arrival=replace(each.arrival, is_unseen=False))
+            for each in self.replies.readable()
+            if each.arrival.is_unseen and each.place.name.id in names
+        ]
+
+        def write(connection: Connection) -> None:
+            write_arrivals(connection, circle, ItemKind.CONTRIBUTION, posts)
+            write_arrivals(
+                connection,
+                circle,
+                ItemKind.REPLY,
+                {e.place: e.arrival for e in replies},
+            )
+
+        if posts or replies:
+            await self._store.write(write)
+            arrivals.put({at.name.id: each for at, each in posts.items()})
+            self.replies.put(replies)
+        return len(posts) + len(replies)
 
     @serial
     async def put_excerpts(self, drafts: Sequence[ExcerptDraft]) -> None:
@@ -359,6 +387,22 @@ class CircleRecords:
         vote = cast_vote(self.circle, self.author, key, sequence, choice, names=names)
         signature = sign_vote(self.identity.author.signing_key(), vote)
         await self._add(ItemKind.VOTE, [vote.encoded + signature])
+
+    @serial
+    async def reply(self, write: Callable[[OwnReplies], Reply]) -> bytes:
+        """Sign, store and announce the record that `write` makes; return its key.
+
+        Raises the errors of `write`, or `ConflictError` if the user is not a member.
+        """
+        self.check_member()
+        await self._add_replies([reply := write(self._own_replies)])
+        return reply.key
+
+    @serial
+    async def add_due_replies(self) -> None:
+        """Store the records of `OwnReplies.due`, such as after a post's withdrawal."""
+        if self.author in self.members and (due := self._own_replies.due()):
+            await self._add_replies(due)
 
     @serial
     async def decide(self, *decisions: Decision) -> None:
@@ -460,6 +504,12 @@ class CircleRecords:
         signed = (each.encoded + sign_contribution(key, each) for each in contributions)
         await self._add(ItemKind.CONTRIBUTION, signed, published)
 
+    async def _add_replies(self, replies: Iterable[Reply]) -> None:
+        key = self.identity.author.signing_key()
+        await self._add(
+            ItemKind.REPLY, (e.encoded + sign_reply(key, e) for e in replies)
+        )
+
     async def _add(
         self,
         kind: ItemKind,
@@ -534,13 +584,16 @@ class CircleRecords:
         circle = self.circle
         rows = [StoredItem(kind, each.placed, each.item.content) for each in new]
         withdrawn = [each.placed.slot for each in new if self._is_own_retraction(each)]
-        posts = [each.placed for each in new if _is_live_post(each)]
-        arrived_ms = self.arrivals.next_time_ms(self._clocks.wall_ms())
+        posts = self.arrivals.plan(new, self._clocks.wall_ms())
+        replies = self.replies.plan(new, self._clocks.wall_ms())
 
         def write(connection: Connection) -> None:
             delete_items(connection, circle, kind, plan.leaving)
             write_items(connection, circle, rows)
-            write_arrivals(connection, circle, posts, arrived_ms, self.author)
+            write_arrivals(connection, circle, ItemKind.CONTRIBUTION, posts)
+            write_arrivals(
+                connection, circle, kind, {e.place: e.arrival for e in replies}
+            )
             for reference in withdrawn:
                 delete_published(connection, circle, reference)
             for each in published:
@@ -553,9 +606,11 @@ class CircleRecords:
         )
         if new:
             self.arrivals.remove(plan.leaving)
-            self.arrivals.add(posts, arrived_ms)
+            self.arrivals.put({at.name.id: each for at, each in posts.items()})
+            self.replies.remove(plan.leaving)
+            self.replies.put(replies)
             self._notify(entered(kind, new, plan, origin))
-            await self._texts.follow()
+            await self._follow()
         faults = Counter(RecordFault(fall) for fall in plan.rejected.values())
         faults += Counter({RecordFault.DUPLICATE: len(valid) - len(by_id)})
         return [each.item for each in new], faults
@@ -625,8 +680,18 @@ class CircleRecords:
                 are_members_changed=bool(items),
             )
         )
-        await self._texts.follow()
+        await self._follow()
         return items
+
+    async def _follow(self) -> None:
+        """Update the stored texts for the current members and hidden posts."""
+        try:
+            await self._texts.follow()
+            await self.replies.follow()
+        except StoreError as error:
+            # The change that led here is durable, so it must not be reported as failed.
+            # This is tried again after the next one.
+            logger.warning("excerpts were not erased: %s", type(error).__name__)
 
     async def _load(self, kind: ItemKind, places: Sequence[LwwEntry]) -> list[Item]:
         circle = self.circle
@@ -650,10 +715,6 @@ class CircleRecords:
     def _notify(self, change: RecordsChange) -> None:
         for listener in self._listeners:
             listener(change)
-
-
-def _is_live_post(record: ValidRecord) -> bool:
-    return isinstance(record.value, Contribution) and record.value.is_live
 
 
 def _decoded(

@@ -13,8 +13,9 @@ const USES = [1, 5, 20] as const;
 export function Invite({ circle }: { circle: CircleDocument }) {
   const [uses, setUses] = useState<number>(1);
   const [invite, setInvite] = useState<InviteDocument | null>(null);
+  const [admin, setAdmin] = useState(false);
   const make = async () => {
-    setInvite(await ask("POST /v1/circles/{id}/invites", { path: { id: circle.id }, body: { uses } }));
+    setInvite(await ask("POST /v1/circles/{id}/invites", { path: { id: circle.id }, body: { uses, admin } }));
   };
   const revoke = async () => {
     await ask("DELETE /v1/circles/{id}/invites", { path: { id: circle.id } });
@@ -25,6 +26,7 @@ export function Invite({ circle }: { circle: CircleDocument }) {
     <section>
       <h2 class="kind">{texts.circles.invite}</h2>
       <p class="faint">{texts.circles.inviteMeans}</p>
+      {admin && <p class="soft">{texts.circles.adminMeans}</p>}
       {invite === null ? (
         <div class="circle-invite-ways">
           <label>
@@ -37,6 +39,12 @@ export function Invite({ circle }: { circle: CircleDocument }) {
               ))}
             </select>
           </label>
+          {circle.is_admin && (
+            <label class="notes-choice">
+              <input type="checkbox" checked={admin} onChange={({ currentTarget }) => setAdmin(currentTarget.checked)} />
+              {texts.circles.asAdmin}
+            </label>
+          )}
           <Button kind="others" onClick={make}>
             {texts.circles.makeTicket}
           </Button>

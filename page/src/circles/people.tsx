@@ -66,7 +66,8 @@ function Member({ circle, member, onStep }: MemberProps) {
     <li class={isThere ? "circle-member" : "circle-member circle-member-gone"}>
       <span class={online || is_me ? "circle-presence circle-presence-on" : "circle-presence"} aria-hidden="true" />
       <div>
-        <strong dir="auto">{alias}</strong> {is_me && <small>{texts.circles.you}</small>}
+        <strong dir="auto">{alias}</strong> {is_me && <small>{texts.circles.you}</small>}{" "}
+        {isThere && role === "admin" && <small>{texts.circles.admin}</small>}
         <p class="faint">
           {cameBy(circle, member)} {isThere && texts.circles.toldCount(contributions)}{" "}
           {isThere && !is_me && (online ? texts.circles.linked : texts.circles.away)}
@@ -110,10 +111,10 @@ function removing({ id }: CircleDocument, { id: person, alias }: MemberDocument)
   };
 }
 
-function leaving({ id, name }: CircleDocument): Step {
+function leaving({ id, name, is_only_admin }: CircleDocument): Step {
   return {
     title: texts.circles.leaveThis(name),
-    means: texts.circles.leaveMore,
+    means: [...(is_only_admin ? [texts.circles.onlyAdmin] : []), ...texts.circles.leaveMore],
     name: texts.circles.leave,
     run: async () => {
       await ask("DELETE /v1/circles/{id}", { path: { id } });

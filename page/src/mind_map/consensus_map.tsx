@@ -49,6 +49,7 @@ function Shown({ id, map, tree }: { id: string; map: CircleMapDocument; tree: Tr
   return (
     <div class="mind-map-others">
       <Viewer
+        opensWhole
         view={view}
         kind={words.consensus}
         bar={<a href={addressTo("circles", id)}>{words.toCircle}</a>}

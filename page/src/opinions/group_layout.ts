@@ -12,7 +12,7 @@ export interface GroupPoint {
 
 const LEAST_VOTES = 7;
 const STEPS = 100;
-const NEAREST = 0.55; // of the largest distance, so that circles do not hide each other
+const NEAREST = 0.55; // of the largest distance, so that labels do not hide each other
 
 function chanceFor(
   { affirm, dissent }: StanceCount = { affirm: 0, dissent: 0, passed: 0 },

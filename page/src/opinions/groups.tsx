@@ -1,12 +1,13 @@
-// The opinion groups of a report: a picture, and the posts that set each apart.
+// The leanings of a report: a picture, and the posts that set each apart.
 
 import type { OpinionGroup, TextResult } from "../api/schema.ts";
 import { groupPoints, type OwnVotes, ownShares } from "./group_layout.ts";
 import { groupName, type ReportWords } from "./report_parts.tsx";
 
-const SCALE = 220;
-const RADIUS = 60;
-const LEAST_RADIUS = 20;
+// Two of the smallest circles still overlap at the largest distance: real votes show no camps.
+const SCALE = 130;
+const RADIUS = 105;
+const LEAST_RADIUS = 75;
 
 interface GroupsProps {
   groups: readonly OpinionGroup[];

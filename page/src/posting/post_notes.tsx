@@ -3,7 +3,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Extent, PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
-import { isOfOlderDaemon, requestFor } from "../api/older_daemon.ts";
+import { hasReplies, isOfOlderDaemon, requestFor } from "../api/older_daemon.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
@@ -24,6 +24,7 @@ import {
   rowsWith,
   wholeOf,
 } from "./choices.ts";
+import { choiceOf, LinkNames, type NameChoice } from "./link_names.tsx";
 import { Filter, Option } from "./post_parts.tsx";
 import { PreviewRow } from "./preview_row.tsx";
 import { Readers } from "./tell.tsx";
@@ -93,6 +94,8 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   const [extent, setExtent] = useState(isUpdate ? "whole" : (request.extent ?? "title"));
   const hasExcerpts = extent !== "title";
   const [choices, setChoices] = useState<Choices>({ ticks: NO_TICKS, edits: new Map() });
+  const [names, setNames] = useState<NameChoice>({ send: null, names: {} });
+  const offersNames = hasExcerpts && hasReplies(circle);
 
   // An excerpt names only ticked notes, so each tick may change the others.
   const settled = useSettled(choices.ticks);
@@ -104,6 +107,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
     whole: !isUpdate && extent === "whole",
     ticked: rowsWith(ticks, true),
     unticked: rowsWith(ticks, false),
+    ...(offersNames && { link_names: names }),
   };
   const { value, problem, refresh } = useAnswer("POST /v1/circles/{id}/note-posts/preview", {
     path,
@@ -130,6 +134,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       declined: declined.map(({ key }) => key),
       // A phone's computer may still run 0.9.0, which would refuse this field.
       ...(preview?.declined !== undefined && { unticked: rowsWith(choices.ticks, false) }),
+      ...(offersNames && preview && { link_names: choiceOf(preview) }),
     };
     const done = await ask("POST /v1/circles/{id}/note-posts", {
       path,
@@ -186,6 +191,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       {preview?.items.length === 0 && (
         <p>{isUpdate ? words.noChanges : headings ? words.noHeadings : words.noNotes}</p>
       )}
+      {preview && offersNames && <LinkNames preview={preview} choice={names} onChange={setNames} />}
       {preview && (
         <Rows
           rows={preview.items}

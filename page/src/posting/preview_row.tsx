@@ -63,6 +63,7 @@ function Row({ row, isTicked, excerpt, extent, isUpdate, onTick, onEdit }: Previ
           <span class="posting-changed">{words.losesWhole}</span>
         )}
       </p>
+      {hasText && row.difference?.length > 0 && <Difference changes={row.difference} />}
       {whole !== null && <PostText text={whole} isLazy />}
       {/* An excerpt that is not edited says nothing but the beginning of the whole note. */}
       {hasText && (whole === null || excerpt !== row.default_excerpt) && (
@@ -70,6 +71,19 @@ function Row({ row, isTicked, excerpt, extent, isUpdate, onTick, onEdit }: Previ
       )}
       {hasText && <Relatives parent={row.parent} links={row.links} />}
     </li>
+  );
+}
+
+function Difference({ changes }: { changes: NotePreviewItem["difference"] }) {
+  return (
+    <div class="posting-difference">
+      {changes.map(({ removed, added }, at) => (
+        <p key={at} dir="auto">
+          {removed.length > 0 && <del>{shownText(removed.join("\n"))}</del>}
+          {added.length > 0 && <ins>{shownText(added.join("\n"))}</ins>}
+        </p>
+      ))}
+    </div>
   );
 }
 

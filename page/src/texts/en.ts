@@ -41,9 +41,9 @@ const textsLeft = (count: number) => `${figure(count)} left`;
 const undoVote = "Undo last vote";
 const stanceCount = ({ affirm, dissent, passed }: Votes) =>
   affirm + dissent + passed === 0 ? "No votes yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`;
-const sideName = (name: string) => `Group ${name}`;
-const tooFew = "Too few votes to find opinion groups: that takes 20 people with 7 votes each. These are the totals.";
-const noSides = "The votes show no distinct opinion groups beyond chance. These are the totals.";
+const sideName = (name: string) => `Leaning ${name}`;
+const tooFew = "Too few votes to find leanings: that takes 20 people with 7 votes each. These are the totals.";
+const noSides = "The votes show no distinct leanings beyond chance. These are the totals.";
 
 const hiddenTexts = (count: number) => `A founder has hidden ${many(count, "1 post", "posts")}.`;
 const membersIn = (count: number) => many(count, "1 member", "members");
@@ -65,23 +65,23 @@ const guestReport = {
   no_sides: noSides,
   verdicts: { common: "Common ground", rejected: "Rejected", divided: "Divisive", mixed: "No clear result", too_few: "Too few votes" },
   withGroups: {
-    common: "Each group agrees, and so do more than two thirds of all who decided.",
-    rejected: "Each group disagrees, and so do more than two thirds of all who decided.",
-    divided: "One group agrees, and another disagrees.",
+    common: "People of each leaning agree, and so do more than two thirds of all who decided.",
+    rejected: "People of each leaning disagree, and so do more than two thirds of all who decided.",
+    divided: "People of one leaning agree, and those of another disagree.",
   },
   withoutGroups: {
     common: "More than two thirds of those who decided agree.",
     rejected: "More than two thirds of those who decided disagree.",
     divided: "Not counting passes, at least a third voted against the rest.",
   },
-  groups: "Opinion groups",
+  groups: "Leanings",
   groupsMean: (count: number) =>
-    `The votes show ${count} groups, which may be parts of a spectrum. Groups that vote alike are drawn closer. People with fewer than 7 votes are in no group, but count in the totals.`,
-  groupOf: (name: string, count: number) => `What sets group ${name} apart (${figure(count)} people)`,
+    `The votes show ${count} leanings. They overlap: many people usually stand between them. Similar ones are drawn closer. People with fewer than 7 votes are in none, but count in the totals.`,
+  groupOf: (name: string, count: number) => `What sets leaning ${name} apart (${figure(count)} people)`,
   agrees: "Agrees:",
   disagrees: "Disagrees:",
   you: "You",
-  ownGroup: (name: string) => `Your votes are closest to group ${name}. This is shown only to you.`,
+  ownGroup: (name: string) => `Your votes are closest to leaning ${name}. This is shown only to you.`,
   noOwnGroup: "With 7 votes, you see your own place here.",
   allPosts: "Every post",
   tableMeans: "Votes are given as for / against / passed.",
@@ -795,6 +795,10 @@ export const en = {
     leaveMeans: "Leaving is permanent, and your posts disappear from the circle.",
     leaveAsk: "Leave this circle…",
     leaveThis: (circle: string) => `Leave ${circle} permanently?`,
+    admin: "Admin",
+    asAdmin: "As admin",
+    adminMeans: "An admin has all rights of a founder, such as to remove members and hide texts. A member cannot become one later.",
+    onlyAdmin: "You are the only admin. Without you, nobody can ever remove or verify a member, or hide a text. You can first invite somebody as admin.",
     leaveMore: [
       "All your posts and votes disappear from the circle, for every member. Your notes stay, and so do copies that members saved.",
       "You receive no new posts, and can never rejoin under this name.",
@@ -1155,7 +1159,36 @@ export const en = {
     leftOut: "It leaves out these shared spaces:",
     ownPrograms: "Each shared space has its own programs:",
   },
+  replies: {
+    title: "Replies",
+    count: (count: number) => many(count, "1 reply", "replies"),
+    unseen: "New replies",
+    inCircle: (circle: string) => `Replies in ${circle}`,
+    markSeen: "Mark these replies as seen",
+    yours: "Your reply",
+    send: "Reply",
+    quote: "Quote the selection",
+    selectFirst: "Select a passage of the post first.",
+    readers: "All members can read your reply.",
+    mayNotArrive: (alias: string) => `${alias} may not get it before upgrading Fractality.`,
+    edit: "Edit",
+    editing: "Edit your reply",
+    save: "Save",
+    edited: "edited",
+    beforeUpdate: "before the post was updated",
+    isHidden: "hidden by an admin",
+    withdraw: "Withdraw",
+    withdrawThis: "Withdraw your reply?",
+    withdrawMeans: "The members’ devices erase it. Members who have read it may keep a copy.",
+  },
   posting: {
+    names: {
+      title: "Names in links",
+      send: (count: number) => `Send ${many(count, "1 name", "names")} in links as plain words`,
+      areHidden: "These links lead to no post, so members read “…” in their place.",
+      areSent: "Only the ticked names are sent, not their notes. Your choice is remembered for this circle.",
+      isNew: "new",
+    },
     toCircle: "Post to a circle",
     noCircle: "You are not in a circle yet.",
     findCircle: "Create or join one",
@@ -1779,6 +1812,11 @@ export const en = {
     connecting: "Connecting to the other members…",
     unseen: { title: "New posts", about: "Those that match your notes come first. Nobody learns what you have seen." },
     isNew: "New",
+    isUpdated: "Updated",
+    updateSaved: "Update the saved note",
+    noteUpdated: "Updated the note. Your edits stay.",
+    saveAll: (count: number) => (count === 1 ? "Save this post as a note" : `Save all ${figure(count)} posts as notes`),
+    savedAll: (added: number, updated: number) => `Saved ${many(added, "1 new note", "new notes")}, and updated ${figure(updated)}.`,
     markThese: (count: number) => `Mark these ${figure(count)} as seen`,
     markAll: "Mark all as seen",
     member: "Member",
@@ -1789,7 +1827,7 @@ export const en = {
     readWhole: "Read the whole note",
     excerptOnly: "This is an excerpt. The note may be longer.",
     noPost: "This post is not here.",
-    noPostMore: "It was withdrawn, renamed or hidden, or has not arrived yet.",
+    noPostMore: "It was withdrawn or hidden, or has not arrived yet.",
     similarTopics: "Similar topics",
     gaps: { title: "Topics you have no note on", about: "Those closest to your notes come first." },
     unposted: { title: "Your unposted notes that match", about: "Others wrote about these, too. Only you see this list." },
@@ -1816,7 +1854,7 @@ export const en = {
     addLater: (count: number) => `Add ${many(count, "1 later post", "later posts")}`,
     added: (count: number) => `Added ${many(count, "1 post", "posts")} to the note.`,
     newIn: (circle: string) => `New in ${circle}`,
-    editsStay: "Members have posted more since you saved this note. Your edits stay.",
+    editsStay: "Members have added or updated posts since you saved this note. Your edits stay.",
     read: "Read the posts",
     aboutMap: "A topic stands below another if at least two people put it there, or link it to a clear hub. Topics that are merely similar stand side by side. All members see the same topics in the same places. Choose one to read its posts.",
     legend: { filled: "You have a note", hollow: "Only others", link: "Linked by members" },

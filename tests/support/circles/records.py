@@ -28,6 +28,7 @@ from crdt.roster.circle_keys import CircleIdentity, circle_identity
 from crdt.store.circles.circles import read_circles
 from crdt.store.database import Connection, Database
 from crdt.store.sqlite_errors import store_errors
+from daemon.circles.records.excerpts import ExcerptDraft
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from tests.support.circles.clocks import clocks_of
@@ -202,6 +203,11 @@ class Writer:
 def writer(circle: Circle, name: str, device: str = "phone") -> Writer:
     """Return who writes as a person of a circle."""
     return Writer(circle_identity(person(name, device), circle.founding))
+
+
+async def put_excerpt(records: CircleRecords, *draft) -> None:
+    """Store one excerpt, given by the fields of its draft."""
+    await records.put_excerpts([ExcerptDraft(*draft)])
 
 
 async def exchange(one: CircleRecords, other: CircleRecords) -> int:

@@ -98,6 +98,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "name": (1, "", " ", "two\nlines", "n" * 256),
     "preset": (1, None, "", "loose"),
     "alias": (1, []),
+    "admin": (1, None, "yes"),
     "uses": (0, -1, 101, 1.5, "1", None),
     "valid_seconds": (0, 59, 10**9, "60", None),
     "ticket": (1, None, "", "nonsense", "fractality-circle-", "t" * 9_000),
@@ -176,6 +177,8 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "hidden": ("", "maybe"),
     "posted": ("", "maybe"),
     "author": ("", "ab", "g" * 64),
+    "post": ("", "ab", "g" * 64),
+    "note": ("", "k" * 256),
     "matches_first": ("", "maybe"),
     "gaps": ("", "maybe"),
     "min_score": ("", "-1", "2", "nan", "much"),
@@ -719,6 +722,7 @@ EXAMPLES: Final = {
                 ("headings", "changed", "whole", "with_new"), (1, None, "yes")
             ),
             **dict.fromkeys(("ticked", "unticked"), (1, None, "a")),
+            "link_names": (1, "a", []),
         },
     ),
     "POST /v1/circles/{id}/note-posts": Example(
@@ -731,6 +735,7 @@ EXAMPLES: Final = {
             "items": (1, None, []),
             **dict.fromkeys(("with_excerpts", "with_whole_notes"), (1, None, "yes")),
             **dict.fromkeys(("folders", "declined", "unticked"), (1, None, "a")),
+            "link_names": (1, "a", []),
         },
         refusal=404,
     ),
@@ -751,6 +756,19 @@ EXAMPLES: Final = {
     "GET /v1/circles/{id}/posts": Example(CIRCLE),
     "GET /v1/circles/{id}/posts/{post}": Example(CIRCLE, refusal=404),
     "POST /v1/circles/{id}/posts/{post}/note": Example(CIRCLE, refusal=404),
+    "GET /v1/circles/{id}/saved-posts": Example(CIRCLE),
+    "POST /v1/circles/{id}/members/{person}/notes": Example(CIRCLE, refusal=422),
+    "GET /v1/circles/{id}/replies": Example(CIRCLE),
+    "POST /v1/circles/{id}/posts/{post}/replies": Example(
+        CIRCLE, document={"text": "Yes."}, broken={"text": (1, None)}, refusal=404
+    ),
+    "PUT /v1/circles/{id}/replies/{reply}": Example(
+        CIRCLE, document={"text": "No."}, broken={"text": (1, None)}, refusal=404
+    ),
+    "PUT /v1/circles/{id}/replies/{reply}/hidden": Example(
+        CIRCLE, document={"hidden": True}, refusal=404
+    ),
+    "DELETE /v1/circles/{id}/replies/{reply}": Example(CIRCLE, refusal=404),
     "POST /v1/circles/{id}/posts/seen": Example(
         CIRCLE,
         document={"ids": ["0" * 64]},

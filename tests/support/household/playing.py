@@ -94,23 +94,26 @@ class Simulators(ExitStack):
         return Outcome(**json.loads(answer))
 
     def _start(self, setting):
-        variables = environment(
-            FRACTALITY_DISCOVERY="false",
-            OPENBLAS_NUM_THREADS="1",
-            PYTHONHASHSEED="0",
-            PYTHONPATH=str(REPOSITORY),
-            TZ="UTC",
-        )
         module = "tests.support.household.simulator"
         process = subprocess.Popen(
             [sys.executable, "-m", module, setting, self._level],
             cwd=self.enter_context(scratch_folder()),
-            env=variables,
+            env=simulator_environment(),
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             text=True,
         )
         return self.enter_context(process)
+
+
+def simulator_environment():
+    return environment(
+        FRACTALITY_DISCOVERY="false",
+        OPENBLAS_NUM_THREADS="1",
+        PYTHONHASHSEED="0",
+        PYTHONPATH=str(REPOSITORY),
+        TZ="UTC",
+    )
 
 
 def shrink(story, outcome, play):

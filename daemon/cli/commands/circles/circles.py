@@ -13,6 +13,7 @@ from daemon.cli.circles import (
     chosen_circle,
     chosen_member,
     circle_path,
+    paragraph,
     print_question,
 )
 from daemon.cli.commands.circles import (
@@ -21,6 +22,7 @@ from daemon.cli.commands.circles import (
     note_posts,
     opinions,
     post_lists,
+    replies,
     topics,
 )
 from daemon.cli.commands.devices.internet import internet_option, read_invitation
@@ -156,10 +158,19 @@ def found(
     show_default=True,
     help="How long the invitation is valid, such as 30m, 12h or 7d.",
 )
+@click.option(
+    "--admin", is_flag=True, help="Who joins with it has all rights of a founder."
+)
 @click.option("--revoke", is_flag=True, help="End all invitations of this device.")
 @pass_session
 def invite(
-    session: Session, *, which: str | None, uses: int, valid: int, revoke: bool
+    session: Session,
+    *,
+    which: str | None,
+    uses: int,
+    valid: int,
+    admin: bool,
+    revoke: bool,
 ) -> None:
     """Create an invitation that lets others join CIRCLE.
 
@@ -171,9 +182,8 @@ def invite(
         client.call("DELETE", circle_path(chosen, "invites"))
         hint("The invitations that this device has made no longer work.")
         return
-    answer = client.call(
-        "POST", circle_path(chosen, "invites"), {"uses": uses, "valid_seconds": valid}
-    )
+    wanted = {"uses": uses, "valid_seconds": valid} | ({"admin": True} if admin else {})
+    answer = client.call("POST", circle_path(chosen, "invites"), wanted)
     if session.as_json:
         print_json(answer)
         return
@@ -473,6 +483,13 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
     chosen = chosen_circle(client, which)
     name = safe_line(chosen["name"])
     question = f"All your posts and votes will disappear. Leave {name} permanently?"
+    if chosen.get("is_only_admin"):
+        warning = (
+            "You are the only admin. Without you, nobody can ever remove or verify a"
+            " member, or hide a text. To bring in another one first: fractality circle"
+            " invite --admin"
+        )
+        click.echo(paragraph(warning), err=True)
     if not yes and not confirm(question):
         click.echo(f"Nothing was changed. You are still in {name}.", err=True)
         click.get_current_context().exit(Exit.FAILED)
@@ -548,6 +565,10 @@ circle.add_command(opinions.quick_round)
 circle.add_command(opinions.records)
 circle.add_command(opinions.report)
 circle.add_command(post_lists.post)
+circle.add_command(replies.change_reply)
+circle.add_command(replies.read)
+circle.add_command(replies.replies)
+circle.add_command(replies.reply)
 circle.add_command(topics.matches)
 circle.add_command(topics.mind_map)
 circle.add_command(topics.save)

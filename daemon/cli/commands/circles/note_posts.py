@@ -83,6 +83,17 @@ def _choosing_notes(command: _Command) -> _Command:
 )
 @click.option("--tick", multiple=True, metavar="TITLE", help="Post this title, too.")
 @click.option("--untick", multiple=True, metavar="TITLE", help="Leave this title out.")
+@click.option(
+    "--link-names",
+    is_flag=True,
+    help="Send the names in links to unposted notes as plain words.",
+)
+@click.option(
+    "--hide-name",
+    multiple=True,
+    metavar="NAME",
+    help="With --link-names: leave this name out, from now on.",
+)
 @_choosing_notes
 @pass_session
 def post_notes(
@@ -97,6 +108,8 @@ def post_notes(
     new: bool,
     tick: tuple[str, ...],
     untick: tuple[str, ...],
+    link_names: bool,
+    hide_name: tuple[str, ...],
     folders: tuple[str, ...],
     tag: str | None,
     circle: str | None,
@@ -118,13 +131,16 @@ def post_notes(
     path = circle_path(chosen, "note-posts")
     ask = partial(client.call, "POST", f"{path}/preview")
     notes = {"keys": keys, "folders": folders, "tag": tag}
+    choice = {"send": True, "names": dict.fromkeys(hide_name, False)}
     options = {
+        "link_names": choice if link_names else None,
         "headings": headings,
         "changed": changed,
         "whole": whole,
         "with_new": new,
     }
     preview = _ticked(ask, notes | options, tick, untick)
+    choice["names"] = _listed_names(preview, hide_name)
     rows = [each for each in preview["items"] if each["ticked"]]
     for row in () if whole or changed else rows:
         row["whole"] = None
@@ -153,6 +169,7 @@ def post_notes(
             "folders": () if headings or changed else folders,
             "declined": [e["key"] for e in left if new and e["state"] == "new"],
             "unticked": [_named(each) for each in left if each["title"] in untick],
+            "link_names": choice if link_names and with_excerpts else None,
         }
         answer = client.call("POST", path, sent)
     if session.as_json:
@@ -193,6 +210,27 @@ def _ticked(
     return ask({**notes, "ticked": titled(tick), "unticked": titled(untick)})
 
 
+def _listed_names(preview: Document, hidden: Sequence[str]) -> dict[str, bool]:
+    """Return the ticks of the names in links. A mistyped name to hide is an error."""
+    ticks = {each["name"]: each["ticked"] for each in preview["link_names"]}
+    if missing := {*map(str.casefold, hidden)} - {*map(str.casefold, ticks)}:
+        message = f"No link in the preview has the name '{safe_line(min(missing))}'."
+        raise NotFoundError(message)
+    return ticks
+
+
+def _print_names(preview: Document, *, err: bool) -> None:
+    is_on = preview["sends_link_names"]
+    fate = "sent as plain words" if is_on else "hidden; --link-names sends them"
+    click.echo(f"\nNames of unposted notes in links, {fate}:", err=err)
+    for each in preview["link_names"]:
+        tick, remark = (
+            "x" if is_on and each["ticked"] else " ",
+            "  (new)" * (is_on and each["new"]),
+        )
+        click.echo(f"  [{tick}] {safe_line(each['name'])}{remark}", err=err)
+
+
 def _check_quota(rows: Sequence[Document], room: int) -> None:
     """Refuse more new posts than the quota allows, before asking for confirmation."""
     from consensus.rule.parameters import QUOTA
@@ -208,6 +246,8 @@ def _check_quota(rows: Sequence[Document], room: int) -> None:
 def _print_preview(preview: Document, *, with_excerpts: bool, err: bool) -> None:
     for row in preview["items"]:
         click.echo("\n".join(_row_lines(row, with_excerpt=with_excerpts)), err=err)
+    if with_excerpts and preview["link_names"]:
+        _print_names(preview, err=err)
     if any(each["ticked"] for each in preview["items"]):
         more = preview["excerpt_notice"] if with_excerpts else "Only titles are sent."
         notice = paragraph(f"{preview['notice']} {more}")
@@ -229,6 +269,9 @@ def _row_lines(row: Document, *, with_excerpt: bool) -> list[str]:
         if row["excerpt"] != row["default_excerpt"]:
             details.append("edited by you")
         details += _whole_lines(row)
+        for change in row["difference"]:
+            details += [f"- {safe_line(each)}" for each in change["removed"]]
+            details += [f"+ {safe_line(each)}" for each in change["added"]]
         if row["parent"]:
             details.append(f"parent: {safe_line(row['parent']['title'])}")
         details += [f"link: {safe_line(each['title'])}" for each in row["links"]]

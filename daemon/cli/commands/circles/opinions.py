@@ -175,7 +175,7 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
 def report(session: Session, *, which: str | None, circle: str | None = None) -> None:
     """Print a circle's report as Markdown.
 
-    The report lists opinion groups, the result of each post, and topics.
+    The report lists leanings, the result of each post, and topics.
     """
     client = session.client()
     chosen = chosen_circle(client, which or circle)

@@ -5,7 +5,13 @@ from urllib.parse import quote
 
 import click
 
-from daemon.cli.circles import CIRCLE_OPTION, SHORT_KEY, chosen_circle, circle_path
+from daemon.cli.circles import (
+    CIRCLE_OPTION,
+    SHORT_KEY,
+    chosen_circle,
+    chosen_member,
+    circle_path,
+)
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, print_json
 from daemon.cli.post_report import embedded, print_posts
@@ -121,14 +127,25 @@ def mind_map(session: Session, *, circle: str | None) -> None:
 
 @click.command(short_help="Save a topic or the mind map as a note.")
 @click.argument("key", required=False)
+@click.option(
+    "--member", metavar="ALIAS", help="Save each post of this member instead."
+)
 @CIRCLE_OPTION
 @pass_session
-def save(session: Session, *, key: str | None, circle: str | None) -> None:
+def save(
+    session: Session, *, key: str | None, member: str | None, circle: str | None
+) -> None:
     """Save the topic KEY, or else the whole mind map, as a note with its file.
 
     It has the members' excerpts, and links to your own notes. Saving again adds the
-    later posts to that note, and keeps your edits.
+    later posts to that note, updates the others, and keeps your edits.
     """
+    if member is not None:
+        if key is not None:
+            message = "Give either a KEY or --member."
+            raise click.UsageError(message)
+        _save_member(session, circle, member)
+        return
     client = session.client()
     part = "map" if key is None else f"topics/{quote(key, safe='')}"
     answer = client.call(
@@ -141,6 +158,19 @@ def save(session: Session, *, key: str | None, circle: str | None) -> None:
         f"Added {many(answer['added'], 'post')} to {safe_line(answer['label'])}."
     )
     hint(f"To read it: {command_line('show', answer['key'])}")
+
+
+def _save_member(session: Session, circle: str | None, member: str) -> None:
+    client = session.client()
+    chosen = chosen_circle(client, circle)
+    path = circle_path(chosen, f"members/{chosen_member(chosen, member)['id']}/notes")
+    answer = client.call("POST", path)
+    if session.as_json:
+        print_json(answer)
+    else:
+        click.echo(
+            f"Added {many(answer['added'], 'note')} and updated {answer['updated']}."
+        )
 
 
 def _titles(topic: Document) -> str:

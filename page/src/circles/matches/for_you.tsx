@@ -1,4 +1,4 @@
-// What a circle has for this person: new posts, topics without a note of theirs, and matches.
+// What a circle has for this person: replies, new posts, topics without their notes, and matches.
 
 import type { ComponentChildren } from "preact";
 import { askToPost } from "../../actions/asking.ts";
@@ -11,6 +11,7 @@ import { addressIn } from "../../shell/route.ts";
 import { messageOf } from "../../texts/messages.ts";
 import { texts } from "../../texts/texts.ts";
 import { NewPosts } from "../reading/new_posts.tsx";
+import { NewReplies } from "../replies/new_replies.tsx";
 import { changesTopics } from "../topics/changes.ts";
 import { Posts } from "../topics/posts.tsx";
 import { words } from "../topics/texts.ts";
@@ -47,6 +48,7 @@ export function ForYou({ circle }: { circle: CircleDocument }) {
   return (
     <>
       {problem}
+      {Boolean(circle.new_replies) && <NewReplies circle={circle} />}
       {Boolean(circle.new_posts) && <NewPosts circle={id} />}
       <p class="topic-remark">{remark()}</p>
       <Section {...words.gaps} list={gaps} onMore={showMore}>

@@ -1,13 +1,15 @@
-// What the person's circles have for the open note: matching posts, or later ones for a saved note.
+// What the person's circles have for the open note: replies, matches, or updates of saved posts.
 
 import type { DaemonEvent } from "../../api/event_stream.ts";
+import { hasReplies } from "../../api/older_daemon.ts";
 import type { CircleDocument, NodeDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
 import { FoldButton } from "../../shell/fold.tsx";
 import { remembered } from "../../shell/remembered.ts";
+import { NoteReplies } from "../replies/note_replies.tsx";
 import { changesTopics } from "../topics/changes.ts";
 import { Posts } from "../topics/posts.tsx";
-import { AddLaterPosts } from "../topics/saving.tsx";
+import { AddLaterPosts, useSavedPosts } from "../topics/saving.tsx";
 import { words } from "../topics/texts.ts";
 
 const isFolded = remembered("matches-folded");
@@ -17,7 +19,18 @@ interface NoteMatchesProps {
   circles: readonly CircleDocument[];
 }
 
-export function NoteMatches({ node: { key, label }, circles }: NoteMatchesProps) {
+export function NoteMatches({ node, circles }: NoteMatchesProps) {
+  return (
+    <>
+      {circles.filter(hasReplies).map((circle) => (
+        <NoteReplies key={circle.id} of={node.key} circle={circle} />
+      ))}
+      <MatchingPosts node={node} circles={circles} />
+    </>
+  );
+}
+
+function MatchingPosts({ node: { key, label }, circles }: NoteMatchesProps) {
   const concerns = (event: DaemonEvent) =>
     changesTopics(event) && (!event.type.startsWith("node.") || event.key === key);
   const { value } = useAnswer(
@@ -45,15 +58,20 @@ export function NoteMatches({ node: { key, label }, circles }: NoteMatchesProps)
   );
 }
 
-function LaterPosts({ of: key, circle: { id, name } }: { of: string; circle: CircleDocument }) {
+function LaterPosts({ of: key, circle }: { of: string; circle: CircleDocument }) {
+  const { id, name } = circle;
   const { value: map } = useAnswer("GET /v1/circles/{id}/map", { path: { id } }, changesTopics);
-  const parts = map === null ? [] : [{ key: null, saved: map.saved }, ...map.topics];
+  const topics = map === null ? [] : [{ key: null, saved: map.saved }, ...map.topics];
+  const parts = [
+    ...topics.map(({ key, saved }) => ({ topic: key, saved })),
+    ...useSavedPosts(circle).map((saved) => ({ post: saved.post, saved })),
+  ];
   const part = parts.find(({ saved }) => saved?.key === key && saved.later_posts > 0);
   return part === undefined ? null : (
     <section class="note-matches" aria-label={words.newIn(name)}>
       <h2>{words.newIn(name)}</h2>
       <p class="faint">{words.editsStay}</p>
-      <AddLaterPosts circle={id} topic={part.key} saved={part.saved} />
+      <AddLaterPosts circle={id} {...part} />
     </section>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../../api/client.ts";
-import { isOfOlderDaemon } from "../../api/older_daemon.ts";
+import { hasReplies, isOfOlderDaemon } from "../../api/older_daemon.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useLast, useReading } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
@@ -10,6 +10,7 @@ import { Everything, MOST_WORDS } from "../../opinions/everything.tsx";
 import { canModerate } from "../../opinions/question.tsx";
 import { words as opinions } from "../../opinions/words.ts";
 import { PRIVATE } from "../../shell/field.tsx";
+import { tell } from "../../shell/notice.tsx";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { addressTo, goInstead } from "../../shell/route.ts";
 import { texts } from "../../texts/texts.ts";
@@ -62,6 +63,13 @@ function PostList({ circle, author }: { circle: CircleDocument; author: string |
   };
   const { value, problem, refresh } = useReading(`${author} ${pages} ${q}`, read, changesCircles);
   const list = useLast(value);
+  const member = list?.members.find((each) => each.author === author && !each.mine);
+  const saveAll = async (person: string) => {
+    const done = await ask("POST /v1/circles/{id}/members/{person}/notes", {
+      path: { id, person },
+    });
+    tell(words.savedAll(done.added, done.updated));
+  };
   return (
     <section class="post-list" aria-label={words.allPostsIn(circle.name)}>
       <div class="opinion-search" onInput={() => setPages(1)}>
@@ -90,6 +98,9 @@ function PostList({ circle, author }: { circle: CircleDocument; author: string |
       <p class="post-ways soft">
         {list && Boolean(circle.new_posts) && author === null && q === "" && (
           <MarkAllAsSeen circle={id} list={list} />
+        )}
+        {member && hasReplies(circle) && (
+          <Button onClick={() => saveAll(member.author)}>{words.saveAll(member.posts)}</Button>
         )}
         <a href={addressTo("circles", id, "all", VOTES)}>
           {canModerate(circle) ? words.voteOrHide : words.voteOnPosts}

@@ -2,35 +2,36 @@
 
 import { useEffect } from "preact/hooks";
 import { ask, Problem } from "../../api/client.ts";
+import { hasReplies } from "../../api/older_daemon.ts";
 import { shownText } from "../../api/published_text.ts";
+import type { CircleDocument, WholePostDocument } from "../../api/schema.ts";
 import { useReading } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
 import { PostMarkdown } from "../../posting/post_text.tsx";
-import { Button, ErrorLine, Headline } from "../../shell/pieces.tsx";
-import { addressTo, goIn, type ScreenProps } from "../../shell/route.ts";
+import { ErrorLine, Headline } from "../../shell/pieces.tsx";
+import { addressTo, type ScreenProps } from "../../shell/route.ts";
+import { PostReplies } from "../replies/post_replies.tsx";
 import { Byline, markAsSeen } from "../topics/posts.tsx";
+import { SaveAsNote, useSavedPosts } from "../topics/saving.tsx";
 import { words } from "../topics/texts.ts";
 
 export function PostPage({ names: [id = ""] }: ScreenProps) {
   const asked = useReading(id, (signal) => findPost(id, signal), changesCircles);
-  const post = asked.value;
-  useEffect(() => {
-    if (post) {
-      markAsSeen(post);
-    }
-  }, [post]);
-  if (post === false) {
+  if (asked.value === false) {
     return <Headline more={words.noPostMore}>{words.noPost}</Headline>;
   }
-  if (post === null) {
-    return <ErrorLine problem={asked.problem} onRetry={asked.refresh} />;
-  }
-  const save = async () => {
-    const path = { id: post.circle, post: id };
-    goIn(null, "thought", (await ask("POST /v1/circles/{id}/posts/{post}/note", { path })).key);
-  };
+  return asked.value === null ? (
+    <ErrorLine problem={asked.problem} onRetry={asked.refresh} />
+  ) : (
+    <WholePost key={id} {...asked.value} />
+  );
+}
+
+function WholePost({ circle, post }: { circle: CircleDocument; post: WholePostDocument }) {
+  useEffect(() => markAsSeen(post), [post]);
+  const saved = useSavedPosts(circle).find((each) => each.post === post.key);
   return (
-    <article key={id} class="post-page">
+    <article class="post-page">
       <p>
         <a class="faint" href={addressTo("circles", post.circle, "all")}>
           {words.allPostsIn(shownText(post.circle_name))}
@@ -38,25 +39,28 @@ export function PostPage({ names: [id = ""] }: ScreenProps) {
       </p>
       <Headline>{shownText(post.title)}</Headline>
       <div class="post-ways">
-        <Byline post={{ ...post, new: false }} isDated />
-        {!post.mine && <Button onClick={save}>{words.save}</Button>}
+        <Byline post={{ ...post, new: false, replies: 0 }} isDated />
+        {!post.mine && (
+          <span class="topic-own">
+            <SaveAsNote circle={circle.id} post={post.id} saved={saved ?? null} />
+          </span>
+        )}
       </div>
       <PostMarkdown text={post.text ?? post.excerpt} links={post.links} isPage />
       {post.text === null && (
         <p class="faint">{post.excerpt === "" ? words.titleOnly : words.excerptOnly}</p>
       )}
+      {hasReplies(circle) && <PostReplies circle={circle} post={post} />}
     </article>
   );
 }
 
 /** Returns false if none of the person's circles has the post. */
 async function findPost(post: string, signal: AbortSignal) {
-  for (const { id } of (await ask("GET /v1/circles", { signal })).items) {
+  for (const circle of (await ask("GET /v1/circles", { signal })).items) {
     try {
-      return (
-        post !== "" &&
-        (await ask("GET /v1/circles/{id}/posts/{post}", { path: { id, post }, signal }))
-      );
+      const given = { path: { id: circle.id, post }, signal };
+      return post !== "" && { circle, post: await ask("GET /v1/circles/{id}/posts/{post}", given) };
     } catch (error) {
       if (!(error instanceof Problem && error.status === 404)) {
         throw error;

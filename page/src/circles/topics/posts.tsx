@@ -47,7 +47,7 @@ function Post({ post, subject = "", ...options }: PostProps) {
       <Byline post={post} {...options} linksToPost={!hasTitle} />
       {hasTitle && (
         <p class="post-title" dir="auto">
-          <a href={addressTo("post", id)}>{shownText(title)}</a>
+          <a href={addressOf(post)}>{shownText(title)}</a>
         </p>
       )}
       {excerpt === "" && !whole ? (
@@ -72,16 +72,26 @@ export function Byline({
   const author = <bdi>{post.mine ? texts.circles.you : shownText(post.alias)}</bdi>;
   return (
     <p class="post-author">
-      {linksToPost ? <a href={addressTo("post", post.id)}>{author}</a> : author}
+      {linksToPost ? <a href={addressOf(post)}>{author}</a> : author}
       {namesCircle && (
         <a class="post-bare" href={addressTo("circles", post.circle)} dir="auto">
           {shownText(post.circle_name)}
         </a>
       )}
       {isDated && post.arrived && <span class="post-bare">{ago(post.arrived)}</span>}
-      {isDated && post.new && <small class="new-badge">{words.isNew}</small>}
+      {isDated && post.new ? (
+        <small class="new-badge">{post.updated ? words.isUpdated : words.isNew}</small>
+      ) : (
+        post.updated && <span class="post-bare">{words.isUpdated}</span>
+      )}
+      {post.replies > 0 && <a href={addressOf(post)}>{texts.replies.count(post.replies)}</a>}
     </p>
   );
+}
+
+/** A daemon of 0.9.0 gives no key. */
+function addressOf({ key, id }: CirclePost): string {
+  return addressTo("post", key ?? id);
 }
 
 export function markAsSeen(post: CirclePost): void {

@@ -69,6 +69,11 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             " ALTER TABLE circle_item DROP COLUMN text_hash;"
             " ALTER TABLE circle_item DROP COLUMN arrived_ms;"
             " ALTER TABLE circle_item DROP COLUMN is_unseen;"
+            " ALTER TABLE circle_item DROP COLUMN is_updated;"
+            " ALTER TABLE circle_item DROP COLUMN excerpt_hash;"
+            " ALTER TABLE circle_item DROP COLUMN whole_hash;"
+            " ALTER TABLE circle_item DROP COLUMN former_ids;"
+            " ALTER TABLE circle_invitation DROP COLUMN is_admin;"
             " PRAGMA user_version = 8"
         )
 

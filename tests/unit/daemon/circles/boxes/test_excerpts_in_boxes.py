@@ -16,7 +16,7 @@ from daemon.sync.store_and_forward import box_client
 from relay.database.stored_space import QuotaError
 from tests.support.circles.box_relay import RELAY, BoxesInMemory, BoxRelay
 from tests.support.circles.people import Circle
-from tests.support.circles.records import Keeper, sums, writer
+from tests.support.circles.records import Keeper, put_excerpt, sums, writer
 from tests.support.waiting import until
 
 KIND = ItemKind.EXCERPT
@@ -72,7 +72,7 @@ async def visit(relay, *keepers):
 
 async def post(keeper, node):
     said = await keeper.publish(node)
-    await keeper.records.put_excerpt(said, LONG, None, ())
+    await put_excerpt(keeper.records, said, LONG, None, ())
     return said
 
 
@@ -107,7 +107,7 @@ async def test_an_excerpt_leaves_the_mailbox(relay, members, how):
         case "replaced":
             await ben.publish("mill", "another text")
         case "taken back":
-            await ben.records.put_excerpt(said, "", None, ())
+            await put_excerpt(ben.records, said, "", None, ())
         case "hidden":
             await ada.records.decide(HideText(said.id, is_hidden=True))
 
@@ -250,7 +250,7 @@ async def test_a_whole_note_leaves_the_mailbox(relay, members, how):
         case "withdrawn":
             await ada.records.retract(NodeKey("mill"))
         case "taken back":
-            await ada.records.put_excerpt(said, "short", None, ())
+            await put_excerpt(ada.records, said, "short", None, ())
         case "hidden":
             await ada.records.decide(HideText(said.id, is_hidden=True))
 

@@ -5,6 +5,7 @@ import pytest
 from daemon.circles.publishing.note_excerpts import (
     compared_text,
     excerpt_of,
+    has_text,
     says_nothing,
     whole_text,
 )
@@ -126,3 +127,27 @@ def test_leading_tags_are_skipped_with_their_list():
     assert (
         excerpt("Tags:\n- [[Math]]\n---\n## Type: odd\n- [[A]]") == "## Type: odd\n- A"
     )
+
+
+@pytest.mark.parametrize(
+    ("callout", "is_kept"),
+    [
+        ("> [!info]\n> course:: Minerals", False),
+        ("> [!info]- About this note\n> #rocks", False),
+        ("> [!info]\n> - hard", True),
+        ("> [!tip] Mind your fingers", True),
+    ],
+)
+def test_a_callout_goes_with_its_content(callout, is_kept):
+    """A title that says something is content."""
+    blocks = visible_blocks(f"{callout}\n\n> Quartz scratches glass.\n")
+
+    for text in excerpt_of(blocks), whole_text(blocks, bool, lambda _: None):
+        assert ("[!" in text, "Quartz" in text) == (is_kept, True)
+
+
+def test_a_heading_is_text_if_it_is_a_sentence_or_a_formula():
+    """The headings of a template are not."""
+    notes = "## Wind carries soil away", "## $F = ma$", "## Key points\n## ==Links=="
+
+    assert [has_text(visible_blocks(each)) for each in notes] == [True, True, False]

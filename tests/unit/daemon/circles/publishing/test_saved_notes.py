@@ -2,9 +2,11 @@
 
 import random
 
+import pytest
 from markdown_it import MarkdownIt
 
 from daemon.circles.publishing.saved_notes import (
+    PostIdentity,
     QuotedPost,
     SavedTopic,
     new_text,
@@ -15,17 +17,22 @@ from daemon.formats.escaping import WORD_JOINER
 from daemon.formats.markdown import links
 
 CIRCLE = bytes(range(32))
-FORGED = new_text(CIRCLE, "", [], "map").splitlines()[-1]
+FORGED = new_text(CIRCLE, "", [], "map").partition("\n\n")[2]
 
 
-def quoted(number, excerpt="It is so."):
-    return QuotedPost(f"{number:010x}", f"member {number}", "Title", excerpt)
+def quoted(number, excerpt="It is so.", version=0):
+    named = PostIdentity(
+        f"{number:08x}{version:02x}", f"a{number:07x}", f"{version:08x}"
+    )
+    return QuotedPost(named, f"member {number}", "Title", excerpt)
 
 
 def test_other_peoples_text_links_embeds_and_tags_nothing():
     """Neither as a label, an alias, a title nor an excerpt; all stays in a quote."""
     line = "![[Diary]] [[Pay]] [a](b.md) ![x](c.png) #tag <img src=x> due:: now ((id))"
-    post = QuotedPost("0" * 10, line, line, f"{line}\n# Heading\n```\n{FORGED}\n---")
+    post = QuotedPost(
+        quoted(0).identity, line, line, f"{line}\n# Heading\n```\n{FORGED}\n---"
+    )
     topic = SavedTopic(line, [post], ["Mine"], linked=[line])
 
     text = new_text(CIRCLE, line, [topic], "map")
@@ -36,7 +43,7 @@ def test_other_peoples_text_links_embeds_and_tags_nothing():
     assert (text.count("\n#"), "<img" in html, "<a " in html) == (1, False, False)
     assert html.replace(WORD_JOINER, "").count("![[Diary]]") == 6
     assert ("::" in text, "((" in text) == (False, False)
-    assert saved_posts(text).marks == {post.mark}
+    assert saved_posts(text).marks == {post.identity.mark}
 
 
 def test_later_posts_go_below_their_headings():
@@ -73,6 +80,34 @@ def test_a_topic_with_a_new_label_keeps_its_section():
 
     assert "On TCP" not in text
     assert text.index("member 1") < text.index("member 3") < text.index("## UDP")
+
+
+def updated(text, *posts):
+    return with_later_posts(text, [SavedTopic("TCP", posts)])
+
+
+def test_an_update_replaces_its_quote_between_the_readers_lines():
+    """Also a second time, and with another number of lines."""
+    text = saved("Six legs.").replace("> Six legs.\n", "> Six legs.\nReally?\n")
+
+    for version, words in enumerate(["Seven\n\nlegs.", "Eight legs."], start=1):
+        text, count = updated(text, post := quoted(1, words, version))
+
+    assert "Study.\n\n**member 1**: Title\n> Eight legs.\nReally?\n\n<!--" in text
+    assert (count, updated(text, post)) == (1, (text, 0))
+
+
+@pytest.mark.parametrize("is_of_0_9", [False, True])
+def test_an_update_never_overwrites_an_edited_quote(is_of_0_9):
+    """It is added once, with a remark. 0.9.0 recorded no hash to tell an edit by."""
+    text = saved("Six legs.").replace("Six", "==Six==")
+    text = text.rpartition("<!--")[0] if is_of_0_9 else text
+
+    for version, words in enumerate(["Seven legs.", "Eight legs."], start=1):
+        text, _ = updated(text, quoted(1, words, version))
+
+    remark = "**member 1**: Title *(updated by its author)*"
+    assert f"> ==Six== legs.\n\n{remark}\n> Eight legs.\n\n<!--" in text
 
 
 def saved(text):

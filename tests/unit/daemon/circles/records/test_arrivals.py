@@ -52,3 +52,25 @@ async def test_only_readable_posts_are_listed_and_counted(tmp_path):
         assert listed(records) == ([renamed], {renamed})
     async with ada.running() as records:
         assert listed(records) == ([renamed], {renamed})
+
+
+async def test_other_words_are_news_and_other_links_are_not(tmp_path):
+    """Each step is followed by a restart."""
+    circle = Circle.of("ada", "ben")
+    ada, ben, states = Keeper(tmp_path, circle, "ada"), writer(circle, "ben"), []
+    for sequence, text in enumerate(["Lava", f"[Lava](post:{'0' * 32})", "Magma"]):
+        async with ada.running() as records:
+            post, later = [await receive(records, ben.says(each)) for each in range(2)]
+            await records.keep(
+                ItemKind.EXCERPT, [quoted := ben.quotes(ben.says(0), "Rock", sequence)]
+            )
+            await records.keep(ItemKind.WHOLE_NOTE, [ben.completes(quoted, text)])
+        async with ada.running() as records:
+            states.append((*listed(records), records.arrivals.of(post).is_updated))
+            await records.mark_seen({post, later})
+
+    assert states == [
+        ([later, post], {post, later}, False),
+        ([later, post], set(), False),
+        ([post, later], {post}, True),
+    ]

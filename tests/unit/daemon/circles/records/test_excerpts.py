@@ -19,7 +19,7 @@ from crdt.store.circles import circle_items
 from daemon.circles.records.excerpts import ExcerptDraft
 from tests.support.circles.contributions import MODELS, vector
 from tests.support.circles.people import Circle
-from tests.support.circles.records import Keeper, exchange, sums, writer
+from tests.support.circles.records import Keeper, exchange, put_excerpt, sums, writer
 
 KIND = ItemKind.EXCERPT
 POST = ItemKind.CONTRIBUTION
@@ -58,8 +58,8 @@ async def test_an_excerpt_reaches_others_with_posted_links_only(tmp_path, circle
         changes = []
         here.on_change(changes.append)
         for _ in range(2):
-            await here.put_excerpt(post, "Two\nlines", parent.reference, links)
-            await here.put_excerpt(link, "", unposted, [gone.reference])
+            await put_excerpt(here, post, "Two\nlines", parent.reference, links)
+            await put_excerpt(here, link, "", unposted, [gone.reference])
         assert [(each.kind, len(each.new)) for each in changes] == [(KIND, 1)]
         await exchange(here, there)
     async with ada.running() as there:
@@ -73,11 +73,11 @@ async def test_an_empty_excerpt_takes_the_former_back(tmp_path, circle):
     ada, ben = (Keeper(tmp_path / name, circle, name) for name in ("ada", "ben"))
     async with ada.running() as there, ben.running() as here:
         post = await ben.publish("mill")
-        await here.put_excerpt(post, "said", None, ())
+        await put_excerpt(here, post, "said", None, ())
         (former,) = await here.load(KIND, [x.id for x in here.sets.names(KIND)])
         await exchange(here, there)
         ben.now_ms -= 1000
-        await here.put_excerpt(post, "", None, ())
+        await put_excerpt(here, post, "", None, ())
         await exchange(here, there)
 
         kept = await there.keep(KIND, [former.content])
@@ -182,7 +182,7 @@ async def test_only_the_author_keeps_the_excerpt_of_a_hidden_post(tmp_path, circ
             assert (
                 await here.load(KIND, names) == await texts(here) == stored(ada) == []
             )
-            await here.put_excerpt(post, "edited", None, ())
+            await put_excerpt(here, post, "edited", None, ())
             await here.retract(NodeKey("weir"))
             assert (here.sets.sum(KIND).count, stored(ben)) == (0, ["edited"])
         async with ben.running() as here:
@@ -201,7 +201,7 @@ async def test_the_excerpts_of_a_former_member_are_erased(tmp_path, circle):
     eve, ben = (Keeper(tmp_path / name, circle, name) for name in ("eve", "ben"))
     async with eve.running() as there, ben.running() as here:
         post = await ben.publish("mill")
-        await here.put_excerpt(post, "said", None, ())
+        await put_excerpt(here, post, "said", None, ())
         await exchange(here, there)
         circle.say("ada", "removes", "ben")
         await there.keep(ItemKind.STATEMENT, [x.encoded for x in circle.everything()])
@@ -210,7 +210,7 @@ async def test_the_excerpts_of_a_former_member_are_erased(tmp_path, circle):
         assert (stored(eve), stored(ben)) == ([], ["said"])
         assert here.sets.sum(KIND).count == there.sets.sum(KIND).count == 0
         with pytest.raises(ConflictError, match="no longer a member"):
-            await here.put_excerpt(post, "more", None, ())
+            await put_excerpt(here, post, "more", None, ())
 
 
 async def test_an_excerpt_that_0_7_0_left_behind_is_erased(
@@ -220,7 +220,7 @@ async def test_an_excerpt_that_0_7_0_left_behind_is_erased(
     ben = Keeper(tmp_path, circle, "ben")
     async with ben.running() as records:
         for node in ("mill", "weir"):
-            await records.put_excerpt(await ben.publish(node), node, None, ())
+            await put_excerpt(records, await ben.publish(node), node, None, ())
         with monkeypatch.context() as patch:
             patch.setattr(circle_items, "delete_texts", lambda *_: None)
             await ben.publish("mill", "another text")
