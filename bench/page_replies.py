@@ -38,12 +38,13 @@ _OPEN: Final = """async ({ post, post_title }) => {
 def main() -> None:
     """Measure and print the figures."""
     sys.stdout.write(machine() + "\n")
-    with scratch_folder() as folder, chromium() as browser, ExitStack() as stack:
+    with scratch_folder() as folder, ExitStack() as stack:
         homes = filled_homes(folder, MEMBERS, POSTS, REPLIES)
         founder, reader = (TODAY.serve(stack, each, **WITH_MODEL) for each in homes)
         ticket = ask(founder, "POST", f"{_CIRCLE}/invites", {})["ticket"]
         ask(reader, "POST", "/v1/circles/join", {"ticket": ticket})
         wait_until(lambda: _is_at_rest(reader) and _is_at_rest(founder), 600)
+        browser = stack.enter_context(chromium())
         page = stack.enter_context(signed_in(browser, reader.api))
         for figure in _measure(page, founder):
             sys.stdout.write(figure.line() + "\n")

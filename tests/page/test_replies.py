@@ -67,6 +67,8 @@ def test_a_quoted_mistake_is_corrected_also_in_the_saved_note(browser, circle):
 
         expect(ada.locator(".cm-content")).to_contain_text("lava cools quickly")
         expect(ada.locator(".cm-content")).not_to_contain_text("slowly")
+        expect(ada.locator(".cm-content")).not_to_contain_text("<!--")
+        expect(ada.get_by_text("Update the saved note")).to_have_count(0)
         keep_picture(ada, "replies-saved")
         show(ada, place)
         expect(ada.locator(".reply")).to_contain_text("before the post was updated")

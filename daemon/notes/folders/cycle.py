@@ -44,7 +44,12 @@ from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
 from daemon.notes.folders.late_saves import LateSaves, SaveOutcome
 from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.moved_files import MovedFiles, Neighbour, RecentFiles
+from daemon.notes.folders.moved_files import (
+    MovedFiles,
+    Neighbour,
+    RecentFiles,
+    with_returns,
+)
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import FileAction, MoveFile, TakeFile
@@ -128,8 +133,9 @@ class FolderCycle:
         self._marker = MarkerCheck(disk, graph)
         self.saves: Final = LateSaves(disk, graph, baseline)
         self._moved = MovedFiles(baseline, self._renames, deps.awake_ms)
-        self.arrivals: Final = RecentFiles(deps.awake_ms)
+        self.arrivals: Final = RecentFiles[str](deps.awake_ms)
         """The new files that were just read. The folder that had them may be slower."""
+        self.new_inodes: Final = RecentFiles[int](deps.awake_ms)
         self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
@@ -420,6 +426,7 @@ class FolderCycle:
         actions = plan(known, files, keys)
         if (others := self._deps.others) and not known.is_read_only:
             actions = self._moved.with_moves(actions, others.neighbours)
+            actions = with_returns(actions, self._nodes, files, others.neighbours)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():
@@ -456,6 +463,8 @@ class FolderCycle:
         self.arrivals.add(
             e.path for e in actions if isinstance(e, TakeFile) and e.node is None
         )
+        new = (e for at, e in files.items() if e and at not in self._baseline.paths)
+        self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
         self.saves.note_renamed(e.node for e in actions if isinstance(e, MoveFile))
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
         self._queue(then, files)

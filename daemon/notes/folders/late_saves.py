@@ -110,7 +110,12 @@ class LateSaves:
             return []  # the two notes have swapped their names back
         # An unchanged text may be a copy that was made on purpose.
         is_copy = saved in versions and there is None and path not in self._forwarded
-        if is_copy or not _is_save_of(saved, versions) or _resembles(saved, held):
+        # A repeated save has no new line, and must not replace the other note either.
+        is_save = _is_save_of(saved, versions) or (
+            (there or path in self._forwarded)
+            and any(_resembles(saved, e) for e in versions)
+        )
+        if is_copy or not is_save or _resembles(saved, held):
             return []
         if not graph.merge(key, Edit(closest(saved, versions), saved)):
             return []

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from posixpath import basename
-from typing import Final, TypeGuard
+from typing import Final, Generic, TypeGuard, TypeVar
 
 import msgspec
 from msgspec.structs import replace
@@ -24,13 +24,17 @@ from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.reconcile.actions import (
     FileAction,
+    FileMoved,
     Forget,
     RemoveNode,
+    TakeFile,
     WriteFile,
 )
+from daemon.notes.folders.reconcile.states import Absence, FolderNodes, Scanned
 from daemon.notes.folders.renamed_files import RenamedFiles
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
+_File = TypeVar("_File", str, int)
 _RECENT_MS: Final = 60_000
 
 
@@ -42,24 +46,26 @@ class Neighbour(msgspec.Struct, frozen=True):
     source: str
     settled: Callable[[], Collection[str]]
     """Returns the paths of its files, except those that are new or have just come."""
+    new_inodes: Callable[[], Collection[int]]
+    """Returns the inodes of the files that have just come."""
 
 
-class RecentFiles:
-    """The paths that were added within the last minute."""
+class RecentFiles(Generic[_File]):
+    """The paths or inodes that were added within the last minute."""
 
     def __init__(self, awake_ms: Callable[[], int]) -> None:
         self._awake_ms = awake_ms
-        self._batches: list[tuple[int, list[str]]] = []
+        self._batches: list[tuple[int, list[_File]]] = []
 
-    def add(self, paths: Iterable[str]) -> None:
-        new = [*paths]
+    def add(self, files: Iterable[_File]) -> None:
+        new = [*files]
         self._batches = self._recent() + [(self._awake_ms(), new)] * bool(new)
 
-    def paths(self) -> set[str]:
-        """Return the paths of the files. Any thread may call it."""
-        return {path for _, paths in self._recent() for path in paths}
+    def all(self) -> set[_File]:
+        """Return the paths or inodes. Any thread may call it."""
+        return {each for _, files in self._recent() for each in files}
 
-    def _recent(self) -> list[tuple[int, list[str]]]:
+    def _recent(self) -> list[tuple[int, list[_File]]]:
         since_ms = self._awake_ms() - _RECENT_MS
         return [each for each in self._batches if each[0] > since_ms]
 
@@ -71,7 +77,7 @@ class MovedFiles:
         self, baseline: Baseline, renames: RenamedFiles, awake_ms: Callable[[], int]
     ) -> None:
         self._baseline, self._renames = baseline, renames
-        self._claimed = RecentFiles(awake_ms)
+        self._claimed = RecentFiles[str](awake_ms)
         """The files that were found: each is the successor of one note only."""
 
     def with_moves(
@@ -92,8 +98,12 @@ class MovedFiles:
             if notes := [e for e in missing if e.node not in found and is_note(e.path)]:
                 with suppress(FolderFaultError, StoreError):
                     found |= self._claim(self._by_text(notes, each, marks))
+        unread: dict[NodeKey, bytes] = {}
+        for each, marks in scans:
+            with suppress(FolderFaultError):
+                unread |= _unread(missing, found, each, marks)
         return [
-            RemoveNode(each.node, found[each.node])
+            RemoveNode(each.node, found[each.node], unread.get(each.node))
             if _is_of_missing_file(each) and each.node in found
             else each
             for each in actions
@@ -110,7 +120,7 @@ class MovedFiles:
         marks: Mapping[str, FileMark],
     ) -> dict[NodeKey, Destination]:
         claimed, notes = (
-            self._claimed.paths(),
+            self._claimed.all(),
             filter(is_note, marks.keys() - folder.settled()),
         )
         new = sorted(
@@ -118,6 +128,32 @@ class MovedFiles:
         )
         found = self._renames.successors(missing, _contents(folder, new)) if new else {}
         return {key: _destination(folder, at, marks[at]) for at, key in found.items()}
+
+
+def with_returns(
+    actions: list[FileAction],
+    nodes: FolderNodes,
+    files: Scanned,
+    neighbours: Callable[[], Sequence[Neighbour]],
+) -> list[FileAction]:
+    """Return `actions` in which a file that is back from another space counts as new.
+
+    As a rename of the note that has left, it would be removed in both spaces.
+    """
+    left = {
+        each: file.mark.inode
+        for each in actions
+        if isinstance(each, FileMoved) and nodes.absent.get(each.node) is Absence.MOVED
+        if (file := files.get(each.path))
+    }
+    visited = {e for each in (neighbours() if left else ()) for e in each.new_inodes()}
+    changed: list[FileAction] = []
+    for each in actions:
+        if isinstance(each, FileMoved) and left.get(each) in visited:
+            changed += Forget(each.node), TakeFile(each.path, None, item_at(each.path))
+        else:
+            changed.append(each)
+    return changed
 
 
 def _place(source: str, item: str) -> str:
@@ -148,6 +184,24 @@ def _by_identity(
         if at := next((paths[each] for each in known if each in paths), None):
             found[entry.node] = _destination(folder, at, marks[at])
     return found
+
+
+def _unread(
+    missing: Sequence[BaselineEntry],
+    found: Mapping[NodeKey, Destination],
+    folder: Neighbour,
+    marks: Mapping[str, FileMark],
+) -> dict[NodeKey, bytes]:
+    """Read the notes that have moved to a folder, and were saved since they synced."""
+    saved = {
+        to.mark: each.node
+        for each in missing
+        if (to := found.get(each.node)) and not each.file.is_renamed(to.mark)
+    }
+    keys = {
+        at: saved[mark] for at, mark in marks.items() if mark in saved and is_note(at)
+    }
+    return {keys[at]: content for at, content in _contents(folder, keys).items()}
 
 
 def _contents(folder: Neighbour, paths: Iterable[str]) -> dict[str, bytes]:

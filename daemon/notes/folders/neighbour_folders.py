@@ -54,6 +54,7 @@ class NeighbourFolders:
                 space.space or PERSONAL,
                 folder.source,
                 partial(_settled, space, folder.path, kept),
+                kept.cycle.new_inodes.all if kept else tuple,
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()
@@ -81,4 +82,4 @@ def _closing() -> Iterator[None]:
 def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
     with _closing():
         entries = space.in_owner(partial(baseline_of, folder=path))
-    return {e.path for e in entries} - (kept.cycle.arrivals.paths() if kept else set())
+    return {e.path for e in entries} - (kept.cycle.arrivals.all() if kept else set())

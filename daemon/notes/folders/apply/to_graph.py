@@ -12,6 +12,7 @@ from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.apply.followup import Followup
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.errors import BlockedFileError
+from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.kinds.handler import (
     Handlers,
@@ -72,6 +73,18 @@ class GraphChanges:
         """Move the nodes of deleted files to the trash."""
         entries = [self._baseline.entries[each.node] for each in actions]
         moved = {each.node: each.moved_to for each in actions}
+        stale = self._graph.intake.stale_saves.loaded_digests(
+            [
+                ReadNote(entry.path, each.moved_to.mark, each.unread, entry)
+                for each, entry in zip(actions, entries, strict=True)
+                if each.moved_to and each.unread is not None
+            ]
+        )
+        # The lines that a stale save lacks then follow it, like a late change.
+        entries = [
+            replace(e, digest=stale[e.node], state=b"") if e.node in stale else e
+            for e in entries
+        ]
         edited = self._graph.remove(entries, moved) if entries else ()
         for entry in entries:
             if entry.node in edited:

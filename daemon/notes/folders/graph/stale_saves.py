@@ -59,6 +59,8 @@ class SaveOrigin(msgspec.Struct, frozen=True):
     """The base of the merge."""
     dropped: Sequence[dict[str, Any]] = ()
     """If the save wins over changes that it lacks: their conflict records, as JSON."""
+    loaded: bytes | None = None
+    """In that case, the content from before these changes."""
 
 
 class StaleSaves:
@@ -108,7 +110,23 @@ class StaleSaves:
             return SaveOrigin(held)
         dropped = _dropped(base, saved, held, listed)
         # What no conflict can hold must stay in the note.
-        return SaveOrigin(base) if dropped is None else SaveOrigin(held, dropped)
+        return SaveOrigin(base) if dropped is None else SaveOrigin(held, dropped, base)
+
+    def loaded_digests(self, files: Sequence[ReadNote]) -> dict[NodeKey, bytes]:
+        """Return the digests of the outdated contents on which some saves are based."""
+
+        def find(replica: Replica) -> Iterator[tuple[NodeKey, bytes]]:
+            for read in files:
+                if read.agreed and (held := self._source.content(replica, read.agreed)):
+                    origin = self.origin_of(replica, read, held)
+                    # A repeated stale save is its own base, and no version of the note.
+                    if (loaded := origin.loaded or origin.base) not in (
+                        held,
+                        read.content,
+                    ):
+                        yield read.agreed.node, content_digest(loaded)
+
+        return self._in_owner(lambda replica: dict(find(replica))) if files else {}
 
     def _count_repeat(self, key: NodeKey, read: ReadNote) -> int:
         digest = content_digest(read.content)

@@ -46,6 +46,8 @@ class RemoveNode(msgspec.Struct, frozen=True):
     node: NodeKey
     moved_to: Destination | None = None
     """Where the file is now, if it moved to another space."""
+    unread: bytes | None = None
+    """The content of that file, if it is a note that was saved since its last sync."""
 
 
 class FileMoved(msgspec.Struct, frozen=True):
