@@ -17,6 +17,7 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final, TypeAlias
 
+from crdt.circle_records.items import ItemKind, SetSum
 from crdt.errors import FractalityError
 from crdt.graph.events import Event
 from crdt.ids import CircleId
@@ -49,6 +50,7 @@ class LiveResults:
         self._owner = owner
         self._is_watched = is_watched
         self._changed: dict[CircleId, Circle] = {}
+        self._replies: dict[CircleId, SetSum] = {}
         self._events: asyncio.Queue[list[Event]] = asyncio.Queue()
         self._is_due = asyncio.Event()
 
@@ -56,6 +58,11 @@ class LiveResults:
         """Queue a changed circle for `run`, which may recompute its consensus."""
         self._changed[circle.id] = circle
         self._is_due.set()
+        # Replies are no part of the consensus, and so do not wait for it.
+        replies = circle.records.sets.sum(ItemKind.REPLY)
+        if replies != self._replies.get(circle.id, SetSum()):
+            self._replies[circle.id] = replies
+            self._tell_changed(circle)
 
     def tell(self, circle: CircleId, changes: Changes) -> None:
         """Queue events about changed consensus nodes for watchers; return at once."""
@@ -90,6 +97,9 @@ class LiveResults:
                 await bridge.refresh(circle)
         except FractalityError as error:
             logger.warning("could not compute a consensus: %s", type(error).__name__)
+        self._tell_changed(circle)
+
+    def _tell_changed(self, circle: Circle) -> None:
         if self._is_watched():
             event = Event(CIRCLE_CHANGED, "", circle=circle.id.hex())
             self._events.put_nowait([event])
