@@ -1,18 +1,14 @@
-"""Measures consensus across languages: `python -m bench.languages FOLDER`.
+"""Measures topics in other languages: `python -m bench.languages FOLDER`.
 
-It reads xSID (`--help` says where to get it): requests that people translated, each
-with its intent. Each request is drawn from one of four languages, ten times. The
-figures are B-cubed F and precision.
+xSID has requests that people translated, each with its intent. Each request is drawn
+from one of four languages, ten times. The figures are B-cubed F and precision.
 
-What is tried against the gap would be a new rule, or a view above the nodes:
-
-- `centred`: the mean of each language is subtracted. The languages are known here; a
-  circle would have to guess them.
-- `lower`: the thresholds of the preset `strict`, or of `broad`.
-- `merged`: nodes whose centroids are close are shown as one.
+Obsidian's help has pages on different subjects, in many languages. Their titles should
+form no topic. A low threshold raises F and joins them, so read both figures together.
 """
 
 import json
+import re
 import sys
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -22,43 +18,81 @@ from typing import Final
 
 import numpy as np
 
-from bench.public_data import XSID, DataParser
+from bench.public_data import OBSIDIAN_HELP, XSID, DataParser
 from bench.resonance import CIRCLE, FOUNDERS, bcubed, embed, records_of
 from consensus.embedding.model_folder import find_model
-from consensus.embedding.published_models import MULTILINGUAL
 from consensus.embedding.tensor_file import Tensor
-from consensus.rule.exact import closeness, decoded_centres
 from consensus.rule.parameters import Preset
 from consensus.rule.resonance import consensus
 
-_LANGUAGES: Final = ("en", "de", "it", "zh")
+_OF_REQUESTS: Final = ("en", "de", "it", "zh")
+_OF_TITLES: Final = ("en", "de", "tr", "ru", "zh", "ko", "ar", "th")
 _DRAWS: Final = 10
-_WAYS: Final = {
-    "rc1m": (Preset.MULTILINGUAL, False, None),
-    "centred": (Preset.MULTILINGUAL, True, None),
-    "lower: strict": (Preset.STRICT, False, None),
-    "lower: broad": (Preset.BROAD, False, None),
-    "merged from .70": (Preset.MULTILINGUAL, False, 7000),
-    "merged from .50": (Preset.MULTILINGUAL, False, 5000),
-}
+_PERMALINK: Final = re.compile(r"(?m)^permalink: *(.*)")
+_WORD_START: Final = re.compile(r"\b(?!(?:and|the|for|from|your|with)\b)\w{3,5}")
 
 
 def main() -> int:
-    """Measure and print a line of JSON for each way; return the exit status."""
-    parser = DataParser("bench.languages", XSID)
+    """Measure and print a line of JSON for each preset; return the exit status."""
+    parser = DataParser("bench.languages", XSID, OBSIDIAN_HELP)
     data = parser.checked(parser.parse_args().folder)
-    model = find_model(MULTILINGUAL.name)
-    files = {each: data / XSID.path / f"{each}.test.conll" for each in _LANGUAGES}
-    if model is None or not all(each.is_file() for each in files.values()):
-        absent = "the multilingual model" if model is None else XSID.missing_from(data)
-        sys.stdout.write(json.dumps({"what": "languages", "absent": absent}) + "\n")
-        return 0
-    intents = _field(files["en"], "intent")
-    vectors = {each: embed(model, _field(path, "text")) for each, path in files.items()}
-    for way in _WAYS:
-        figures = {"way": way, **_figures(way, vectors, intents)}
-        sys.stdout.write(json.dumps({"what": "languages", **figures}) + "\n")
+    for preset in Preset.STRICT, Preset.MULTILINGUAL, Preset.GRANITE:
+        line: dict[str, object] = {"what": "languages", "preset": preset.name.lower()}
+        if (model := find_model(preset.value.model)) is None:
+            line["absent"] = f"the model {preset.value.model}"
+        else:
+            line |= _of_requests(data, model, preset) | _of_titles(data, model, preset)
+        sys.stdout.write(json.dumps(line) + "\n")
     return 0
+
+
+def _of_requests(data: Path, model: Path, preset: Preset) -> dict[str, object]:
+    files = [data / XSID.path / f"{each}.test.conll" for each in _OF_REQUESTS]
+    if not all(each.is_file() for each in files):
+        return {"requests": XSID.missing_from(data)}
+    intents = _field(files[0], "intent")
+    every = np.stack([embed(model, _field(each, "text")) for each in files])
+    count, dice = len(intents), np.random.default_rng(1)
+    draws = [dice.integers(len(every), size=count) for _ in range(_DRAWS)]
+    figures = {}
+    for name, chosen in (("english", [np.zeros(count, int)]), ("mixed", draws)):
+        found = [_topics(every[x, np.arange(count)], preset) for x in chosen]
+        figures[f"{name}_bcubed_f"] = fmean(bcubed(each, intents) for each in found)
+        figures[f"{name}_precision"] = fmean(_precision(x, intents) for x in found)
+    return {name: round(value, 3) for name, value in figures.items()}
+
+
+def _of_titles(data: Path, model: Path, preset: Preset) -> dict[str, object]:
+    titles = {each: _titles(data / OBSIDIAN_HELP.path / each) for each in _OF_TITLES}
+    pages = [
+        e for e in _unrelated(titles["en"]) if all(e in x for x in titles.values())
+    ]
+    if not pages:
+        return {"titles": OBSIDIAN_HELP.missing_from(data)}
+    joined = {
+        language: sum(map(len, _topics(embed(model, [own[e] for e in pages]), preset)))
+        for language, own in titles.items()
+    }
+    return {"titles": len(pages), "in_a_topic": joined}
+
+
+def _titles(folder: Path) -> dict[str, str]:
+    """Return the titles of a language's pages, by their permalinks."""
+    return {
+        found[1]: path.stem
+        for path in sorted(folder.rglob("*.md"))
+        if (found := _PERMALINK.search(path.read_text("utf-8")))
+    }
+
+
+def _unrelated(titles: Mapping[str, str]) -> list[str]:
+    """Return the permalinks of pages whose English titles share no word."""
+    pages, used = [], set[str]()
+    for page, title in titles.items():
+        if used.isdisjoint(words := _WORD_START.findall(title.lower())):
+            pages.append(page)
+            used.update(words)
+    return pages
 
 
 def _field(path: Path, name: str) -> list[str]:
@@ -67,32 +101,11 @@ def _field(path: Path, name: str) -> list[str]:
     return [line.removeprefix(start) for line in lines if line.startswith(start)]
 
 
-def _figures(
-    way: str, vectors: Mapping[str, Tensor], intents: Sequence[str]
-) -> dict[str, float]:
-    preset, is_centred, merge = _WAYS[way]
-    every = np.stack([x - x.mean(axis=0) * is_centred for x in vectors.values()])
-    count, dice = len(intents), np.random.default_rng(1)
-    draws = [dice.integers(len(every), size=count) for _ in range(_DRAWS)]
-    figures = {}
-    for name, chosen in (("english", [np.zeros(count, int)]), ("mixed", draws)):
-        found = [_groups(every[x, np.arange(count)], preset, merge) for x in chosen]
-        figures[f"{name}_bcubed_f"] = fmean(bcubed(each, intents) for each in found)
-        figures[f"{name}_precision"] = fmean(_precision(x, intents) for x in found)
-    return {name: round(value, 3) for name, value in figures.items()}
-
-
-def _groups(floats: Tensor, preset: Preset, merge: int | None) -> list[list[int]]:
-    records = records_of([{"text": "a request"}] * len(floats), floats)
+def _topics(floats: Tensor, preset: Preset) -> list[list[int]]:
+    records = records_of([{"text": "a post"}] * len(floats), floats)
     numbers = {record.id: number for number, record in enumerate(records)}
     nodes = consensus(CIRCLE, preset, FOUNDERS, records).nodes
-    ordered = sorted(nodes, key=lambda node: (-len(node.members), node.key))
-    centres = decoded_centres([node.centroid for node in ordered])
-    groups: dict[int, list[int]] = {}
-    for at, close in enumerate(closeness(centres, centres)):
-        head = next((x for x in groups if merge and close[x] >= merge), at)
-        groups.setdefault(head, []).extend(numbers[x] for x in ordered[at].members)
-    return [*groups.values()]
+    return [[numbers[each] for each in node.members] for node in nodes]
 
 
 def _precision(groups: Sequence[Sequence[int]], intents: Sequence[str]) -> float:

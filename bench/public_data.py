@@ -78,6 +78,12 @@ XSID: Final = DataSet(
     "The files en.test.conll, de.test.conll, it.test.conll and zh.test.conll of one"
     " version in the folder data.",
 )
+OBSIDIAN_HELP: Final = DataSet(
+    "obsidian-help",
+    "Obsidian's help, in many languages",
+    "https://github.com/obsidianmd/obsidian-help",
+    "A copy of the repository. The documented figures use the commit fa179e91.",
+)
 FOAM_NOTES: Final = DataSet(
     "vault",
     "the documentation of Foam (MIT)",

@@ -35,7 +35,7 @@ from bench.public_data import BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Beside, machine
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.numpy_encoder import NumpyEncoder
-from consensus.embedding.published_models import MULTILINGUAL
+from consensus.embedding.published_models import GRANITE
 from consensus.embedding.tensor_file import Tensor
 from consensus.records.contribution import (
     Contribution,
@@ -138,14 +138,14 @@ def records_of(rows: Sequence[Mapping[str, Any]], floats: Tensor) -> list[Contri
 def _quality_of_languages(
     name: str, rows: Sequence[Mapping[str, Any]], beside: Beside
 ) -> None:
-    """Print the figures of the multilingual model beside those of the English one."""
-    model = find_model(MULTILINGUAL.name)
+    """Print the figures of the model for other languages beside the English one's."""
+    model = find_model(GRANITE.name)
     if model is None:
-        _tell(name, absent="'fractality model --download multilingual' installs it")
+        _tell(name, absent="'fractality model --download granite' installs it")
         return
     records = records_of(rows, embed(model, [row["text"] for row in rows]))
     classes = [row["intent"] for row in rows]
-    _grouping(name, classes, records, Preset.MULTILINGUAL, beside)
+    _grouping(name, classes, records, Preset.GRANITE, beside)
 
 
 def _quality(

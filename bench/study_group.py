@@ -27,7 +27,6 @@ from bench.study_vaults import StudyPost, posts_of
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.numpy_encoder import NumpyEncoder
 from consensus.embedding.onnx_encoder import OnnxEncoder
-from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
 from consensus.records.contribution import contribute
 from consensus.rule.invitations import InviteTree
 from consensus.rule.parameters import Preset
@@ -58,7 +57,7 @@ class StudyCircle:
     def __init__(self, rows: Sequence[StudyPost], preset: Preset, model: Path) -> None:
         self.judged: Final = [each.judged for each in rows]
         self.dimension: Final = preset.value.dimension
-        self._rows, self._model, self._exact = rows, model, NumpyEncoder(model)
+        self._rows, self._exact = rows, NumpyEncoder(model)
         drafts = [each.offered.draft for each in rows]
         self._titles = self._embedded(self._exact.encode, (e.title for e in drafts))
         at = {(e.judged.person, e.offered.draft.source): n for n, e in enumerate(rows)}
@@ -105,7 +104,7 @@ class StudyCircle:
             for n, each in enumerate(self._rows)
         ]
         texts = [e.compared for e in notes] + [e.compared for e in self.posts]
-        approximate = OnnxEncoder(self._exact, self._model, 1).encode
+        approximate = OnnxEncoder(self._exact, 1).encode
         self.vectors = self._titles | self._embedded(approximate, filter(None, texts))
         people = sorted({each.person for each in self.judged})
         return [self._comparison(person, notes) for person in people]
@@ -137,17 +136,18 @@ def main() -> int:
     parser = argparse.ArgumentParser("python -m bench.study_group", description=__doc__)
     parser.add_argument("vaults", metavar="VAULT", nargs="+", type=Path)
     parser.add_argument("--book", action="store_true", help="post headings")
-    parser.add_argument("--multilingual", action="store_true", help="use that preset")
+    presets = [each.name.lower() for each in Preset]
+    parser.add_argument("--preset", choices=presets, default="strict")
     parser.add_argument("-v", action="store_true", help="print the matches and the map")
     asked = parser.parse_args()
-    name = (MULTILINGUAL if asked.multilingual else ENGLISH).name
+    preset = Preset[asked.preset.upper()]
+    name = preset.value.model
     if (model := find_model(name)) is None:
         parser.error(f"the model is missing: fractality model --download {name}")
     if absent := [str(each) for each in asked.vaults if not each.is_dir()]:
         parser.error(f"no such folder: {', '.join(absent)}")
     own = [posts_of(n, e, is_book=asked.book) for n, e in enumerate(asked.vaults)]
     _say(f"posts: {[len(each) for each in own]}")
-    preset = Preset.MULTILINGUAL if asked.multilingual else Preset.STRICT
     circle = StudyCircle([post for each in own for post in each], preset, model)
     reasons = Counter(each.reason for each in circle.map.places.values())
     _say(f"topics: {len(circle.topics)}; reasons of their places: {dict(reasons)}")

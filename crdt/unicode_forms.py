@@ -1,10 +1,18 @@
-"""Brings a text into a normal form of Unicode, in linear time."""
+"""Brings a text into a normal form of Unicode in linear time, and names its letters."""
 
 import re
 import unicodedata
 from itertools import pairwise
 from typing import Final, Literal
 
+MARKS: Final = "".join(
+    each
+    for each in map(chr, range(0x300, 0x1E00))
+    if unicodedata.category(each)[0] == "M"
+)
+"""Accents and vowel signs. The `\\w` of regular expressions takes them for gaps."""
+LETTER: Final = rf"(?:[^\W\d_]|[{MARKS}])"
+"""A regular expression for one letter of any script, or its vowel sign."""
 _PIECE: Final = 256
 _LONG_RUN: Final = re.compile(rf"[^\w\x00-\x7f]{{{_PIECE}}}")
 """Matches a long run of possible combining marks; real text has up to 30 (UAX #15)."""

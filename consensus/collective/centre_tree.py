@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from consensus.collective.cells import CellCentres
-from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
+from consensus.embedding.published_models import PUBLISHED
 
 MAX_CHILDREN: Final = 64
 """A branch with more children is split."""
@@ -17,7 +17,7 @@ BEAM: Final = 16
 """The beam width among branches whose children are branches."""
 LEAF_BEAM: Final = 32
 """The beam width among branches whose children are cells."""
-_ROOTS: Final = {ENGLISH.tag: 1, MULTILINGUAL.tag: 2}
+_ROOTS: Final = {each.tag: each.map_root for each in PUBLISHED.values()}
 
 
 class BranchCentres:

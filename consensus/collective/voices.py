@@ -10,7 +10,7 @@ from typing import Final
 
 import msgspec
 
-from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
+from consensus.embedding.published_models import PUBLISHED
 from consensus.records.contribution import (
     REFERENCE_BYTES,
     Author,
@@ -25,7 +25,9 @@ MAP: Final = hashlib.sha256(b"fractality/1 map").digest()
 """The value of the circle id field in all records of the collective map."""
 OPERATOR: Final = bytes(32)
 """The dummy founder who invites all sponsors in the collective map's invite tree."""
-MAP_PRESETS: Final = {ENGLISH.tag: Preset.STRICT, MULTILINGUAL.tag: Preset.MULTILINGUAL}
+MAP_PRESETS: Final = {
+    PUBLISHED[each.value.model].tag: each for each in Preset if each is not Preset.BROAD
+}
 """The models of which the map takes vectors, and the preset for each."""
 
 

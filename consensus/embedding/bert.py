@@ -13,6 +13,7 @@ import msgspec
 import numpy as np
 
 from consensus.embedding.tensor_file import MatrixRows, Tensor
+from consensus.model_tag import POOLING, Pooling
 
 WORDS: Final = "embeddings.word_embeddings.weight"
 """The name of the token embedding matrix, which has most of a model's weights."""
@@ -37,8 +38,13 @@ class BertConfig(msgspec.Struct, frozen=True):
     position_embedding_type: str = "absolute"
 
     @property
+    def first_position(self) -> int:
+        """RoBERTa reserves the positions up to that of its padding."""
+        return 2 if self.model_type == "xlm-roberta" else 0
+
+    @property
     def is_known(self) -> bool:
-        """Whether `Bert` can compute this model."""
+        """Whether `Bert` can compute any model of this form."""
         form = (self.model_type, self.hidden_act, self.position_embedding_type)
         return form == ("bert", "gelu", "absolute")
 
@@ -121,17 +127,22 @@ class _Layer:
 
 
 class Bert(msgspec.Struct, frozen=True):
-    """A BERT model whose sentence embedding is the mean of its tokens' vectors."""
+    """A BERT model that embeds a text as the mean of its tokens, or as the first."""
 
     config: BertConfig
     words: MatrixRows
     positions: Tensor
     normalisation: _Normalisation
     layers: tuple[_Layer, ...]
+    pooling: Pooling
 
     @classmethod
     def from_tensors(
-        cls, tensors: Mapping[str, Tensor], words: MatrixRows, config: BertConfig
+        cls,
+        tensors: Mapping[str, Tensor],
+        words: MatrixRows,
+        config: BertConfig,
+        pooling: Pooling = POOLING,
     ) -> Self:
         """Build a model from its weights and the token embedding matrix `words`.
 
@@ -142,13 +153,14 @@ class Bert(msgspec.Struct, frozen=True):
         return cls(
             config,
             words,
-            tensors[f"{name}.position_embeddings.weight"]
+            tensors[f"{name}.position_embeddings.weight"][config.first_position :]
             + tensors[f"{name}.token_type_embeddings.weight"][0],
             _Normalisation(tensors, f"{name}.LayerNorm", config.layer_norm_eps),
             tuple(
                 _Layer(tensors, f"encoder.layer.{number}", config)
                 for number in range(config.num_hidden_layers)
             ),
+            pooling,
         )
 
     def embed(self, texts: Sequence[Sequence[int]]) -> Tensor:
@@ -169,9 +181,16 @@ class Bert(msgspec.Struct, frozen=True):
         rows = self.token_vectors(texts)
         for layer in self.layers:
             rows = layer(rows, ends)
-        sums: Tensor = np.add.reduceat(rows, [0, *ends[:-1]], axis=0)
-        result: Tensor = sums / np.linalg.norm(sums, axis=1, keepdims=True)
-        return result
+        starts = [0, *ends[:-1]]
+        if self.pooling == "cls":
+            return unit_rows(rows[starts])
+        return unit_rows(np.add.reduceat(rows, starts, axis=0))
+
+
+def unit_rows(rows: Tensor) -> Tensor:
+    """Scale each row to the length 1."""
+    unit: Tensor = rows / np.linalg.norm(rows, axis=1, keepdims=True)
+    return unit
 
 
 def _portions(texts: Sequence[Sequence[int]]) -> Iterator[Sequence[Sequence[int]]]:

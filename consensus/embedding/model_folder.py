@@ -21,8 +21,8 @@ from consensus.embedding.published_models import (
     WEIGHTS,
     PublishedFile,
     PublishedModel,
+    tag_of_files,
 )
-from consensus.model_tag import model_tag
 from fractality_client import platform
 
 MODELS: Final = platform.models_folder(os.environ)
@@ -99,7 +99,7 @@ def folder_tag(folder: Path) -> bytes | None:
         parts = [file_digest(each) for each in sorted(folder.glob(f"*/{WEIGHTS}"))]
         if parts:
             weights = hashlib.sha256(weights + b"".join(parts)).digest()
-        return model_tag(weights, _known_digest(folder / TOKENIZER))
+        return tag_of_files(weights, _known_digest(folder / TOKENIZER))
     except OSError:
         return None
 

@@ -5,9 +5,17 @@ from pathlib import Path
 from typing import Final, TypeVar
 
 import msgspec
+import numpy as np
 
-from consensus.embedding.bert import WORDS, Bert, BertConfig
-from consensus.embedding.published_models import TOKENIZER, WEIGHTS
+from consensus.embedding.bert import WORDS, Bert, BertConfig, unit_rows
+from consensus.embedding.model_folder import folder_tag
+from consensus.embedding.published_models import (
+    CENTRE_UNIT,
+    ENGLISH,
+    TOKENIZER,
+    WEIGHTS,
+    model_with,
+)
 from consensus.embedding.tensor_file import MatrixRows, Tensor, read_tensors
 from consensus.embedding.tokenizer import read_tokenizer
 from crdt.index.quantised_vectors import quantise
@@ -50,12 +58,15 @@ class NumpyEncoder:
         except msgspec.ValidationError:
             raise UnknownFormError from None
         names = {module.type.rpartition(".")[2] for module in modules}
-        if not config.is_known or not names <= _KNOWN_MODULES:
+        # Of other forms, only the built-in models were compared with the library.
+        built_in = model_with(None if config.is_known else folder_tag(folder))
+        if (not config.is_known and built_in is ENGLISH) or not names <= _KNOWN_MODULES:
             raise UnknownFormError
+        self.pooling = built_in.pooling
+        self.tensors = read_tensors(folder / WEIGHTS, without=WORDS)
+        self._centre = np.frombuffer(built_in.centre, np.int8) * np.float32(CENTRE_UNIT)
         self._model = Bert.from_tensors(
-            read_tensors(folder / WEIGHTS),
-            MatrixRows(folder / WEIGHTS, WORDS),
-            config,
+            self.tensors, MatrixRows(folder / WEIGHTS, WORDS), config, self.pooling
         )
         self.config = config
         self.dimension = config.hidden_size
@@ -66,7 +77,13 @@ class NumpyEncoder:
 
     def embed(self, texts: Sequence[str]) -> Tensor:
         """Return the vectors of texts, one per row, before they are quantised."""
-        return self._model.embed([self.tokenizer.numbers(text) for text in texts])
+        return self.centred(self._model.embed([*map(self.tokenizer.numbers, texts)]))
+
+    def centred(self, vectors: Tensor) -> Tensor:
+        """Return pooled vectors without the model's centre, if it has one."""
+        if not self._centre.size:
+            return vectors
+        return unit_rows(unit_rows(vectors) - self._centre)
 
     def embed_pieces(self, pieces: Sequence[int]) -> Tensor:
         """Return a vector for each word piece, as if it were a text by itself."""

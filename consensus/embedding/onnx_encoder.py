@@ -7,7 +7,6 @@ private search only: circles need exact vectors.
 
 import os
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Final
 
 import numpy as np
@@ -15,8 +14,7 @@ import numpy as np
 from consensus.embedding.bert import BertConfig
 from consensus.embedding.numpy_encoder import NumpyEncoder
 from consensus.embedding.onnx_graph import INPUT, MICROSOFT, OnnxGraph
-from consensus.embedding.published_models import WEIGHTS
-from consensus.embedding.tensor_file import Tensor, read_tensors
+from consensus.embedding.tensor_file import Tensor
 from crdt.index.quantised_vectors import quantise
 
 _LARGEST_WEIGHT: Final = 63
@@ -28,8 +26,8 @@ _GELU_FLOOR: Final = 0.17
 class OnnxEncoder:
     """A loaded model that approximates a `NumpyEncoder`."""
 
-    def __init__(self, exact: NumpyEncoder, folder: Path, threads: int) -> None:
-        """Quantise the model that `exact` has loaded from `folder`.
+    def __init__(self, exact: NumpyEncoder, threads: int) -> None:
+        """Quantise the model that `exact` has loaded.
 
         Raises `ImportError` without onnxruntime, or any error of that library.
         """
@@ -43,7 +41,7 @@ class OnnxEncoder:
         options.add_session_config_entry("session.intra_op.allow_spinning", "0")
         options.enable_mem_pattern = False  # it keeps a plan for each length of text
         self._session = onnxruntime.InferenceSession(
-            _Layers(read_tensors(folder / WEIGHTS), exact.config).model(),
+            _Layers(exact.tensors, exact.config).model(),
             options,
             providers=["CPUExecutionProvider"],
         )
@@ -55,7 +53,8 @@ class OnnxEncoder:
         # One run for each text: the range for quantising is taken from all tokens of a
         # run, so in a batch a vector would depend on the other texts.
         numbers = map(self._exact.tokenizer.numbers, texts)
-        return quantise(np.concatenate([self._run([e]) for e in numbers])).tobytes()
+        pooled = np.concatenate([self._run([each]) for each in numbers])
+        return quantise(self._exact.centred(pooled)).tobytes()
 
     def embed_pieces(self, pieces: Sequence[int]) -> Tensor:
         """Return a vector for each word piece, as if it were a text by itself."""
@@ -64,8 +63,9 @@ class OnnxEncoder:
 
     def _run(self, texts: Sequence[Sequence[int]]) -> Tensor:
         (rows,) = self._session.run(None, {INPUT: self._exact.token_vectors(texts)})
-        means: Tensor = rows.mean(axis=1)
-        return means
+        is_first = self._exact.pooling == "cls"
+        pooled: Tensor = rows[:, 0] if is_first else rows.mean(axis=1)
+        return pooled
 
 
 class _Layers:

@@ -4,15 +4,17 @@ A model is fixed by the revision of its repository and the digests of its files.
 devices that use a name have the same model.
 """
 
+import base64
 from collections.abc import Mapping
 from typing import Final
 
 import msgspec
 
-from consensus.model_tag import model_tag
+from consensus.model_tag import NORMALISATION, POOLING, Pooling, model_tag
 
 WEIGHTS: Final = "model.safetensors"
 TOKENIZER: Final = "tokenizer.json"
+CENTRE_UNIT: Final = 1 / 512
 _POOLING: Final = "1_Pooling/config.json"
 
 
@@ -32,8 +34,17 @@ class PublishedModel(msgspec.Struct, frozen=True):
     repository: str
     revision: str
     files: Mapping[str, PublishedFile]
+    map_root: int = 0
+    """The id of the root of the model's tree on a collective map."""
     near_enough: float = 0.35
     """The minimum similarity at which a text is relevant to a query."""
+    digest_weight: float = 1 / 3
+    """The share of a note digest's cosine that is added to its best passage's."""
+    pooling: Pooling = POOLING
+    centre: bytes = b""
+    """Subtracted from each unit vector, so that unrelated texts score about 0, as with
+    the other models. Its numbers are int8, in units of `CENTRE_UNIT`.
+    """
 
     @property
     def tag(self) -> bytes:
@@ -41,6 +52,8 @@ class PublishedModel(msgspec.Struct, frozen=True):
         return model_tag(
             bytes.fromhex(self.files[WEIGHTS].digest),
             bytes.fromhex(self.files[TOKENIZER].digest),
+            self.pooling,
+            NORMALISATION + self.centre.hex(),
         )
 
     @property
@@ -75,6 +88,7 @@ ENGLISH: Final = PublishedModel(
             "53aa51172d142c89d9012cce15ae4d6cc0ca6895895114379cacb4fab128d9db",
         ),
     },
+    map_root=1,
 )
 MULTILINGUAL: Final = PublishedModel(
     "multilingual",
@@ -103,9 +117,53 @@ MULTILINGUAL: Final = PublishedModel(
             "eaa086f0ffee582aeb45b36e34cdd1fe2d6de2bef61f8a559a1bbc9bd955917b",
         ),
     },
+    map_root=2,
     near_enough=0.40,
 )
-PUBLISHED: Final = {model.name: model for model in (ENGLISH, MULTILINGUAL)}
+GRANITE: Final = PublishedModel(
+    "granite",
+    "many languages",
+    "ibm-granite/granite-embedding-107m-multilingual",
+    "d6cffd338414d6a1c1f5decfad5fec62eebc90d5",
+    {
+        "config.json": PublishedFile(
+            697, "aa3b6a5d1d6efeacdb844fb8ba773556463af2195003ad5e70a6f014d11be9cf"
+        ),
+        "modules.json": PublishedFile(
+            350, "21ddb3037a55ebf4549eb5c1dc44c3f28f10b56ec7f1335c92fd90e5b30d88ac"
+        ),
+        "sentence_bert_config.json": PublishedFile(
+            54, "ed20daeb5b882c3e1f116ce7b3d53e6643d11063aa9baaa31f5ae91770cfad8f"
+        ),
+        _POOLING: PublishedFile(
+            191, "7fae3727656cff4a760964a58f1e4b31695c97c75d2e26346df32a87d494bbca"
+        ),
+        TOKENIZER: PublishedFile(
+            9_081_382,
+            "7fc9e475f2ac473f070052d92b0c46ec2b91d9cd672935feb6fd837a65d33f78",
+        ),
+        WEIGHTS: PublishedFile(
+            214_000_232,
+            "ae6f20cc5dc433041118c900b652d87532e1335dade78c37765f0b94d1161283",
+        ),
+    },
+    map_root=3,
+    near_enough=0.40,
+    digest_weight=2 / 3,
+    pooling="cls",
+    # 0.85 times the mean vector of 255 usual word pieces.
+    centre=base64.b64decode(
+        "BxQGDBIDDAkT+fYPCREME/sBHAoCEBIXxBcTBhcICwoI2/0NDw8GDAoIBh4D7gUT"
+        "AvcMEQwLAQoJCAwSAgv+DxrwDQgMDREKCRMJOgEHAhUMDgcQCivwAxsFAf0MB/8F"
+        "pQwOCAsMEggOBxYLAxQr9QUCChQLDgkECg0OBgMC/Qz+7Q4MHhMM8w8MlgwG+hEO"
+        "1AkADQn5EAgVBxcNFgoLDQAC/gkNBRIhEQX9BRMLCg4CBwYC6gwFCwEIEtkMFBEO"
+        "Cwn2BA9IAwoHDvMCBhAYBgkL/gIMFQT5EAkQCAkICQsODSEBC/cFBwYNDtsSDQkJ"
+        "BQkIBgryDwYNChEJCQoMGwYMBQ8XAQcXDAwt+QkHCwUOCQMCOgsJGyPiCQ0J/QEG"
+        "EuUM/QQGDhEGFAwNEPsJCG0C8goOGPcTAhMaB9gPDRAFFwUMEQr/6wsKBvoACu8O"
+        "6goLCggKFBD9DdkHAxoFDA6zCBIN7g8LywgM5gMLFPILDRTTEhb9DgENCQ8QDu8P"
+    ),
+)
+PUBLISHED: Final = {model.name: model for model in (ENGLISH, MULTILINGUAL, GRANITE)}
 
 
 def is_published(tag: bytes) -> bool:
@@ -113,9 +171,20 @@ def is_published(tag: bytes) -> bool:
     return any(each.tag == tag for each in PUBLISHED.values())
 
 
+def model_with(tag: bytes | None) -> PublishedModel:
+    """Return the model with a tag. An unknown one gets the English model's numbers."""
+    return next((each for each in PUBLISHED.values() if each.tag == tag), ENGLISH)
+
+
 def near_enough(tag: bytes) -> float:
-    """Return a model's minimum similarity for search hits; an unknown tag gets the
-    English model's.
-    """
-    found = (each.near_enough for each in PUBLISHED.values() if each.tag == tag)
-    return next(found, ENGLISH.near_enough)
+    """Return a model's minimum similarity for search hits."""
+    return model_with(tag).near_enough
+
+
+def tag_of_files(weights: bytes, tokenizer: bytes) -> bytes:
+    """Return the tag of the model whose files have these digests."""
+    for each in PUBLISHED.values():
+        digests = each.files[WEIGHTS].digest, each.files[TOKENIZER].digest
+        if digests == (weights.hex(), tokenizer.hex()):
+            return each.tag
+    return model_tag(weights, tokenizer)

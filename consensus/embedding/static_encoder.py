@@ -16,6 +16,7 @@ from typing import Final
 
 import numpy as np
 
+from consensus.embedding.bert import unit_rows
 from consensus.embedding.tensor_file import Tensor
 from consensus.embedding.tokenizer import Tokenizer
 from crdt.index.quantised_vectors import from_bytes, quantise
@@ -71,7 +72,7 @@ class StaticEncoder:
 
     def _read(self, pieces: Sequence[int]) -> Tensor:
         held = b"".join(self._vectors[piece] for piece in pieces)
-        return _unit(from_bytes(held, len(pieces)).astype(np.float32))
+        return unit_rows(from_bytes(held, len(pieces)).astype(np.float32))
 
     def _pieces(self, text: str) -> list[int]:
         words = _PUNCTUATION.sub(" ", text).split()
@@ -87,9 +88,4 @@ class StaticEncoder:
 
     def _embed(self, pieces: Sequence[int]) -> Tensor:
         batches = (pieces[at : at + _AT_ONCE] for at in range(0, len(pieces), _AT_ONCE))
-        return _unit(np.concatenate([self._embed_pieces(each) for each in batches]))
-
-
-def _unit(rows: Tensor) -> Tensor:
-    unit: Tensor = rows / np.linalg.norm(rows, axis=1, keepdims=True)
-    return unit
+        return unit_rows(np.concatenate([self._embed_pieces(each) for each in batches]))

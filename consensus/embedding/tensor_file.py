@@ -2,7 +2,7 @@
 
 File := <length of the header (8 bytes, little-endian)> <header (JSON)> <numbers>
 The numbers stay on the disk until somebody uses them, and processes with the same model
-share them in memory.
+share them in memory. But those of 16 bits are widened in a copy.
 """
 
 import math
@@ -21,8 +21,7 @@ from fractality_client import platform
 Tensor: TypeAlias = npt.NDArray[np.float32]
 _LENGTH_BYTES: Final = 8
 _MAX_HEADER_BYTES: Final = 1024 * 1024
-_FLOATS: Final = "F32"
-_FLOAT_BYTES: Final = 4
+_FLOAT_BYTES: Final = {"F32": 4, "BF16": 2}
 _METADATA: Final = "__metadata__"
 _Natural: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**40)]
 
@@ -35,14 +34,22 @@ class _Entry(msgspec.Struct):
     data_offsets: tuple[_Natural, _Natural]
 
 
-def read_tensors(path: Path) -> Mapping[str, Tensor]:
-    """Return all tensors of 32-bit floats in a file, by name; they are read-only.
+def read_tensors(path: Path, without: str = "") -> Mapping[str, Tensor]:
+    """Return the float tensors in a file by name, `without` one; do not change them.
 
     Raises `ValueError` if the file is damaged, `OSError` if it cannot be read.
     """
     begin, entries = _read_header(path)
     content = np.memmap(path, np.uint8, "r", offset=begin)
-    return {name: _tensor(content, entry) for name, entry in entries.items()}
+    if any(not _is_within(each, len(content)) for each in entries.values()):
+        raise ValueError("the file is shorter than its header says")
+    return {
+        name: _floats(content[slice(*each.data_offsets)], each.dtype).reshape(
+            each.shape
+        )
+        for name, each in entries.items()
+        if name != without
+    }
 
 
 class MatrixRows:
@@ -56,7 +63,8 @@ class MatrixRows:
         begin, entries = _read_header(path)
         self._count, columns = entries[name].shape
         self._begin = begin + entries[name].data_offsets[0]
-        self._row_bytes = columns * _FLOAT_BYTES
+        self._type = entries[name].dtype
+        self._row_bytes = columns * _FLOAT_BYTES[self._type]
         self._file = platform.open_file(path, os.O_RDONLY)
         weakref.finalize(self, os.close, self._file)
 
@@ -69,7 +77,9 @@ class MatrixRows:
             platform.read_at(self._file, size, self._begin + size * each)
             for each in numbers
         )
-        return np.frombuffer(content, "<f4").reshape(len(numbers), -1)
+        return _floats(np.frombuffer(content, np.uint8), self._type).reshape(
+            len(numbers), -1
+        )
 
 
 def _read_header(path: Path) -> tuple[int, dict[str, _Entry]]:
@@ -83,12 +93,22 @@ def _read_header(path: Path) -> tuple[int, dict[str, _Entry]]:
     entries = {
         name: msgspec.json.decode(each, type=_Entry) for name, each in header.items()
     }
-    floats = {name: each for name, each in entries.items() if each.dtype == _FLOATS}
+    floats = {
+        name: each for name, each in entries.items() if each.dtype in _FLOAT_BYTES
+    }
     return _LENGTH_BYTES + length, floats
 
 
-def _tensor(content: npt.NDArray[np.uint8], entry: _Entry) -> Tensor:
+def _is_within(entry: _Entry, length: int) -> bool:
     begin, end = entry.data_offsets
-    if end > len(content) or end - begin != _FLOAT_BYTES * math.prod(entry.shape):
-        raise ValueError("the file is shorter than its header says")
-    return np.asarray(content[begin:end]).view("<f4").reshape(entry.shape)
+    size = _FLOAT_BYTES[entry.dtype] * math.prod(entry.shape)
+    return end <= length and end - begin == size
+
+
+def _floats(content: npt.NDArray[np.uint8], type_: str) -> Tensor:
+    if type_ == "F32":
+        return np.asarray(content).view("<f4")
+    # A bfloat16 is the upper half of a float32.
+    wide = np.asarray(content).view("<u2").astype(np.uint32)
+    wide <<= 16
+    return wide.view(np.float32)

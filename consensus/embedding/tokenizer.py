@@ -6,7 +6,7 @@ refused, and so are settings that these two do not implement.
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import islice
+from itertools import islice, pairwise
 from pathlib import Path
 from typing import Final, Literal
 
@@ -38,14 +38,29 @@ class _Splitter(msgspec.Struct, frozen=True):
     type: Literal["WhitespaceSplit", "Metaspace"]
 
 
-class _Splitters(msgspec.Struct, frozen=True):
+class _Splitters(msgspec.Struct, frozen=True, tag="Sequence"):
     pretokenizers: tuple[_Splitter, _Splitter]
+
+
+class _Metaspace(msgspec.Struct, frozen=True, tag="Metaspace"):
+    add_prefix_space: bool
+
+
+class _SingleSpaces(msgspec.Struct, frozen=True, tag="Replace"):
+    pattern: dict[Literal["Regex"], Literal[" {2,}"]]
+    content: Literal[" "]
+
+
+class _Normalisers(msgspec.Struct, frozen=True, tag="Sequence"):
+    """With `_Metaspace`, this splits a trimmed text as `_Splitters` do."""
+
+    normalizers: tuple[PrecompiledNormaliser, _SingleSpaces]
 
 
 class _UnigramFile(msgspec.Struct, frozen=True):
     model: UnigramVocabulary
-    normalizer: PrecompiledNormaliser
-    pre_tokenizer: _Splitters
+    normalizer: PrecompiledNormaliser | _Normalisers
+    pre_tokenizer: _Splitters | _Metaspace
     added_tokens: Sequence[_AddedToken]
 
 
@@ -57,8 +72,13 @@ class Tokenizer:
         pieces: WordPieces | UnigramPieces,
         added: Sequence[_AddedToken],
         limit: int,
+        space: int | None = None,
     ) -> None:
-        """`added` has special tokens, which are never split; `limit` is in tokens."""
+        """`added` has special tokens, which are never split; `limit` is in tokens.
+
+        `space` is the token for a space before a special token, if the model has one.
+        """
+        self._space = space
         self.pieces: Final = pieces
         self._added = {token.content: token.id for token in added}
         names = "|".join(map(re.escape, self._added))
@@ -79,11 +99,13 @@ class Tokenizer:
         return [self._first, *pieces, self._last]
 
     def _inner(self, text: str) -> Iterator[int]:
-        for part in self._pattern.split(text):
-            if part in self._added:
-                yield self._added[part]
-            else:
+        for before, part in pairwise(["", *self._pattern.split(text)]):
+            if part not in self._added:
                 yield from self.pieces.numbers(part)
+                continue
+            if self._space is not None and before[-1:].isspace() and part != "<mask>":
+                yield self._space
+            yield self._added[part]
 
 
 def read_tokenizer(path: Path, limit: int) -> Tokenizer:
@@ -97,6 +119,10 @@ def read_tokenizer(path: Path, limit: int) -> Tokenizer:
         words = msgspec.json.decode(content, type=_WordPieceFile)
     except msgspec.ValidationError:
         unigram = msgspec.json.decode(content, type=_UnigramFile)
-        pieces = UnigramPieces(unigram.model, unigram.normalizer)
+        normaliser = unigram.normalizer
+        if isinstance(normaliser, _Normalisers):
+            pieces = UnigramPieces(unigram.model, normaliser.normalizers[0])
+            return Tokenizer(pieces, unigram.added_tokens, limit, pieces.space)
+        pieces = UnigramPieces(unigram.model, normaliser)
         return Tokenizer(pieces, unigram.added_tokens, limit)
     return Tokenizer(words.model, words.added_tokens, limit)

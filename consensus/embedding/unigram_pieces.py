@@ -109,6 +109,11 @@ class UnigramPieces:
         for word in composed.translate(self._characters).split():
             yield from self._word(_WORD_BEGIN + word)
 
+    @property
+    def space(self) -> int:
+        """The token id of a space that no word follows."""
+        return self._numbers[_WORD_BEGIN]
+
     def frequencies(self) -> Sequence[float]:
         """Estimate the share of each piece in a text of its language, by its score."""
         return array("f", (_LANGUAGE_FACTOR * math.exp(e) for e in self._scores))

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import BinaryIO, Final, Protocol
 
 from consensus.embedding.model_folder import folder_tag, is_damaged
-from consensus.embedding.published_models import is_published
+from consensus.embedding.published_models import is_published, model_with
 from consensus.embedding.vector_check import similarity
 from consensus.embedding.worker_messages import (
     LENGTH,
@@ -114,7 +114,7 @@ def _open(request: OpenModel) -> tuple[ModelOpened | ModelUnusable, Encoder | No
         return ModelUnusable("damaged"), None
     if tag is None:
         return ModelUnusable("files"), None
-    if not _pools_by_mean(folder):
+    if model_with(tag).pooling == POOLING and not _pools_by_mean(folder):
         return ModelUnusable("pooling"), None
     try:
         encoder = _load(folder, request.threads)
@@ -155,7 +155,7 @@ def _fastest(
     if not is_measured or not isinstance(exact, NumpyEncoder):
         return exact
     try:
-        fast = OnnxEncoder(exact, Path(request.folder), request.threads)
+        fast = OnnxEncoder(exact, request.threads)
         near = similarity(fast.encode([_PROBE]), exact.encode([_PROBE]))
     except Exception:  # noqa: BLE001  # a native library can fail in any way
         return exact
@@ -177,7 +177,7 @@ def _static(exact: Encoder, for_pieces: Encoder) -> Encoder:
 
 
 def _pools_by_mean(folder: Path) -> bool:
-    """Whether a model uses mean pooling, which every model tag assumes."""
+    """Whether a model uses mean pooling, which the tag of an unknown one assumes."""
     try:
         pooling = json.loads((folder / _POOLING_FILE).read_bytes())
     except (OSError, ValueError):

@@ -12,13 +12,15 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from crdt.unicode_forms import LETTER
+
 MOST: Final = 5
 _LEAST_TEXTS: Final = 2
 """A word that only one text has describes its author rather than the node."""
 _LETTERS: Final = range(3, 31)
 _ENDING: Final = 2
 _SHARE: Final = 1_000_000
-_WORD: Final = re.compile(r"[^\W\d_]+(?:['-][^\W\d_]+)*")
+_WORD: Final = re.compile(rf"{LETTER}+(?:['-]{LETTER}+)*")
 _COMMON: Final = frozenset(
     _WORD.findall(
         "about after again all also and any are because been before being but can could"

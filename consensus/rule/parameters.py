@@ -1,7 +1,7 @@
 """The parameters of the rules. They never change: other numbers make another rule.
 
-The rule rc1 is for the English model, rc1m for the multilingual one. They differ only
-in their thresholds, because both models make vectors of 384 numbers.
+Each model has a rule of its own: rc1, rc1m and rc1g. They differ only in their
+thresholds, because all models make vectors of 384 numbers.
 
 Specification: docs/protocol/consensus.md.
 """
@@ -41,6 +41,8 @@ class Thresholds(msgspec.Struct, frozen=True):
     """The minimum similarity of a post to the group that it joins."""
     rule: str = "rc1"
     """The consensus rule's name, which is hashed into topic keys and sent to peers."""
+    model: str = "english"
+    """The name of the published model that embeds the posts."""
     dimension: int = 384
     """The length of the model's vectors; exact arithmetic allows at most 520."""
 
@@ -50,7 +52,12 @@ class Preset(Enum):
 
     STRICT = Thresholds(byte=0, star=7000, merge=8000, join=6500)
     BROAD = Thresholds(byte=1, star=6500, merge=8000, join=6000)
-    MULTILINGUAL = Thresholds(byte=2, star=7800, merge=8300, join=7000, rule="rc1m")
+    MULTILINGUAL = Thresholds(
+        byte=2, star=7800, merge=8300, join=7000, rule="rc1m", model="multilingual"
+    )
+    GRANITE = Thresholds(
+        byte=3, star=6600, merge=7100, join=5800, rule="rc1g", model="granite"
+    )
 
 
 PRESETS: Final = {preset.value.byte: preset for preset in Preset}

@@ -14,17 +14,16 @@ from crdt.index.quantised_vectors import from_bytes
 
 DIGITS: Final = 6
 """Cosines are computed with 32 bits; further digits of a resonance would be noise."""
-_DIGEST_WEIGHT: Final = 1 / 3
-"""Share of a note digest's cosine that is added to its best passage's, as static
-embeddings have smaller cosines than the transformer's.
-"""
 
 Direction = npt.NDArray[np.float32]
 
 
-def with_static_passage(digest: float, passage: float) -> float:
-    """Return a note's resonance, from the cosines of its digest and best passage."""
-    return round(min(1.0, max(digest, passage + _DIGEST_WEIGHT * digest)), DIGITS)
+def with_static_passage(digest: float, passage: float, weight: float = 1 / 3) -> float:
+    """Return a note's resonance, from the cosines of its digest and best passage.
+
+    The share `weight` of the digest's is added, as static vectors have smaller cosines.
+    """
+    return round(min(1.0, max(digest, passage + weight * digest)), DIGITS)
 
 
 def whole_note(digest: bytes, count: int = 0, passages: bytes = b"") -> Direction:

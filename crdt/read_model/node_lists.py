@@ -54,6 +54,12 @@ class ChosenNodes(NodeScope, frozen=True):
     """Whether the scope excludes the listed nodes instead."""
 
 
+class OtherTypes(NodeScope, frozen=True):
+    """A scope that leaves out the nodes of some types."""
+
+    excluded: tuple[str, ...] = ()
+
+
 class ChangedNodes(NodeScope, frozen=True):
     """A scope that is limited to nodes whose last change lies in a period."""
 
@@ -78,6 +84,9 @@ def scope_conditions(scopes: Iterable[NodeScope]) -> tuple[list[str], list[str]]
             operator = "NOT IN" if scope.is_inverted else "IN"
             conditions.append(f"node.id {operator} (SELECT value FROM json_each(?))")
             values.append(json.dumps(scope.numbers))
+        elif isinstance(scope, OtherTypes):
+            conditions.append(f"type NOT IN ({', '.join('?' * len(scope.excluded))})")
+            values += scope.excluded
         elif isinstance(scope, ChangedNodes):
             conditions.append(f"node.updated_ms >= {scope.since_ms:d}")
             conditions.append(f"node.updated_ms < {scope.until_ms:d}")

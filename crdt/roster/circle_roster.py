@@ -218,7 +218,7 @@ def circle_name(roster: Roster) -> str:
 
 
 def circle_preset(roster: Roster) -> int:
-    """Return the circle's preset: 0 for strict, 1 for broad, 2 for multilingual."""
+    """Return the number of the circle's preset."""
     return founded_preset(founding_of(roster))
 
 

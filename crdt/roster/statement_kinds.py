@@ -175,8 +175,8 @@ class FoundCircle(
     """The author founds a circle and is its first member."""
 
     name: str
-    preset: Annotated[int, msgspec.Meta(ge=0, le=2)]
-    """What resonates in this circle: 0 strict, 1 broad, 2 multilingual."""
+    preset: Annotated[int, msgspec.Meta(ge=0, le=3)]
+    """Thresholds and model: 0 strict, 1 broad, 2 multilingual, 3 granite."""
     alias: str
     hpke_key: Bytes32
     epoch: Epoch

@@ -13,11 +13,7 @@ from typing import Protocol
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import find_model
-from consensus.embedding.published_models import (
-    ENGLISH,
-    MULTILINGUAL,
-    PublishedModel,
-)
+from consensus.embedding.published_models import PUBLISHED, PublishedModel
 from consensus.embedding.worker_messages import MAX_TEXTS
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
@@ -147,10 +143,10 @@ class CircleModels(RunningPart):
         is_on: bool,
     ) -> None:
         """`own` lends its embedder if its model fits. `is_on` enables embeddings."""
-        self._english, self._multilingual = (
-            CircleModel(model, own, make_embedder, is_on=is_on)
-            for model in (ENGLISH, MULTILINGUAL)
-        )
+        self._models = {
+            name: CircleModel(model, own, make_embedder, is_on=is_on)
+            for name, model in PUBLISHED.items()
+        }
 
     async def _start(self, parts: AsyncExitStack) -> None:
         for model in self.all:
@@ -158,10 +154,10 @@ class CircleModels(RunningPart):
 
     @property
     def all(self) -> Sequence[CircleModel]:
-        return self._english, self._multilingual
+        return [*self._models.values()]
 
     def of(self, preset: Preset) -> CircleModel:
-        return self._multilingual if preset is Preset.MULTILINGUAL else self._english
+        return self._models[preset.value.model]
 
     async def embedded(
         self, preset: Preset, text: str, timeout_seconds: float

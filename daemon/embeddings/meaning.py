@@ -21,7 +21,7 @@ import msgspec
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import folder_tag
-from consensus.embedding.published_models import ENGLISH, near_enough
+from consensus.embedding.published_models import ENGLISH, model_with, near_enough
 from consensus.embedding.worker_life import WorkerState
 from consensus.errors import NoModelError
 from crdt.graph.records import Node
@@ -120,7 +120,10 @@ class EmbeddedQuestion(msgspec.Struct, frozen=True):
 
     def query(self, reader: VectorSearch, *scopes: NodeScope) -> VectorQuery:
         """Return the query for nodes that are in each of the scopes."""
-        return VectorQuery(self.vector, self.model_in(reader), scopes)
+        weight = model_with(self.tag).digest_weight
+        return VectorQuery(
+            self.vector, self.model_in(reader), scopes, digest_weight=weight
+        )
 
 
 class Meaning(RunningPart):

@@ -52,6 +52,7 @@ class ModelDownloads:
         self._running: dict[str, asyncio.Task[None]] = {}
         self._downloaded: dict[str, int] = {}
         self._causes: dict[str, str] = {}
+        self._then: dict[str, Callable[[], None]] = {}
         self._closed = threading.Event()
 
     def states(self) -> list[ModelState]:
@@ -64,7 +65,7 @@ class ModelDownloads:
                 Message(
                     "model.not_found",
                     "There are only the models {names}.",
-                    names=" and ".join(PUBLISHED),
+                    names=", ".join(PUBLISHED),
                 )
             )
         is_there = find_model(name) is not None
@@ -79,8 +80,13 @@ class ModelDownloads:
             self._causes.get(name),
         )
 
-    def begin(self, name: str) -> ModelState:
-        """Begin a download unless it runs; return the state. Raises `NotFoundError`."""
+    def begin(self, name: str, then: Callable[[], None] | None = None) -> ModelState:
+        """Begin a download unless it runs; return the state. Raises `NotFoundError`.
+
+        `then` runs in a thread, once the model is installed.
+        """
+        if then is not None:
+            self._then[name] = then
         if self.state(name).state != "downloading":
             self._causes.pop(name, None)
             self._downloaded[name] = 0
@@ -102,10 +108,13 @@ class ModelDownloads:
         threading.Thread(target=self._download, args=(model, done), daemon=True).start()
         try:
             await asyncio.wrap_future(done)
+            if model.name in self._then:
+                await asyncio.to_thread(self._then[model.name])
             await self._use()
         except FractalityError as error:
             self._causes[model.name] = message_of(error)
         finally:
+            self._then.pop(model.name, None)
             del self._running[model.name]
 
     def _download(self, model: PublishedModel, done: Future[None]) -> None:

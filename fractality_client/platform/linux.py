@@ -309,6 +309,11 @@ def notification_commands(title: str, text: str) -> list[list[str]]:
     return [["notify-send", title, text], [*call, "Notify", *values]]
 
 
+def user_language() -> str:
+    """Return the user's language, such as `de_AT`, where no variable has it."""
+    return ""
+
+
 def is_on_battery() -> bool:
     """Whether the machine runs on its battery; False if that is unknown. May wait."""
     return _is_discharging(_POWER_SUPPLIES)

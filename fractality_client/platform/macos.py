@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -178,6 +179,11 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
 def notification_commands(title: str, text: str) -> list[list[str]]:
     script = f'display notification "{text}" with title "{title}"'
     return [["/usr/bin/osascript", "-e", script]]
+
+
+@cache
+def user_language() -> str:
+    return _output("/usr/bin/defaults", "read", "-g", "AppleLocale").strip()
 
 
 def is_on_battery() -> bool:

@@ -142,6 +142,12 @@ def notification_commands(title: str, text: str) -> list[list[str]]:
     return [["powershell", "-NoProfile", "-WindowStyle", "Hidden", "-Command", script]]
 
 
+def user_language() -> str:
+    import locale
+
+    return locale.windows_locale.get(_kernel.GetUserDefaultUILanguage() & 0xFFFF, "")
+
+
 def is_on_battery() -> bool:
     # `SYSTEM_POWER_STATUS` begins with `ACLineStatus`: 0 offline, 255 unknown.
     status = (ctypes.c_ubyte * 12)()

@@ -6,7 +6,7 @@ from typing import Final
 
 from consensus.collective.collective_nodes import CollectiveNode, HoldingCircle
 from consensus.collective.voices import MAP_PRESETS
-from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
+from consensus.embedding.published_models import PUBLISHED
 from relay.collective import paths
 from relay.collective.browsing import LISTED, MapArea, MapOverview
 from relay.collective.drawing import MOST_MARKS, DrawnMark, draw
@@ -17,7 +17,7 @@ from relay.collective.searching import FoundNodes
 from relay.collective.wording import NO_AGREEMENT, counted, removals, votes, writers
 from relay.collective.words import Phrase, phrases_in, spans_in
 
-_MODELS: Final = {ENGLISH.tag: "English", MULTILINGUAL.tag: "Multilingual"}
+_MODELS: Final = {each.tag: each.name.title() for each in PUBLISHED.values()}
 _HEADLINE: Final = "<h1>Topics that several circles share.</h1>"
 _TO_MAP: Final = '<p><a class="button" href="/map">Open the map</a></p>'
 

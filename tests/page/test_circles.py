@@ -254,13 +254,13 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
     ):
         page.get_by_role("link", name="Circles").click()
         page.get_by_role("textbox", name="Circle name").fill("Town hall")
-        page.get_by_role("radio", name="Similar posts, in many languages").check()
+        page.get_by_role("radio", name="Another language, or several").check()
         page.get_by_text("Make it public, or admit guests…").click()
         page.get_by_role("textbox", name="Relay address").fill(relay.invitation)
         page.get_by_role("button", name="Create public circle").click()
         expect(page.get_by_text(f"The relay {relay.name} reads all")).to_be_visible()
         (made,) = ada.api.get("/v1/circles")["items"]
-        assert (made["mode"], made["preset"]) == ("open", "multilingual")
+        assert (made["mode"], made["preset"]) == ("open", "granite")
         ticket = ada.api.request("POST", f"/v1/circles/{made['id']}/invites", {})
 
         open_view(other, CIRCLES)

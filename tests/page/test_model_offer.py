@@ -182,12 +182,56 @@ def test_the_model_for_the_language_of_the_notes_is_offered(browser, tmp_path, h
         )
         expect(offer).to_contain_text("91 MB")
         line.run("folder", "add", str(vault))
-        expect(offer).to_contain_text("not in English")
-        assert "model multilingual" in line.run("status").stderr
+        expect(offer).to_contain_text("223 MB")
+        assert "model granite" in line.run("status").stderr
         assert hub.asked == []
 
         offer.get_by_role("button", name="Download the model").click()
 
         expect(offer.get_by_role("alert")).to_contain_text("try again later")
-        assert "multilingual" in hub.asked[0]
-        assert "multilingual" in (daemon.home / "config.toml").read_text()
+        assert "granite" in hub.asked[0]
+        assert "granite" in (daemon.home / "config.toml").read_text()
+
+
+def test_without_notes_the_language_of_the_browser_counts(browser, tmp_path, hub):
+    """For the first offer, and for the form of a new circle."""
+    with (
+        serving_without_model(tmp_path / "home", hub) as daemon,
+        signed_in(browser, daemon.api, locale="ru-RU") as page,
+    ):
+        offer = page.get_by_role("region", name="Search by meaning")
+        expect(offer).to_contain_text("223 MB")
+        page.get_by_role("link", name="Circles").click()
+        expect(page.get_by_role("radio", name="Another language")).to_be_checked()
+        keep_picture(page, "circle-language-other")
+        page.get_by_role("radio", name="English").check()
+        expect(page.get_by_role("radio", name="Very similar posts")).to_be_checked()
+        keep_picture(page, "circle-language-english")
+
+
+def test_a_working_model_stays_until_the_better_one_is_there(browser, tmp_path, hub):
+    """A failed download changes no setting, and a declined offer does not return."""
+    models, hub.is_busy = tmp_path / ".local/share/fractality/models", True
+    models.mkdir(parents=True)
+    (models / "english").symlink_to(find_model("english"))
+    with (
+        serving_without_model(tmp_path / "home", hub) as daemon,
+        signed_in(browser, daemon.api) as page,
+    ):
+        for name in "abc":
+            daemon.api.put_node(name, name)
+            text = "Свёклу тушат отдельно.".encode()
+            daemon.api.request("PUT", f"/v1/nodes/{name}/body", content=text)
+        offer = page.get_by_role("region", name="Search by meaning")
+        expect(offer).to_contain_text("not in English")
+        keep_picture(page, "model-for-language")
+
+        offer.get_by_role("button", name="Download the model").click()
+
+        expect(offer.get_by_role("alert")).to_contain_text("try again later")
+        assert daemon.api.get("/v1/models")["items"][0]["is_wanted"]
+        offer.get_by_role("button", name="Not now").click()
+        expect(offer).to_have_count(0)
+        (models / "granite").symlink_to(find_model("granite"))
+        daemon.api.request("POST", "/v1/models/granite/download?use=true")
+        wait_until(lambda: daemon.api.get("/v1/models")["items"][2]["is_wanted"])

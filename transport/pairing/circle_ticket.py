@@ -30,7 +30,7 @@ MAX_TICKET_CHARACTERS: Final = 8_192
 MAX_FOUNDING_BYTES: Final = 2_048
 MAX_TICKET_ADDRESSES: Final = 8
 MAX_ADDRESS_BYTES: Final = 255
-_VERSION: Final = 1
+_VERSION: Final = 2
 _CHECKSUM_LABEL: Final = b"fractality/1 circle ticket\0"
 
 
@@ -39,7 +39,8 @@ class Ticket(
 ):
     """All that a person needs to join a circle."""
 
-    version: Literal[1] = _VERSION
+    version: Literal[1, 2] = 1
+    """2 if the circle has a preset that 0.9.0 does not know."""
     founding: Annotated[
         bytes, msgspec.Meta(min_length=1, max_length=MAX_FOUNDING_BYTES)
     ]

@@ -50,6 +50,8 @@ class VectorQuery(msgspec.Struct, frozen=True):
     """A node must be in each of them."""
     without: int = 0
     """The number of a node that is left out."""
+    digest_weight: float = 1 / 3
+    """The share of a digest's cosine that is added to that of a static passage."""
 
 
 class RankedVector(msgspec.Struct, frozen=True):

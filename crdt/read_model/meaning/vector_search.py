@@ -302,7 +302,6 @@ class VectorSearch(StoreReader):
         """
         model = self._loaded()[1]
         is_static = model is not None and model.kind is VectorKind.STATIC
-        combine = resonance.with_static_passage if is_static else max
         nodes = by_digest.keys() | by_passage.keys()
         with store_errors():
             digests, best_passages = (
@@ -315,7 +314,11 @@ class VectorSearch(StoreReader):
             digest = digests[node].resonance if node in digests else 0.0
             found[node] = digest, None
             if passage := best_passages.get(node):
-                near = combine(digest, passage.resonance)
+                near = max(digest, passage.resonance)
+                if is_static:
+                    near = resonance.with_static_passage(
+                        digest, passage.resonance, query.digest_weight
+                    )
                 found[node] = near, passage.number if near > digest else None
         return found
 

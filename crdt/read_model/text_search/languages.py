@@ -7,6 +7,7 @@ from typing import Final
 import apsw
 
 from crdt.store.bodies import load_text
+from crdt.unicode_forms import LETTER
 
 _MARKERS: Final = {
     "czech": "jsou ktery nebo jako podle",
@@ -40,7 +41,8 @@ _STOP_WORDS: Final = {
 }
 _ENGLISH: Final = {"the", "and", "of", "with", "that", "this", "you", "are", "it"}
 _OTHER: Final = {word for words in _MARKERS.values() for word in words.split()}
-_WORD: Final = re.compile(r"[^\W\d_]{2,}")
+_WORD: Final = re.compile(rf"{LETTER}{{2,}}")
+_LONG_SENTENCE: Final = re.compile(r"\b(?:[a-z]++,? ){11,}+[a-z]++[.!?]")
 _RECENT: Final = 5_000
 _SAMPLE: Final = 30
 _CHARACTERS: Final = 1_500
@@ -81,11 +83,14 @@ def are_english(texts: Iterable[str]) -> bool | None:
     """Whether nearly all texts are in English; None if too few of them are prose."""
     votes = []
     for text in texts:
-        words = _WORD.findall(text[:_CHARACTERS].lower())
+        start = text[:_CHARACTERS].lower()
+        words = _WORD.findall(start)
         english = sum(word in _ENGLISH for word in words)
         other = sum(word in _OTHER or not word.isascii() for word in words)
         if english + other >= _ENOUGH_MARKERS:
             votes.append(english >= other)
+        elif _LONG_SENTENCE.search(start) and stop_words(["english"]).isdisjoint(words):
+            votes.append(False)  # a language without accents, such as Indonesian
     if len(votes) < _ENOUGH_NOTES:
         return None
     return sum(votes) >= _ENGLISH_SHARE * len(votes)

@@ -6,12 +6,14 @@ from typing import Final
 
 from aiohttp import web
 
+from consensus.embedding.published_models import ENGLISH
 from consensus.opinions.stances import PASS_MARK
 from consensus.records.vote import Choice
 from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
 from crdt.ids import AuthorKey
 from daemon.api.circles import shapes
+from daemon.api.models import fitting_model
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.joining import NobodyAnswersError
@@ -29,13 +31,18 @@ _PRESET_NAMES: Final[Mapping[Preset, shapes.PresetName]] = {
     Preset.STRICT: "strict",
     Preset.BROAD: "broad",
     Preset.MULTILINGUAL: "multilingual",
+    Preset.GRANITE: "granite",
 }
 
 
 @route("POST /v1/circles", "Found a circle", {201: shapes.CircleDocument})
 async def post_circle(call: Call, body: shapes.CircleContent) -> web.Response:
     """Found a circle."""
-    preset = Preset[body.preset.upper()]
+    if body.preset is not None:
+        preset = Preset[body.preset.upper()]
+    else:
+        is_english = await fitting_model(call) is ENGLISH
+        preset = Preset.STRICT if is_english else Preset.GRANITE
     if (body.on_map or body.guests) and body.open_at is None:
         raise InvalidError(
             "on_map" if body.on_map else "guests",
@@ -242,6 +249,7 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
             for each in circle.records.sets.votes
         ),
         connecting=view.is_connecting,
+        language_warning=await circle.language.warning(),
     )
 
 

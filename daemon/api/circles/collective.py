@@ -28,7 +28,7 @@ from fractality_client.shapes import WithMessages
 from transport.relay.relay_address import parse_relay_invitation
 from transport.relay.sharing_messages import MAX_HOLDERS, NodeOnMap
 
-MapModel: TypeAlias = Literal["english", "multilingual"]
+MapModel: TypeAlias = Literal["english", "multilingual", "granite"]
 _ONE: Final = 10_000
 _OF_A_TEXT: Final = 500
 """The number of characters of a note's text that go into the query's embedding."""
@@ -233,8 +233,7 @@ def _chosen(call: Call, choice: MapChoice) -> tuple[MapRelay, bytes]:
         if reader is not None and reader.is_on_map:
             address = parse_relay_invitation(reader.address, "relay").address
             if wanted in (None, address):
-                rule = circle.preset.value.rule
-                own = next(t for t, p in MAP_PRESETS.items() if p.value.rule == rule)
+                own = PUBLISHED[circle.preset.value.model].tag
                 return MapRelay(address, reader.key), model or own
     if wanted is None:
         raise InvalidError(

@@ -8,16 +8,17 @@ from crdt.confidential import Confidential
 from daemon.api.shapes import Request
 from fractality_client.shapes import WithMessages
 
-PresetName: TypeAlias = Literal["strict", "broad", "multilingual"]
+PresetName: TypeAlias = Literal["strict", "broad", "multilingual", "granite"]
 
 
 class CircleContent(Confidential, Request, frozen=True):
     """A circle to found."""
 
     name: str
-    preset: PresetName = "strict"
-    """How close in meaning thoughts must be to resonate; `broad` accepts looser groups.
-    With `multilingual` texts of 50 languages resonate. It cannot be changed later."""
+    preset: PresetName | None = None
+    """`strict` and `broad` are for English; `broad` accepts looser topics. `granite` is
+    for other languages, and `multilingual` for these with members on 0.9.0. By default
+    `strict` or `granite`, by the person's notes. It cannot be changed later."""
     alias: str | None = None
     """This person's name in the circle; by default it is made from the pseudonym."""
     open_at: str | None = None
@@ -194,6 +195,8 @@ class CircleDocument(WithMessages, frozen=True):
     """Whether a member has a vote that is not withdrawn."""
     connecting: bool = False
     """Whether this device has just joined, and waits for its first connection."""
+    language_warning: str | None = None
+    """Advice, if the circle's model does not know the language of many posts."""
 
 
 class WaitingCircleDocument(WithMessages, frozen=True):

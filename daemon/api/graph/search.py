@@ -16,7 +16,12 @@ from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import SimilarNode
-from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
+from crdt.read_model.node_lists import (
+    ChangedNodes,
+    ChosenNodes,
+    NodesInFolder,
+    OtherTypes,
+)
 from crdt.read_model.stream_history import Trend
 from crdt.read_model.text_search.filters import MatchingNodes
 from crdt.read_model.text_search.hits import LEAST_SCORE, Hit, Similarity
@@ -52,6 +57,8 @@ _Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
 """A page of hits, and whether more follow."""
 _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""
+_RANKED_LAST: Final = "placeholder", "tag"
+"""A short query is often nearer to their names than to any note."""
 _LEAST_RELATED: Final = 0.2
 _LEAST_MATCHING: Final = 0.5
 """The default minimum similarity of a circle's post to a note."""
@@ -334,10 +341,12 @@ async def _by_meaning(
     scopes: Sequence[NodeScope],
     page: range,
 ) -> _Page:
-    nearest = await call.service.meaning.find(
-        question, max(page.stop, _NEAREST), *scopes
-    )
-    least = _threshold(query, question)
+    find = partial(call.service.meaning.find, question, max(page.stop, _NEAREST))
+    nearest, least = await find(*scopes), _threshold(query, question)
+    if last := [
+        e for e in nearest if e.node.type in _RANKED_LAST and e.resonance >= least
+    ]:
+        nearest = [*await find(*scopes, OtherTypes(excluded=_RANKED_LAST)), *last]
     found = [each for each in nearest if each.resonance >= least][
         page.start : page.stop
     ]

@@ -20,7 +20,8 @@ from crdt.read_model.node_lists import RecentQuery
 from crdt.replica.results import Committed
 from crdt.store.circles.match_vectors import NoteTextId
 from daemon.circles.publishing import asking_map, kept_nodes
-from daemon.circles.publishing.note_excerpts import has_text, says_nothing
+from daemon.circles.publishing.generic_titles import says_nothing
+from daemon.circles.publishing.note_excerpts import has_text
 from daemon.circles.publishing.saved_notes import SavedPosts, saved_posts
 from daemon.core.writer.graph import Graph
 from daemon.formats.markdown.visible_text import visible_blocks

@@ -13,7 +13,8 @@ from consensus.records.whole_note import without_post_links
 from consensus.views.topic_map import MappedPost
 from crdt.circle_records.items import ItemKind
 from crdt.keys.crypto import SIGNATURE_BYTES
-from daemon.circles.publishing.note_excerpts import compared_text, says_nothing
+from daemon.circles.publishing.generic_titles import says_nothing
+from daemon.circles.publishing.note_excerpts import compared_text
 from daemon.circles.records.records import CircleRecords
 
 _KINDS: Final = ItemKind.CONTRIBUTION, ItemKind.EXCERPT, ItemKind.MODERATION

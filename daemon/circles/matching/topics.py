@@ -11,6 +11,7 @@ import msgspec
 from consensus.records.reply import post_key
 from consensus.views.topic_map import TopicMap, topic_map
 from crdt.ids import NodeKey
+from crdt.unicode_forms import MARKS
 from daemon.circles.matching.matching import ComparisonState, Matching
 from daemon.circles.matching.note_index import IndexedNote
 from daemon.circles.matching.post_index import IndexedPost
@@ -26,7 +27,9 @@ from daemon.circles.publishing.saved_notes import (
 _MOST_OWN: Final = 5
 _MAX_TITLES: Final = 3
 _APOSTROPHE: Final = re.compile("['\u2019]")
-_SPELLING: Final = re.compile(r"(?<=.)\([^()]*+\)|(?<=\w{3})e?s\b|e\b|[^\w+#]|_")
+_SPELLING: Final = re.compile(
+    rf"(?<=.)\([^()]*+\)|(?<=\w{{3}})e?s\b|e\b|[^\w{MARKS}+#]|_"
+)
 """Remarks in brackets, plural endings and punctuation do not tell titles apart."""
 
 

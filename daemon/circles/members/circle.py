@@ -46,6 +46,7 @@ from daemon.circles.members.overview import CircleView, circle_view
 from daemon.circles.members.participation import Participation, ParticipationDeps
 from daemon.circles.members.ticket_topics import TicketTopics
 from daemon.circles.records.changes import RecordsChange
+from daemon.circles.records.post_language import PostLanguage
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
 from fractality_client.messages import Message
@@ -71,6 +72,7 @@ class Circle:
     ) -> None:
         self.id: Final[CircleId] = stored.id
         self.records: Final = records
+        self.language: Final = PostLanguage(records)
         self._stored = stored
         self._deps = deps
         self._has_left = stored.state is CircleMembershipState.LEFT

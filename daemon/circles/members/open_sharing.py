@@ -247,6 +247,7 @@ async def found_at(
     *,
     is_on_map: bool = False,
     has_guests: bool = False,
+    is_granite: bool = False,
 ) -> tuple[bytes, CircleKeys]:
     """Found an open circle with `make`, register it at a relay, and return the founding
     statement and keys.
@@ -282,6 +283,13 @@ async def found_at(
                 "circle.guests_refused",
                 "The circle was not created: its relay is too old for guests. Nothing"
                 " was changed. Ask its operator to update it to 0.6.0 or newer.",
+            )
+        if is_granite and error.failure is REFUSALS[RefusalCause.UNKNOWN]:
+            message = Message(
+                "circle.preset_refused",
+                "The circle was not created, and nothing was changed. For languages"
+                " other than English, its relay must run 0.10.0 or newer, with"
+                " --open-circles.",
             )
         raise ConflictError(message) from None
     return made

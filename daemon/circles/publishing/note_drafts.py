@@ -20,13 +20,13 @@ from consensus.records.published_text import MAX_TEXT_BYTES
 from consensus.records.whole_note import MAX_WHOLE_NOTE_BYTES
 from crdt.errors import InvalidError
 from crdt.ids import NodeKey
+from daemon.circles.publishing.generic_titles import numbered_series, says_nothing
 from daemon.circles.publishing.note_excerpts import (
     MayName,
     excerpt_of,
     has_text,
     name_in,
     no_names,
-    says_nothing,
     whole_text,
 )
 from daemon.circles.publishing.note_parts import (
@@ -102,6 +102,7 @@ def offered_posts(
     uses.update(title.casefold() for at, title in posted.items() if at not in first)
     notes = {part.note.key: part.note for part in parts}
     of_notes = {key: _against_text(note) for key, note in notes.items()}
+    series = numbered_series([*(part.title for part in parts), *posted.values()])
 
     def reason_of(part: PostablePart) -> UntickedReason | None:
         if (fault := title_fault(part.title)) or part.source in posted:
@@ -110,6 +111,7 @@ def offered_posts(
         is_named = any(each != part.source and each not in posted for each in linked)
         return (
             of_notes[part.note.key]
+            or ("says_nothing" if part.title in series else None)
             or _against_part(part)
             or _against_heading(part, uses)
             or ("names_note" if is_named else None)

@@ -16,6 +16,7 @@ from consensus.records.contribution import Reference
 from consensus.records.published_text import MAX_TEXT_BYTES, fitting_characters
 from consensus.records.whole_note import POST_LINK
 from crdt.read_model.text_search.plain_text import plain_text
+from crdt.unicode_forms import LETTER
 from daemon.formats.markdown.inline_spans import split_at_spans
 from daemon.formats.markdown.visible_inline import OMISSION, VISIBLE_LINK
 from daemon.formats.markdown.visible_text import VisibleBlock, line_markers
@@ -42,35 +43,15 @@ _BARE_CALLOUT: Final = re.compile(r"[> ]++\[![^\]\n]*+\](?:[-+].*+| *+[\w:]{0,12
 """The first line of a callout that can be folded, or whose title is one word."""
 _FORMULA: Final = re.compile(r"\$|(?<!=)=(?!=)")
 _DATA: Final = re.compile(r"(?<=;base64,)[\w+/=]++")
-_WORD: Final = re.compile(r"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{1,2}|[^\W\d]{2,}")
-_SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？\n]")  # noqa: RUF001  # Chinese
-_TITLE_WORD: Final = re.compile(r"[^\W\d_]{2,}|\b[^\W\d_][+#]")
-_GENERIC: Final = frozenset(
-    """
-    chapter ch part section unit week day lecture lec lesson session module tutorial lab
-    exercise assignment homework note notes untitled new copy draft readme index home
-    inbox todo tasks misc template introduction intro overview summary conclusion
-    references reference resources links linking related example examples definition
-    questions daily weekly journal meeting of the and st nd rd th
-    kapitel teil woche tag vorlesung übung notiz notizen unbenannt einleitung überblick
-    zusammenfassung fazit quellen beispiel
-    monday tuesday wednesday thursday friday saturday sunday january february march
-    april may june july august september october november december
-    """.split()  # noqa: SIM905  # shorter than a list
+_WORD: Final = re.compile(
+    rf"[\u0e00-\u0eff\u3040-\u30ff\u3400-\u9fff]{{1,2}}|(?:{LETTER}|_){{2,}}"
 )
+_SENTENCE_END: Final = re.compile(r"[.!?](?=\s)|[。！？।؟۔\n]")  # noqa: RUF001  # other scripts
 
 
 def no_names(_name: str) -> bool:
     """Hide the names of all unposted notes; the default `MayName`."""
     return False
-
-
-def says_nothing(title: str) -> bool:
-    """Whether a title names no subject, like `Chapter 2`, `Summary` or a date."""
-    words = _TITLE_WORD.findall(title.casefold())
-    return all(word in _GENERIC for word in words) and not (
-        len(title) == 1 and title.isalpha()
-    )
 
 
 def excerpt_of(

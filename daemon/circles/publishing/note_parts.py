@@ -18,7 +18,9 @@ _CLOSING_MARKS: Final = re.compile(r"(?<!\S)#++$")
 _HIDING_SIGN: Final = re.compile(r"%%|<[!%/]|=[\"']|\[|:[:/]|`\$?=|(?<!\S)#[^\W\d]")
 """Markup that may hide text. A label without it stays unchanged, even `List<T>`."""
 _TEMPLATE_FOLDER: Final = re.compile(
-    r"(?:^|/)[\W\d_]*+(?:templates?|templater|vorlagen?)/", re.IGNORECASE
+    r"(?:^|/)[\W\d_]*+(?:templates?|templater|vorlagen?|plantillas|szablony|şablonlar"
+    r"|шаблон[ыи]|模板|テンプレート|템플릿)/",
+    re.IGNORECASE,
 )
 _TEMPLATE_FIELD: Final = re.compile(r"<%[-_*+]?\s*+tp\.|\{\{\s*+(?:title|date|time)\b")
 

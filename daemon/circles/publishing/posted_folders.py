@@ -14,8 +14,8 @@ from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from daemon.circles.publishing.declined_posts import DeclinedPosts
 from daemon.circles.publishing.edited_excerpts import short_hash
+from daemon.circles.publishing.generic_titles import says_nothing
 from daemon.circles.publishing.note_drafts import against_note
-from daemon.circles.publishing.note_excerpts import says_nothing
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.own_posts import OwnPosts
 

@@ -16,6 +16,7 @@ from crdt.errors import ConflictError, FractalityError, InvalidError, decoder_me
 from crdt.store.private_files import write_private
 from daemon.core.home.home import CONFIG_NAME
 from daemon.core.home.public_url import parse_public_url
+from fractality_client import platform
 from fractality_client.messages import Message
 from transport.addresses import parse_address
 from transport.links.ice_servers import IceServers, parse_turn_server
@@ -194,7 +195,7 @@ def system_language(environment: Mapping[str, str]) -> str:
     """Return the system language, such as `de_AT`; it may be empty."""
     variables = ("LC_ALL", "LC_MESSAGES", "LANG")
     locale = next(filter(None, map(environment.get, variables)), "")
-    return re.split("[.@]", locale)[0]
+    return re.split("[.@]", locale or platform.user_language())[0]
 
 
 def _from_file(path: Path, faults: list[str], *, must_exist: bool) -> dict[str, Any]:

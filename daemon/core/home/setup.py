@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Final, Self
 
 import msgspec
 
-from consensus.embedding.published_models import MULTILINGUAL
+from consensus.embedding.published_models import GRANITE
 from crdt.confidential import Confidential
 from crdt.errors import (
     ConflictError,
@@ -147,11 +147,11 @@ def initialise(
 def choose_model(home: Path, environment: Mapping[str, str]) -> None:
     """Choose the embedding model of a new home.
 
-    It is the multilingual model unless the system language is English. A home that
+    It is `GRANITE` unless the system language is English. A home that
     already has settings keeps them.
     """
     if not speaks_english(environment) and not (home / CONFIG_NAME).exists():
-        write_model(home, MULTILINGUAL.name)
+        write_model(home, GRANITE.name)
 
 
 def new_words() -> str:

@@ -34,7 +34,7 @@ from daemon.notes.folders.reconcile.states import Absence, FolderNodes, Scanned
 from daemon.notes.folders.renamed_files import RenamedFiles
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
-_File = TypeVar("_File", str, int)
+_File = TypeVar("_File", bound=str | int)
 _RECENT_MS: Final = 60_000
 
 

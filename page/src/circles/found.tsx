@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { CircleContent } from "../api/schema.ts";
+import { useAnswer } from "../api/use_answer.ts";
 import { Field } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
@@ -11,15 +12,18 @@ import { words } from "./map_texts.ts";
 import { moderation } from "../opinions/moderation_texts.ts";
 import { QuestionFields } from "../opinions/question.tsx";
 
-const PRESETS = ["strict", "broad", "multilingual"] as const;
-
-type Preset = (typeof PRESETS)[number];
+const LANGUAGES = ["english", "granite"] as const;
+const PRESETS = ["strict", "broad"] as const;
 
 export function Found() {
   const { enter } = texts.circles;
   const [name, setName] = useState("");
   const [alias, setAlias] = useState("");
-  const [preset, setPreset] = useState<Preset>("strict");
+  const models = useAnswer("GET /v1/models", { query: { language: navigator.language } }).value;
+  const [chosenLanguage, setLanguage] = useState<(typeof LANGUAGES)[number]>();
+  const [englishPreset, setEnglishPreset] = useState<(typeof PRESETS)[number]>("strict");
+  const language = chosenLanguage ?? LANGUAGES.find((each) => each === models?.fitting);
+  const preset = language === "english" ? englishPreset : (language ?? null);
   const [reader, setReader] = useState("");
   const [isOnMap, setOnMap] = useState(false);
   const [hasGuests, setGuests] = useState(false);
@@ -35,7 +39,8 @@ export function Found() {
       <Field name={enter.name} value={name} onText={setName} />
       <QuestionFields asked={asked} onChange={setAsked} />
       <Field name={enter.alias} hint={enter.aliasMeans} value={alias} onText={setAlias} />
-      <Presets chosen={preset} onChoose={setPreset} />
+      <Choices name="language" all={LANGUAGES} chosen={language} onChoose={setLanguage} />
+      {language === "english" && <Choices name="preset" all={PRESETS} chosen={englishPreset} onChoose={setEnglishPreset} />}
       <details>
         <summary>{enter.open}</summary>
         <Field name={enter.reader} hint={enter.openMeans} value={reader} onText={setReader} />
@@ -57,14 +62,21 @@ export function Found() {
   );
 }
 
-/** How close in meaning thoughts must be to resonate. */
-function Presets({ chosen, onChoose }: { chosen: Preset; onChoose: (preset: Preset) => void }) {
+interface ChoicesProps<Choice> {
+  name: "language" | "preset";
+  all: readonly Choice[];
+  chosen: Choice | undefined;
+  onChoose: (choice: Choice) => void;
+}
+
+/** The language of the posts, or how similar they must be to form a topic. */
+function Choices<Choice extends keyof typeof texts.circles.enter.presets>({ name, all, chosen, onChoose }: ChoicesProps<Choice>) {
   return (
     <fieldset>
-      <legend>{texts.circles.enter.preset}</legend>
-      {PRESETS.map((each) => (
+      <legend>{texts.circles.enter[name]}</legend>
+      {all.map((each) => (
         <label key={each}>
-          <input type="radio" name="preset" checked={chosen === each} onChange={() => onChoose(each)} />
+          <input type="radio" name={name} checked={chosen === each} onChange={() => onChoose(each)} />
           <span>
             {texts.circles.enter.presets[each]} <small>{texts.circles.enter.presetsMean[each]}</small>
           </span>

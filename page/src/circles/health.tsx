@@ -24,6 +24,7 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
           {reader.cause && ` ${health.readerLacks(messageOf(reader, "cause"))}`}
         </p>
       )}
+      {isActive && circle.language_warning && <p role="note">{messageOf(circle, "language_warning")}</p>}
       {isActive && connecting && <p role="status">{topicWords.connecting}</p>}
       {isActive && !isAlone && !connecting && cause && (
         <p>
@@ -36,7 +37,7 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
           <p>
             {health.unchecked} <span class="faint">{messageOf(checks, "cause")}</span>
           </p>
-          <ModelOffer name={preset === "multilingual" ? preset : "english"} />
+          <ModelOffer name={preset === "strict" || preset === "broad" ? "english" : preset} />
         </>
       )}
       {isActive && checks.state === "checking" && <p>{health.checking(checks.unchecked)}</p>}

@@ -10,6 +10,7 @@ import { Button } from "./pieces.tsx";
 
 const ASK_MS = 400;
 const PUT_OFF = "fractality-model-put-off";
+const BETTER_PUT_OFF = "fractality-better-model-put-off";
 
 interface OfferProps {
   /** The model of a circle; without it, the one of search. */
@@ -19,11 +20,13 @@ interface OfferProps {
 }
 
 export function ModelOffer({ name, isCard = false }: OfferProps) {
-  const { value, refresh } = useAnswer("GET /v1/models", {}, ({ type }) => ["embedding.progress", "node.changed"].includes(type));
-  const [isPutOff, setPutOff] = useState(localStorage.getItem(PUT_OFF) !== null);
-  const wanted = value?.items.find((each) => each.is_wanted);
-  // Who has a model and has declined the offer is not asked again.
-  const maySuggest = name === undefined && !(isPutOff && wanted?.state === "installed");
+  const { value, refresh } = useAnswer("GET /v1/models", { query: { language: navigator.language } }, ({ type }) => ["embedding.progress", "node.changed"].includes(type));
+  const [, setDeclined] = useState("");
+  const hasModel = value?.items.find((each) => each.is_wanted)?.state === "installed";
+  // The first model and a better one are each offered until that offer is declined.
+  const offer = hasModel ? BETTER_PUT_OFF : PUT_OFF;
+  const isPutOff = localStorage.getItem(offer) !== null;
+  const maySuggest = name === undefined && !(isPutOff && hasModel);
   const suggested = maySuggest ? value?.items.find((each) => each.is_suggested) : undefined;
   const model = suggested ?? value?.items.find((each) => (name === undefined ? each.is_wanted : each.name === name));
   const before = useRef(model?.state);
@@ -44,10 +47,12 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
     refresh();
   };
   const putOff = () => {
-    localStorage.setItem(PUT_OFF, "");
-    setPutOff(true);
+    localStorage.setItem(offer, "");
+    setDeclined(offer);
   };
   const size = megabytes(model.size);
+  const isThere = model.state === "installed";
+  const forSearch = isThere ? texts.model.isThere : texts.model[hasModel ? "forLanguage" : "forSearch"](size);
   return (
     <section class={`model-offer ${isCard ? "card" : ""}`} aria-label={texts.model.name}>
       {model.state === "downloading" ? (
@@ -57,14 +62,14 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
         </label>
       ) : (
         <>
-          <p>{name === undefined ? texts.model[suggested?.name === "multilingual" ? "forLanguage" : "forSearch"](size) : texts.model.forCircle(size)}</p>
+          <p>{name === undefined ? forSearch : texts.model.forCircle(size)}</p>
           {model.cause !== null && (
             <p class="error-line" role="alert">
               {messageOf(model, "cause")}
             </p>
           )}
-          <Button onClick={download}>{texts.model.download}</Button>{" "}
-          {(isCard || (suggested && wanted?.state === "installed")) && <Button onClick={putOff}>{texts.model.notNow}</Button>}
+          <Button onClick={download}>{isThere ? texts.model.use : texts.model.download}</Button>{" "}
+          {(isCard || (suggested && hasModel)) && <Button onClick={putOff}>{texts.model.notNow}</Button>}
         </>
       )}
     </section>

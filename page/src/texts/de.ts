@@ -700,7 +700,9 @@ export const de: Texts = {
     forSearch: (size) =>
       `Die Suche findet bisher nur Wörter. Die Suche nach Bedeutung braucht ein Modell: ${size} MB von huggingface.co. Deine Notizen bleiben auf diesem Gerät.`,
     forCircle: (size) => `Dieser Kreis braucht ein Modell: ${size} MB von huggingface.co.`,
-    forLanguage: (size) => `Viele deiner Notizen sind nicht auf Englisch. Das mehrsprachige Modell durchsucht sie besser: ${size} MB von huggingface.co.`,
+    forLanguage: (size) => `Viele deiner Notizen sind nicht auf Englisch. Ein anderes Modell durchsucht sie besser: ${size} MB von huggingface.co.`,
+    isThere: "Ein anderes Modell passt zur Sprache deiner Notizen und ist schon installiert.",
+    use: "Dieses Modell verwenden",
     download: "Modell herunterladen",
     notNow: "Jetzt nicht",
     progress: (done, size) => `Das Modell wird geladen: ${done} von ${size} MB`,
@@ -799,6 +801,7 @@ export const de: Texts = {
     leaveThis: (circle) => `„${circle}“ endgültig verlassen?`,
     admin: "Admin",
     asAdmin: "Als Admin",
+    needsNewVersion: "Um diesem Kreis beizutreten, braucht ein Gerät Fractality 0.10.0 oder neuer.",
     adminMeans: "Admins dürfen alles, was darf, wer den Kreis gegründet hat: etwa Mitglieder entfernen und Texte ausblenden. Wer schon Mitglied ist, kann es nicht mehr werden.",
     onlyAdmin: "Außer dir ist niemand Admin. Ohne dich kann nie wieder jemand Mitglieder entfernen oder bestätigen oder Texte ausblenden. Du kannst vorher jemanden als Admin einladen.",
     leaveMore: [
@@ -820,11 +823,13 @@ export const de: Texts = {
       found: "Kreis erstellen",
       name: "Name des Kreises",
       preset: "Welche Beiträge bilden ein Thema? Das lässt sich später nicht ändern.",
-      presets: { strict: "Sehr ähnliche Beiträge", broad: "Grob ähnliche Beiträge", multilingual: "Ähnliche Beiträge, in vielen Sprachen" },
+      language: "In welcher Sprache schreiben die Mitglieder? Das lässt sich später nicht ändern.",
+      presets: { english: "Englisch", granite: "Deutsch, eine andere Sprache oder mehrere", strict: "Sehr ähnliche Beiträge", broad: "Grob ähnliche Beiträge" },
       presetsMean: {
         strict: "Wenige, klare Themen.",
         broad: "Mehr und breitere Themen.",
-        multilingual: "50 Sprachen. Alle, die etwas posten, brauchen ein größeres Modell.",
+        english: "Beiträge in anderen Sprachen bekommen falsche Themen.",
+        granite: "Alle, die etwas posten, brauchen ein größeres Modell.",
       },
       open: "Öffentlich machen oder Gäste zulassen …",
       reader: "Relay-Adresse mit Zugangscode",
@@ -2283,6 +2288,8 @@ export const messages: MessageTable = {
   "circle.reader_lost": "das Relay hat diesen Kreis verloren, und dieses Gerät hat keine Quittung, um ihn zurückzubringen",
   "circle.question_unfit": "Steuerzeichen sind nicht erlaubt (nur eine Beschreibung kann mehrere Zeilen haben), und alle Geräte müssen jedes Zeichen kennen (Unicode 14)",
   "circle.question_too_long": "der Text hat {size} Zeichen, und ein Kreis nimmt {limit} davon",
+  "circle.posts_not_english": "Viele Beiträge sind nicht auf Englisch, und das Modell dieses Kreises kennt nur Englisch. Seine Themen und Treffer können darum unsinnig sein. Ein Kreis behält sein Modell: Erstelle einen neuen für andere Sprachen und poste dort.",
+  "circle.preset_refused": "Der Kreis wurde nicht erstellt, und nichts wurde geändert. Für andere Sprachen als Englisch muss sein Relay mit 0.10.0 oder neuer laufen, mit --open-circles.",
   "circle.guests_refused": "Der Kreis wurde nicht erstellt: Sein Relay ist zu alt für Gäste. Nichts wurde geändert. Wer es betreibt, muss es auf 0.6.0 oder neuer aktualisieren.",
   "daily.none": "Für diesen Tag gibt es keine tägliche Notiz.",
   "editor_file.symbolic_link":

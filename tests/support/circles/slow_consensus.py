@@ -1,4 +1,4 @@
-"""The rules rc1 and rc1m a second time: plain Python, slow, read off the specification.
+"""The consensus rules a second time: plain Python, slow, read off the specification.
 
 Shares nothing with the package `consensus` but the shape of a record, so that a fault
 of one of the two shows as a difference. Everything is a list, a dict or an integer.
@@ -17,6 +17,7 @@ PRESETS = {
     "strict": (0, 7000, 8000, 6500),
     "broad": (1, 6500, 8000, 6000),
     "multilingual": (2, 7800, 8300, 7000),
+    "granite": (3, 6600, 7100, 5800),
 }
 Vector = list[int]
 
@@ -238,7 +239,8 @@ class Slow:
         earliest = min(core, key=lambda s: (self.all[s].epoch, s))
         record = self.all[earliest]
         key = sha256(
-            (b"fractality/rc1m/key" if self.preset_byte == 2 else b"fractality/rc1/key")
+            b"fractality/%b/key"
+            % {2: b"rc1m", 3: b"rc1g"}.get(self.preset_byte, b"rc1")
             + record.circle
             + record.model
             + bytes([self.preset_byte])

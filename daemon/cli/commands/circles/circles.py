@@ -76,11 +76,10 @@ def circle() -> None:
 @click.argument("name")
 @click.option(
     "--preset",
-    type=click.Choice(["strict", "broad", "multilingual"]),
-    default="strict",
-    show_default=True,
-    help="Similarity thresholds and model. Use 'multilingual' if members write in"
-    " several languages. Cannot be changed later.",
+    type=click.Choice(["strict", "broad", "multilingual", "granite"]),
+    help="Similarity thresholds and model: strict or broad for English, granite for"
+    " other languages, multilingual for these with members on 0.9.0. Cannot be"
+    " changed later.  [default: by the language of your notes]",
 )
 @click.option("--as", "alias", metavar="ALIAS", help="Your name in this circle.")
 @click.option(
@@ -109,7 +108,7 @@ def found(
     session: Session,
     *,
     name: str,
-    preset: str,
+    preset: str | None,
     alias: str | None,
     open_at: str | None,
     on_map: bool,
@@ -124,8 +123,9 @@ def found(
     """
     if open_at == "-":
         open_at = sys.stdin.readline(_MAX_TICKET).strip()
-    content = {"name": name, "preset": preset, "alias": alias, "open_at": open_at}
+    content = {"name": name, "alias": alias, "open_at": open_at}
     newer = {
+        "preset": preset,
         "on_map": on_map,
         "guests": guests,
         "question": question,
@@ -139,6 +139,8 @@ def found(
         return
     click.echo(f"Created {safe_line(answer['name'])}. You are {_me(answer)} in it.")
     _print_readers(answer)
+    if preset is None and answer["preset"] == "granite":
+        hint("It has the preset granite, for languages other than English.")
     hint("To invite people: fractality circle invite")
 
 
@@ -195,6 +197,8 @@ def invite(
     )
     if not answer.get("anywhere", True):
         hint("It works only in this network. For others: fractality internet on")
+    if chosen["preset"] == "granite":
+        hint("To join this circle, a device needs Fractality 0.10.0 or later.")
     click.echo(safe_line(answer["ticket"]))
     # Other people run this command, so it must not name this home.
     click.secho(
@@ -383,6 +387,8 @@ def print_circle(document: Document) -> None:
     ]
     if document["reader"] is not None:
         fields.append(("relay", _reader_state(document["reader"])))
+    if document.get("language_warning"):
+        fields.append(("language", safe_line(document["language_warning"])))
     if document.get("has_guests"):
         fields.append(("guests", _GUESTS))
     if hidden := counts.get("hidden"):

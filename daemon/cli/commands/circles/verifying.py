@@ -13,7 +13,7 @@ from daemon.cli.output import print_json
 @click.argument("file", type=click.File("rb"))
 @click.option(
     "--preset",
-    type=click.Choice(["strict", "broad", "multilingual"]),
+    type=click.Choice(["strict", "broad", "multilingual", "granite"]),
     default="strict",
     show_default=True,
     help="The preset that the circle was created with.",

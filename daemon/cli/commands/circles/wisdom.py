@@ -32,7 +32,7 @@ _INDENT: Final = " " * (_SHORT_ID + 2)
 )
 @click.option(
     "--model",
-    type=click.Choice(["english", "multilingual"]),
+    type=click.Choice(["english", "multilingual", "granite"]),
     help="Embedding model.  [default: that of your circle on the map, or english]",
 )
 @click.option(

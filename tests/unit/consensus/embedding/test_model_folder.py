@@ -85,7 +85,7 @@ def test_a_model_has_its_own_limit() -> None:
     """Whatever answers a question, its tag tells what is too far from it."""
     found = {name: near_enough(model.tag) for name, model in PUBLISHED.items()}
 
-    assert found == {"english": 0.35, "multilingual": 0.40}
+    assert found == {"english": 0.35, "multilingual": 0.40, "granite": 0.40}
     assert near_enough(b"another!") == ENGLISH.near_enough
 
 

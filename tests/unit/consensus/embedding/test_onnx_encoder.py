@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from consensus.embedding.numpy_encoder import NumpyEncoder
-from consensus.embedding.published_models import ENGLISH, MULTILINGUAL
+from consensus.embedding.published_models import ENGLISH, PUBLISHED
 from consensus.embedding.vector_check import similarity
 from consensus.errors import WorkerLostError
 from consensus.rule.parameters import Preset
@@ -27,7 +27,7 @@ def with_library(folder, source):
 
 
 @pytest.mark.posix("onnxruntime, which is untested under Wine")
-@pytest.mark.parametrize("model", [ENGLISH, MULTILINGUAL], ids=lambda each: each.name)
+@pytest.mark.parametrize("model", PUBLISHED.values(), ids=lambda each: each.name)
 async def test_vectors_are_close_and_independent_of_their_batch(model):
     """They can be searched together with stored exact vectors of the same tag."""
     async with embedding(folder_of(model)) as embedder:
@@ -37,7 +37,8 @@ async def test_vectors_are_close_and_independent_of_their_batch(model):
 
         assert embedder.life.tag == model.tag
     assert fast != exact
-    assert min(map(similarity, fast, exact)) >= 9_800
+    # Subtracting a centre shortens a vector, but not its error.
+    assert min(map(similarity, fast, exact)) >= (9_600 if model.centre else 9_800)
     assert alone == fast[: len(TEXTS)]
 
 
@@ -52,7 +53,7 @@ async def test_circles_get_exact_vectors_from_a_shared_process():
         own = SimpleNamespace(embedder=embedder, present_tag=present_tag)
         await embedder.embed(TEXTS)
         async with CircleModels(own, None, is_on=True) as models:
-            model = models.of(next(p for p in Preset if p is not Preset.MULTILINGUAL))
+            model = models.of(Preset.STRICT)
             checked = await model.embed_in_background(TEXTS)
             published = await model.embedded(TEXTS[0], 60)
 

@@ -82,9 +82,10 @@ def greatest_error(
 def worst(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let encoders that are opened now compute with `WorstFloats`."""
 
-    def tensors(path: Path) -> Mapping[str, Tensor]:
+    def tensors(path: Path, **options) -> Mapping[str, Tensor]:
         return {
-            name: each.view(WorstFloats) for name, each in read_tensors(path).items()
+            name: each.view(WorstFloats)
+            for name, each in read_tensors(path, **options).items()
         }
 
     monkeypatch.setattr(numpy_encoder, "read_tensors", tensors)
@@ -103,4 +104,9 @@ def test_the_worst_processor_makes_vectors_that_are_accepted(name: str) -> None:
         for text, golden in zip(GOLDEN["texts"], GOLDEN["vectors"][name], strict=True)
     ]
 
-    assert MIN_SIMILARITY < 9_990 <= min(near) < 10_000
+    assert (
+        MIN_SIMILARITY
+        < (9_980 if PUBLISHED[name].centre else 9_990)
+        <= min(near)
+        < 10_000
+    )

@@ -18,6 +18,7 @@ from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import (
     ENGLISH,
     MULTILINGUAL,
+    PUBLISHED,
     WEIGHTS,
     PublishedModel,
 )
@@ -56,7 +57,7 @@ async def embedding(
         yield embedder
 
 
-@pytest.mark.parametrize("model", [ENGLISH, MULTILINGUAL], ids=lambda each: each.name)
+@pytest.mark.parametrize("model", PUBLISHED.values(), ids=lambda each: each.name)
 async def test_vectors_are_those_of_the_library(model: PublishedModel) -> None:
     """No number differs by more than one, whatever the text and the processor are."""
     async with embedding(folder_of(model)) as embedder:

@@ -79,4 +79,4 @@ async def test_a_model_can_be_named(dsn: str) -> None:
 
     assert english.data["map"]["nearest"] == [{"node": {"label": "mill"}}]
     assert multilingual.data["map"]["nearest"] == []
-    assert "model: write english, multilingual, or" in unknown.errors[0]
+    assert "model: write english, multilingual, granite, or" in unknown.errors[0]

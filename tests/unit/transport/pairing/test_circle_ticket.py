@@ -66,7 +66,7 @@ def test_a_later_version_is_named() -> None:
     class Later(msgspec.Struct, array_like=True):
         version: int
 
-    text = format_ticket(Later(2))  # type: ignore[arg-type]  # another program's
+    text = format_ticket(Later(3))  # type: ignore[arg-type]  # another program's
 
     with pytest.raises(InvalidError, match="update"):
         parse_ticket(text)

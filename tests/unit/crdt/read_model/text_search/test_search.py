@@ -311,3 +311,8 @@ def test_the_language_of_notes_is_told():
     assert are_english([english, german] * 3) is False
     assert are_english(["昨日は、港で、船を見た。"] * 3) is False
     assert are_english(["milk, eggs"] * 9) is None
+    plain = (
+        "Nasi goreng paling enak dibuat dari nasi kemarin, dengan sedikit kecap manis."
+    )
+    assert are_english([plain] * 3) is False
+    assert are_english(["पानी जीवन के लिए ज़रूरी है।"] * 3) is False

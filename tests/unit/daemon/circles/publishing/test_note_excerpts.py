@@ -2,11 +2,11 @@
 
 import pytest
 
+from daemon.circles.publishing.generic_titles import numbered_series, says_nothing
 from daemon.circles.publishing.note_excerpts import (
     compared_text,
     excerpt_of,
     has_text,
-    says_nothing,
     whole_text,
 )
 from daemon.formats.markdown.visible_text import visible_blocks
@@ -120,6 +120,15 @@ def test_titles_without_a_subject():
     titles = "Chapter 2", "Week 3 notes", "2026-01-05", "Untitled 1", "ch04", "Summary"
     assert all(map(says_nothing, titles))
     assert not any(map(says_nothing, ("Chapter 2: Paging", "TCP", "C++", "C", "死锁")))
+
+
+def test_titles_are_judged_alike_in_every_script():
+    """Vowel signs are letters, and one word with running numbers is no subject."""
+    assert all(map(says_nothing, ("Лекция 1", "第1章", "Lezione 3", "无标题 2")))
+    assert not any(map(says_nothing, ("पानी", "कोशिका", "সূত্র", "น้ำ", "Борщ")))
+    lessons = {"पाठ १", "पाठ २", "पाठ ३", "पाठ 9", "Óra 1", "óra-02", "Óra 3."}
+    subjects = {"Python 2", "Python 3", "Windows 7", "Windows 10", "Óra 4: Atom"}
+    assert numbered_series(lessons | subjects) == lessons
 
 
 def test_leading_tags_are_skipped_with_their_list():

@@ -14,12 +14,13 @@ from tests.support.daemons.fake_daemon import STATUS, FakeDaemon, ok
 
 def test_the_models_are_shown(command_line: CommandLine) -> None:
     """Who never chose one uses the English model."""
-    english, multilingual = command_line.run("model").stdout.splitlines()
+    english, multilingual, granite = command_line.run("model").stdout.splitlines()
 
     assert english.startswith("english")
     assert english.endswith("installed, used")
     assert multilingual.endswith("installed")
     assert "479.7 MB" in multilingual
+    assert "223.1 MB" in granite
 
 
 def test_a_model_is_chosen(command_line: CommandLine) -> None:
@@ -31,7 +32,7 @@ def test_a_model_is_chosen(command_line: CommandLine) -> None:
     assert "next time" in told
     command_line.run("model", "--download", "english")  # chooses nothing
     used = {each["name"]: each["is_used"] for each in command_line.json("model")}
-    assert used == {"english": False, "multilingual": True}
+    assert used == {"english": False, "multilingual": True, "granite": False}
 
 
 def test_a_running_daemon_changes_over(
@@ -86,7 +87,7 @@ def test_an_unknown_model_is_refused(command_line: CommandLine) -> None:
     refused = command_line.run("model", "latin")
 
     assert refused.exit_code == 2
-    assert "english or multilingual" in refused.stderr
+    assert "english or multilingual or granite" in refused.stderr
 
 
 def test_offline_nothing_changes(
