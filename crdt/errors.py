@@ -81,6 +81,10 @@ class KeyringClosedError(KeyUnavailableError):
     """The keyring is locked, or this session has none; that can change."""
 
 
+class KeyGoneError(KeyUnavailableError):
+    """The keyring works, but no longer has the store's key."""
+
+
 class NotAskableError(KeyUnavailableError):
     """A passphrase gives the store's key, and there is no way to ask for it."""
 

@@ -17,19 +17,20 @@ from typing import Final
 
 import msgspec
 
-from crdt.errors import FractalityError
+from crdt.errors import FractalityError, KeyGoneError
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
     has_store_key,
     key_source_choices,
 )
+from crdt.store.sealed_store_key import has_sealed_key
 from crdt.store.sqlite_errors import store_errors
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.attention_sources import sync_attention
 from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
-from daemon.api.server import ApiServer, bound_socket
+from daemon.api.server import ApiServer
 from daemon.api.service import Service
 from daemon.api.status_notes import keep_status_notes
 from daemon.core.clocks import Clocks
@@ -54,11 +55,11 @@ from daemon.system.system_service.notify import (
     status,
 )
 from daemon.system.watchdog import loop_watched
+from daemon.wiring.listening import bind_api_port, bind_peer_port
 from daemon.wiring.service import open_daemon
 from daemon.wiring.setup_server import FirstRunEnd, make_device, unlock_in_browser
 from daemon.wiring.store import DaemonStart
 from fractality_client import platform
-from transport.dialing.endpoint import bind_port
 from transport.lifetime import run_with
 from transport.links.switchboard import steady_ms
 
@@ -115,14 +116,14 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
     # Errors of SQLite at the start and the end get a readable text, too.
     with locked(home), ExitStack() as reports, store_errors():
         install_joined_device(home)
-        if first is None and not ask_passphrase and _service_needs(home, "passphrase"):
-            first = run_measured(unlock_in_browser(home, config))
-            if first.ending is FirstRunEnd.STOPPED:
+        key = None if first is None else first.key
+        if key is None and (key := _open_key(home, ask_passphrase)) is None:
+            (source,) = key_source_choices(home, os.environ)
+            first = run_measured(unlock_in_browser(home, config, source))
+            if (key := first.key) is None or first.ending is FirstRunEnd.STOPPED:
                 return STOPPED
         if first is not None and is_service(os.environ, sys.stdout.fileno()):
             reports.enter_context(_failure_shown(home))
-        key = None if first is None else first.key
-        key = key or _open_key(home, ask_passphrase)
         upgrade_home(home, key.key, _announce_upgrade)
         begin: _Start | None = _Start(config, read_config)
         if first is not None:
@@ -155,11 +156,21 @@ def _service_needs(home: Path, source: KeySource) -> bool:
     )
 
 
-def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
-    """Return the store key. A service waits for a keyring: nothing would restart it."""
-    if _service_needs(home, "keyring"):
+def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey | None:
+    """Return the store key; None if a service must ask for it in the browser.
+
+    A service waits for a keyring: nothing would restart it.
+    """
+    if not ask_passphrase and _service_needs(home, "passphrase"):
+        return None
+    if not _service_needs(home, "keyring"):
+        return open_key(home, ask_passphrase)
+    try:
         return wait_for_key(partial(open_key, home, None))
-    return open_key(home, ask_passphrase)
+    except KeyGoneError:
+        if not has_sealed_key(home):
+            raise
+        return None
 
 
 def _announce_upgrade(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
@@ -201,7 +212,7 @@ async def _serve(home: Path, key: StoreKey, begin: _Start) -> _Start | None:
 async def _serve_until(
     stop: asyncio.Event, home: Path, key: StoreKey, begin: _Start
 ) -> _Start | None:
-    listening = begin.listening or bound_socket(begin.config.port)
+    listening = begin.listening or bind_api_port(home, begin.config)
     clocks = Clocks(
         wall_ms=_wall_ms,
         steady_ms=lambda: int(steady_ms()),
@@ -209,7 +220,7 @@ async def _serve_until(
         randomness=os.urandom,
         dice=random.random,
     )
-    config, for_peers = begin.config, bind_port(begin.config.peer_port)
+    config, for_peers = begin.config, bind_peer_port(home, begin.config)
     start = DaemonStart(
         home, key, config, begin.read_config, clocks, for_peers, begin.browsers
     )

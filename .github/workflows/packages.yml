@@ -1,4 +1,5 @@
-# Builds the packages for a tag, and keeps them as an artifact of the run.
+# Builds the packages for a tag, tries the Windows installer, and makes a release
+# with the packages and their checksums.
 # If the repository has the variable PHONE_APP, the address of its GitHub Pages, the
 # packages name it, and the phone app is published there.
 # This file has not run yet: only actionlint has checked it.
@@ -38,6 +39,40 @@ jobs:
         uses: actions/upload-pages-artifact@v4
         with:
           path: daemon/page/site/phone
+
+  install-on-windows:
+    needs: build
+    runs-on: windows-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: packages
+      - name: Install silently, and run the program
+        shell: pwsh
+        run: |
+          $folder = Join-Path $env:RUNNER_TEMP Fractality
+          $installer = Start-Process (Get-Item *.exe).FullName "/S /D=$folder" -Wait -PassThru
+          if ($installer.ExitCode) { exit $installer.ExitCode }
+          & (Join-Path $folder Scripts/fractality.exe) --version
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: install-on-windows
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: packages
+      - run: |
+          sha256sum --check SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." -- *
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
 
   publish-phone-app:
     if: vars.PHONE_APP && github.ref_type == 'tag'

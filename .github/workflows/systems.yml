@@ -41,7 +41,7 @@ jobs:
 
       - name: Install with pipx and the oldest supported Python
         if: matrix.installer == 'pipx'
-        run: pipx install .
+        run: pipx install --python "$(python -c 'import sys; print(sys.executable)')" .
 
       - name: Use the service
         run: |

@@ -6,6 +6,7 @@ Rules of this file:
 """
 
 import errno
+import re
 import shutil
 import time
 import urllib.request
@@ -33,6 +34,7 @@ _CHUNK_BYTES: Final = 1024 * 1024
 _TIMEOUT_SECONDS: Final = 30
 _NOT_WRITABLE: Final = {errno.EACCES, errno.EDQUOT, errno.ENOSPC, errno.EROFS}
 _BUSY: Final = {HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE}
+_RESET: Final = re.compile(r";\s*t=(\d{1,9})")
 _MAX_RETRIES: Final = 4
 _MAX_WAIT_SECONDS: Final = 300
 """The maximum total wait over all retries of one file."""
@@ -57,7 +59,7 @@ def download_model(
     """Download a model's missing files, and return its folder.
 
     `progress` is called with each count of further bytes. `place` overrides the user's
-    models folder. A busy hub is retried after its `Retry-After`. Raises
+    models folder. A busy hub is retried after the delay that it names. Raises
     `DownloadError`.
     """
     hub = (environment.get(HUB_VARIABLE) or HUB).rstrip("/")
@@ -195,14 +197,15 @@ def _open_with_retries(request: urllib.request.Request, wait: Wait) -> HTTPRespo
 
 
 def _retry_seconds(error: HTTPError) -> float | None:
-    """Return the delay in a busy hub's `Retry-After`, or None if it names none."""
+    """Return the delay in a busy hub's `Retry-After` or `RateLimit`, if it has one."""
     if error.code not in _BUSY:
         return None
     given = error.headers.get("Retry-After", "").strip()
     if given.isdecimal():
         return max(float(given), 1)
     if (then := _http_time(given)) is None:
-        return None
+        resets = _RESET.findall(error.headers.get("RateLimit", ""))
+        return max(1, *map(int, resets)) if resets else None
     # This computer's clock may differ from the hub's.
     now = _http_time(error.headers.get("Date", "")) or time.time()
     return max(then - now, 1)

@@ -10,6 +10,7 @@ Rules of this file:
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final, Generic, Self, TypeAlias, TypeVar
 
@@ -227,6 +228,28 @@ def held_of(
     """Return, by hash, the accepted statements and up to `MAX_WAITING` waiting ones."""
     waiting = [statements[each] for each in sorted(roster.waiting)[:MAX_WAITING]]
     return {each.hash: each for each in (*roster.statements, *waiting)}
+
+
+def heard_from(
+    giver: DeviceId, roster: Roster, encoded: Sequence[bytes]
+) -> Sequence[bytes]:
+    """Return the statements that may be accepted from the device `giver`.
+
+    Only a member can pass on those of a removed device. Otherwise a thief would pair a
+    further device, and hand in a backdated removal through that.
+    """
+    member = roster.member(giver)
+    if member is not None and not member.is_removed:
+        return encoded
+    if member is not None and not roster.may_still_state(giver):
+        return ()
+    silenced = {each for each in roster.members if not roster.may_still_state(each)}
+    heard = []
+    for each in encoded:
+        with suppress(PeerError):
+            if read_statement(each).author not in silenced:
+                heard.append(each)
+    return heard
 
 
 def newly_received(

@@ -206,27 +206,26 @@ class Roster:
         ]
 
     def may_still_state(self, device: DeviceId) -> bool:
-        """Whether a new statement of a present or former member can have an effect.
+        """Whether to accept new statements from a present or former member.
 
         A device that no removal names is outside only because its addition is void. It
-        may still enrol itself. For others a removal must become void, and only that of
-        a more junior author does (rule 2 of `crdt.roster.causal_history`).
+        may still enrol itself. A removed device is not heard, however senior it is: by
+        a backdated removal of its remover, it would come back.
         """
         member = self.members.get(device)
         if member is None or not member.is_removed:
             return member is not None
-        history, everything = self._history, self._history.everything
-        removals = history.pick(history.removals)
-        if not any(
-            isinstance(each.body, Remove)
-            and each.body.device == device
-            and each.hash not in self.void
-            for each in removals
-        ):
-            return True
-        removers = {each.author for each in removals}
-        rank = history.seniority(device, everything)
-        return any(history.seniority(each, everything) > rank for each in removers)
+        return not self.removers(device)
+
+    def removers(self, device: DeviceId, *, are_void: bool = False) -> list[DeviceId]:
+        """Return the authors of a device's removals in effect, or of its void ones."""
+        authors = (
+            each.author
+            for each in self._history.pick(self._history.removals)
+            if isinstance(each.body, Remove) and each.body.device == device
+            if (each.hash in self.void) == are_void
+        )
+        return [*dict.fromkeys(authors)]
 
     def fault_of(self, statement: Statement) -> StatementFault | None:
         """Return why a statement is refused, or None. Its parents must be accepted."""

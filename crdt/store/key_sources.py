@@ -22,6 +22,7 @@ from crdt.errors import (
     ConflictError,
     ForgedError,
     InvalidError,
+    KeyGoneError,
     KeyringClosedError,
     KeyUnavailableError,
     NotAskableError,
@@ -171,7 +172,8 @@ def create_store_key(
         case "systemd-credential":
             key, record = _credential(environment, read_credential), _Credential()
         case "keyring":
-            key, record = _new_keyring_key(open_keyring, randomness)
+            key = randomness(KEY_BYTES)
+            record = _to_keyring(open_keyring, key, randomness)
         case "passphrase":
             key, record = _new_passphrase_key(ask_passphrase, randomness, cost)
         case "key-file":
@@ -194,13 +196,39 @@ def set_passphrase(
     Other places that hold the key forget it after the new record is durable. Raises
     `InvalidError` for a passphrase that is too short; then nothing is changed.
     """
-    before = _read_record(home)
+    before = _readable_record(home)
     outer, record = _new_passphrase_key(ask_passphrase, randomness, cost)
     wrapped = wrap_key(outer, _WRAPPING, record.salt, key.key)
     record = msgspec.structs.replace(record, wrapped=wrapped)
+    _replace_record(home, before, record, open_keyring)
+
+
+def move_to_keyring(
+    home: Path,
+    key: bytes,
+    randomness: Randomness,
+    *,
+    open_keyring: OpenKeyring = open_os_keyring,
+) -> None:
+    """Keep the key of a home's store in a new entry of the keyring, and only there."""
+    before = _readable_record(home)
+    record = _to_keyring(open_keyring, key, randomness)
+    _replace_record(home, before, record, open_keyring)
+
+
+def _replace_record(
+    home: Path, before: _AnyRecord | None, record: _AnyRecord, open_keyring: OpenKeyring
+) -> None:
     write_private(home / RECORD_NAME, msgspec.json.encode(record) + b"\n")
     _forget(before, open_keyring)
     (home / KEY_FILE_NAME).unlink(missing_ok=True)
+
+
+def _readable_record(home: Path) -> _AnyRecord | None:
+    """Return the record, if it is intact. The recovery phrase opens a home without."""
+    with suppress(KeyUnavailableError):
+        return _read_record(home)
+    return None
 
 
 def discard_store_key(
@@ -216,7 +244,7 @@ def discard_store_key(
         (home / name).unlink(missing_ok=True)
 
 
-def _forget(record: _AnyRecord, open_keyring: OpenKeyring) -> None:
+def _forget(record: _AnyRecord | None, open_keyring: OpenKeyring) -> None:
     """Remove the key from the keyring, if it is there and the keyring opens."""
     if isinstance(record, _Keyring) and (keyring := open_keyring()) is not None:
         with suppress(KeyUnavailableError):
@@ -295,22 +323,23 @@ def _keyring_key(open_keyring: OpenKeyring, entry: str) -> bytes:
     if secret is None:
         msg = (
             f"The key of this home is gone: the keyring of the system has no entry "
-            f"{entry} of 'fractality'. Restore the entry, or restore a backup."
+            f"{entry} of 'fractality'. Open the home with your recovery phrase:"
+            " fractality passphrase --reset --keyring"
         )
-        raise KeyUnavailableError(msg)
+        raise KeyGoneError(msg)
     return _parse_key(secret.encode(), f"the keyring entry {entry}")
 
 
-def _new_keyring_key(
-    open_keyring: OpenKeyring, randomness: Randomness
-) -> tuple[bytes, _Keyring]:
+def _to_keyring(
+    open_keyring: OpenKeyring, key: bytes, randomness: Randomness
+) -> _Keyring:
     keyring = open_keyring()
     if keyring is None:
         msg = "This session has no keyring that encrypts: choose another key source."
         raise KeyUnavailableError(msg)
-    key, entry = randomness(KEY_BYTES), f"store-key-{randomness(8).hex()}"
+    entry = f"store-key-{randomness(8).hex()}"
     keyring.write(entry, key.hex())
-    return key, _Keyring(entry=entry)
+    return _Keyring(entry=entry)
 
 
 def _asked_key(record: _Passphrase, ask_passphrase: AskPassphrase | None) -> bytes:
@@ -327,7 +356,10 @@ def _asked_key(record: _Passphrase, ask_passphrase: AskPassphrase | None) -> byt
     try:
         return unwrap_key(outer, _WRAPPING, record.salt, record.wrapped)
     except ForgedError:
-        msg = "This is not the passphrase of this home. Nothing was changed."
+        msg = (
+            "This is not the passphrase of this home. Nothing was changed. If you"
+            " have forgotten it: fractality passphrase --reset"
+        )
         raise KeyUnavailableError(msg) from None
 
 

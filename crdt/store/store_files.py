@@ -57,9 +57,14 @@ def write_key_check(home: Path, key: bytes) -> None:
     write_private(home / CHECK_NAME, _key_check(key).encode())
 
 
+def verify_key(home: Path, key: bytes) -> None:
+    """Raise `WrongKeyError` if a key is not that of the store, which may be open."""
+    _verify_key(home / CHECK_NAME, key)
+
+
 def verify_store(home: Path, key: bytes) -> None:
     """Raise a `StoreError` if the key is wrong or the file was cut inside a page."""
-    _verify_key(home / CHECK_NAME, key)
+    verify_key(home, key)
     # No store has smaller pages. `Database` checks again with the store's own size.
     verify_length(home / DATABASE_NAME, PAGE_BYTES)
 

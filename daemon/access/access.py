@@ -84,6 +84,12 @@ class Access(msgspec.Struct):
         browsers.store_anew()
         self._has_changed.set()
 
+    def end_browsers_before(self, time_ms: int) -> None:
+        """End the browser sessions that began before a time."""
+        for each in self.browsers.sessions(time_ms):
+            if each.created_ms < time_ms and self.browsers.end(each.id):
+                self._has_changed.set()
+
     def holder(self, token: str, now_ms: int) -> Holder | None:
         """Return the client that has this token, if any."""
         browser = self.browsers.admitted(token, now_ms)

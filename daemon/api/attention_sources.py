@@ -10,7 +10,7 @@ from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
 from daemon.sync.devices.file_status import explain_files
 from daemon.sync.devices.status import Removed, SyncPaused
-from daemon.sync.devices.status_messages import explain
+from daemon.sync.devices.status_messages import explain, explain_removal
 from daemon.sync.transfer_folders.report import ABSENT
 from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from daemon.system.backups.backups import OLD_DAYS, backup_age
@@ -46,7 +46,9 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
         yield from _unavailable_files(service)
         yield from _shared_folders(service)
     elif not service.is_shared:  # the coordinator reports a shared one
-        yield Attention("problem", "space", "", *explain(Removed(is_here=True)))
+        removers = service.mesh.view.removers()
+        told = explain_removal(removers) if removers else explain(Removed(is_here=True))
+        yield Attention("problem", "space", "", *told)
     for folder in service.notes_folders.reports():
         yield from _notes_folder(folder)
         yield from _forwarded_saves(folder)

@@ -18,6 +18,9 @@ from fractality_client.messages import Message
 READ_METHODS: Final = (hdrs.METH_GET, hdrs.METH_HEAD)
 _ANY: Final = "*"
 _KEPT_IN_304: Final = (hdrs.ETAG, hdrs.CACHE_CONTROL)
+_TAG_DIFFERS: Final = Message(
+    "request.tag_differs", "This no longer has the ETag in If-Match."
+)
 
 
 class BodyNotWantedError(Exception):
@@ -60,7 +63,7 @@ def only_creates(request: web.Request) -> bool:
 
 def check_write(request: web.Request, evaluated: Collection[str]) -> None:
     """Refuse a write with a conditional header that is not listed in `evaluated`."""
-    wanted = listed_tags(request, hdrs.IF_MATCH)
+    wanted = _wanted_tags(request)
     unwanted = listed_tags(request, hdrs.IF_NONE_MATCH)
     # These methods need something that exists, so `*` holds whenever they succeed.
     is_implied = wanted == [_ANY] and request.method in ("PATCH", "DELETE")
@@ -86,12 +89,9 @@ def checked_read(
     if hdrs.ETAG not in response.headers and isinstance(body, bytes):
         response.headers.update(etag_header(hashlib.sha256(body).hexdigest()[:32]))
     matching = {_ANY, _opaque(response.headers.get(hdrs.ETAG, _ANY))}
-    wanted = listed_tags(request, hdrs.IF_MATCH)
+    wanted = _wanted_tags(request)
     if wanted and matching.isdisjoint(wanted):
-        message = Message(
-            "request.tag_differs", "This no longer has the ETag in If-Match."
-        )
-        raise ProblemError(HTTPStatus.PRECONDITION_FAILED, message)
+        raise ProblemError(HTTPStatus.PRECONDITION_FAILED, _TAG_DIFFERS)
     if matching.isdisjoint(listed_tags(request, hdrs.IF_NONE_MATCH)):
         return response
     kept = {e: response.headers[e] for e in _KEPT_IN_304 if e in response.headers}
@@ -108,6 +108,14 @@ async def begin_stream(request: web.Request, response: web.StreamResponse) -> No
         if checked is not response or request.method == hdrs.METH_HEAD:
             raise BodyNotWantedError(checked)
     await response.prepare(request)
+
+
+def _wanted_tags(request: web.Request) -> list[str]:
+    """Return the tags in `If-Match`; raise 412 if it is empty, as nothing can match."""
+    tags = listed_tags(request, hdrs.IF_MATCH)
+    if not tags and hdrs.IF_MATCH in request.headers:
+        raise ProblemError(HTTPStatus.PRECONDITION_FAILED, _TAG_DIFFERS)
+    return tags
 
 
 def _opaque(tag: str) -> str:

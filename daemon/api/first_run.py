@@ -49,14 +49,15 @@ class SetupDocument(WithMessages, frozen=True):
     state: SetupState
     """`empty`: choose a way. `making`: wait. `starting`: the device is complete, and
     the daemon starts to serve it. `ready`: use the other routes. `locked`: a browser
-    must send the passphrase."""
+    must send the passphrase or the recovery phrase."""
     detail: str
     """The setup's state and current activity, as a sentence."""
     revision: int
     name: str
     """The name that the device gets if you send none: that of the machine."""
     key_sources: list[KeySource]
-    """The available places for the store's key; the first is the default."""
+    """The available places for the store's key; the first is the default. While it is
+    locked: `passphrase`, or `keyring` if that has lost the key."""
 
 
 class SetupQuery(Request, frozen=True):
@@ -160,6 +161,7 @@ async def get_setup(call: Call, query: SetupQuery) -> web.Response:
             key_sources += await first_run.key_sources()
     if (unlocking := call.service.unlocking) is not None:
         status = await unlocking.wait_changed(query.after, query.wait)
+        key_sources.append(unlocking.source)
     state, told, revision = status.state, status.told, status.revision
     return json_response(
         SetupDocument(state, told, revision, machine_name(), key_sources)

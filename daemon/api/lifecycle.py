@@ -1,20 +1,35 @@
 """The routes by which the owner's browser unlocks, quits and autostarts the daemon."""
 
 import asyncio
+import secrets
+import time
 from http import HTTPStatus
+from typing import Final
 
 import msgspec
 from aiohttp import hdrs, web
 
 from crdt.confidential import Confidential
-from crdt.errors import ConflictError, FractalityError
+from crdt.errors import (
+    ConflictError,
+    FractalityError,
+    InvalidError,
+    KeyUnavailableError,
+)
 from crdt.store.browsers import BrowserSession
+from crdt.store.key_sources import set_passphrase
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.core.home.machine_home import SYSTEM_HOME
-from daemon.system.first_run.unlocking import GUESS_SECONDS
-from fractality_client.messages import Message
+from daemon.system.first_run.unlocking import (
+    GUESS_SECONDS,
+    Unlocking,
+    key_by_passphrase,
+)
+from fractality_client.messages import Message, message_of
+
+_NO_PASSPHRASE: Final = Message("setup.no_passphrase", "This home has no passphrase.")
 
 
 class AutostartDocument(msgspec.Struct, frozen=True):
@@ -35,6 +50,20 @@ class PassphraseContent(Confidential, Request, frozen=True):
     """The passphrase of the home."""
 
     passphrase: str
+
+
+class PassphraseChange(PassphraseContent, frozen=True):
+    """The present passphrase of the home, and the one that replaces it."""
+
+    new: str
+
+
+class ResetContent(Confidential, Request, frozen=True):
+    """The recovery phrase, and how the home is to be locked from now on."""
+
+    words: str
+    passphrase: str | None = None
+    """The new passphrase. Without it, the key is kept in the keyring."""
 
 
 @route(
@@ -82,11 +111,51 @@ async def post_quit(call: Call) -> web.Response:
 @route("POST /v1/setup/unlock", "Unlock a home with its passphrase", {204: None})
 async def post_unlock(call: Call, body: PassphraseContent) -> web.Response:
     """Open the store, if the passphrase is right. Guesses are limited."""
+    unlocking = _unlocking(call)
+    if unlocking.source != "passphrase":
+        raise ConflictError(_NO_PASSPHRASE)
+    _count_guess(call)
+    await unlocking.unlock(body.passphrase)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("POST /v1/setup/reset", "Unlock a home with the recovery phrase", {204: None})
+async def post_reset(call: Call, body: ResetContent) -> web.Response:
+    """Open the store with the recovery phrase, and lock it anew."""
+    try:
+        await _unlocking(call).reset(body.words, body.passphrase)
+    except InvalidError as error:
+        field = "words" if error.field == "phrase" else error.field
+        raise InvalidError(field, error.detail) from None
+    except KeyUnavailableError as error:
+        raise ConflictError(message_of(error)) from None
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("PUT /v1/passphrase", "Change the passphrase of the home", {204: None})
+async def put_passphrase(call: Call, body: PassphraseChange) -> web.Response:
+    """Replace the passphrase, if the present one is right. Guesses are limited."""
     _check_browser(call)
-    unlocking = call.service.unlocking
-    if unlocking is None:
+    service = call.service.personal or call.service
+    if service.key_source != "passphrase":
+        raise ConflictError(_NO_PASSPHRASE)
+    _count_guess(call)
+    key = await key_by_passphrase(service.home, body.passphrase)
+    await asyncio.to_thread(
+        set_passphrase, service.home, key, lambda: body.new, secrets.token_bytes
+    )
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+def _unlocking(call: Call) -> Unlocking:
+    _check_browser(call)
+    if call.service.unlocking is None:
         raise ConflictError(Message("setup.not_locked", "Fractality is not locked."))
-    if not unlocking.take_guess():
+    return call.service.unlocking
+
+
+def _count_guess(call: Call) -> None:
+    if not call.service.guesses.take(time.monotonic_ns() // 1_000_000):
         message = Message(
             "setup.too_many_guesses",
             "Too many attempts. Wait {seconds} seconds, and try again.",
@@ -94,8 +163,6 @@ async def post_unlock(call: Call, body: PassphraseContent) -> web.Response:
         )
         headers: dict[str, str] = {hdrs.RETRY_AFTER: str(GUESS_SECONDS)}
         raise ProblemError(HTTPStatus.TOO_MANY_REQUESTS, message, headers=headers)
-    await unlocking.unlock(body.passphrase)
-    return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
 def _check_browser(call: Call) -> None:

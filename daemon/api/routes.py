@@ -182,6 +182,7 @@ def _while_locked(route: Route) -> Route:
         sessions.post_session,
         sessions.redeem_session,
         lifecycle.post_unlock,
+        lifecycle.post_reset,
         lifecycle.post_quit,
     )
     if route in needed or route.path == "/healthz":

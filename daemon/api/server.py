@@ -11,7 +11,6 @@ from aiohttp import web
 from aiohttp.http_exceptions import HttpProcessingError
 from aiohttp.typedefs import Handler
 
-from crdt.errors import FractalityError
 from daemon.api.accepting import PROVE_SECONDS, Acceptor
 from daemon.api.conditions import READ_METHODS
 from daemon.api.origins import add_cors_headers
@@ -20,6 +19,7 @@ from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
 from daemon.core.faults import places
 from fractality_client import platform
+from transport.dialing.endpoint import PortInUseError
 from transport.lifetime import RunningPart
 
 LOOPBACK: Final = "127.0.0.1"
@@ -27,10 +27,6 @@ _GRACE_SECONDS: Final = 1.0
 """Time for open requests to finish when the daemon stops."""
 _MAX_URL_BYTES: Final = 64 * 1024
 """Limit of path and query together; the longest search takes much less."""
-
-
-class PortInUseError(FractalityError):
-    """The port of the API is used by another program."""
 
 
 class ApiServer(RunningPart):

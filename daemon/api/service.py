@@ -62,7 +62,7 @@ from daemon.system.backups.backup_schedule import BackupSchedule
 from daemon.system.backups.backup_writer import BackupWriter
 from daemon.system.erasing import Erasing
 from daemon.system.first_run.first_run import FirstRun
-from daemon.system.first_run.unlocking import Unlocking
+from daemon.system.first_run.unlocking import FREE_GUESSES, GUESS_SECONDS, Unlocking
 from transport.rate_limit import TokenBucket
 
 if TYPE_CHECKING:
@@ -91,6 +91,10 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
         default_factory=lambda: TokenBucket(_BAD_CODES, _BAD_CODES / 60, 0)
     )
     """The rate limiter for wrong sign-in codes from browsers."""
+    guesses: TokenBucket = msgspec.field(
+        default_factory=lambda: TokenBucket(FREE_GUESSES, 1 / GUESS_SECONDS, 0)
+    )
+    """The rate limiter for passphrases, of all browsers together."""
     first_run: FirstRun | None = None
     """Set only while the home has no device."""
     unlocking: Unlocking | None = None

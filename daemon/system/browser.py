@@ -6,7 +6,6 @@ given a file that only the person can read, and the file leads to the address.
 
 import html
 import os
-import subprocess
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -17,6 +16,7 @@ from typing import Final
 from crdt.errors import StoreError
 from crdt.store.private_files import write_private
 from fractality_client import platform
+from fractality_client.platform.desktop_entries import HTTP, default_entry
 
 _PAGE: Final = """\
 <!doctype html>
@@ -94,11 +94,10 @@ def _show(page: str, file: Path, environment: Mapping[str, str]) -> bool:
 def _readable_place(file: Path, environment: Mapping[str, str]) -> Path:
     """Return `file`, or a place for a browser that is a snap: it reads no dotfiles."""
     snaps = Path(environment.get("HOME", "/"), "snap")
-    with suppress(OSError, subprocess.SubprocessError):
+    with suppress(OSError):
         if snaps.is_dir():
-            query = ["xdg-mime", "query", "default", "text/html"]
-            entry = subprocess.check_output(query, env=environment, timeout=5)  # noqa: S603  # the system's own
-            name, is_snap, _ = os.fsdecode(entry).partition("_")  # SNAP_APP.desktop
+            entry = default_entry(HTTP, environment)
+            name, is_snap, _ = entry.partition("_")  # SNAP_APP.desktop
             if is_snap and (folder := snaps / name / "common").is_dir():
                 return folder / file.name
     return file

@@ -21,12 +21,12 @@ from typing import Final
 import msgspec
 
 from crdt.errors import ConflictError
-from crdt.store.key_sources import StoreKey
+from crdt.store.key_sources import KeySource, StoreKey
 from daemon.access.access import access_without_store
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.page import SITE
 from daemon.api.routes import ROUTES_WHILE_LOCKED, ROUTES_WITHOUT_DEVICE
-from daemon.api.server import ApiServer, bound_socket
+from daemon.api.server import ApiServer
 from daemon.api.service import ServedHome
 from daemon.core.event_loop import run_measured
 from daemon.core.home.config import Config, load_config
@@ -55,6 +55,7 @@ from daemon.system.system_service.notify import (
     ready,
     status,
 )
+from daemon.wiring.listening import bind_api_port
 from fractality_client import platform
 from transport.lifetime import run_with
 
@@ -143,10 +144,12 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
         return FirstStart(ending, listening, served.access.browsers, key)
 
 
-async def unlock_in_browser(home: Path, config: Config) -> FirstStart:
+async def unlock_in_browser(
+    home: Path, config: Config, source: KeySource
+) -> FirstStart:
     """Serve the unlock screen until it ends. The caller holds the home's lock."""
     served = _served(home, config)
-    served.unlocking = unlocking = Unlocking(home)
+    served.unlocking = unlocking = Unlocking(home, source)
     notify(os.environ, status(LOCKED))
     ending, listening = await _serve(served, config)
     return FirstStart(ending, listening, served.access.browsers, unlocking.key)
@@ -176,7 +179,7 @@ async def _serve(
         first_run.on_made = made
     if served.unlocking:
         served.unlocking.on_unlocked = made
-    listening = bound_socket(config.port)
+    listening = bind_api_port(home, config)
     with platform.stop_requests(stop.set), _closed_on_error(listening):
         async with (
             ApiServer(served, routes, listening.dup()) as server,

@@ -1,5 +1,6 @@
 """Opens the store, on which all other parts depend."""
 
+import logging
 import socket
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -10,18 +11,22 @@ from pathlib import Path
 import msgspec
 
 from consensus.embedding.embedder import Embedder
+from crdt.errors import FractalityError
 from crdt.graph.scope import NodeScope
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.scoped_reader import ScopedReader
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
+from crdt.roster.escrow import recovery_key_of
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
+from crdt.store.sealed_store_key import seal_store_key
 from daemon.access.access import Access, open_access
 from daemon.access.browsers import Browsers
 from daemon.api.service import Service
 from daemon.core.clocks import Clocks
 from daemon.core.home.config import Config
+from daemon.core.home.ports import KeptPorts
 from daemon.core.home.setup import Secrets, load_secrets
 from daemon.core.metrics import Metrics
 from daemon.core.writer.event_log import EventLog
@@ -30,6 +35,8 @@ from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.peer_port import PeerPort
 from daemon.sync.pairing.pairing import PairingPort
 from transport.lifetime import ended_with
+
+logger = logging.getLogger(__name__)
 
 
 class DaemonStart(msgspec.Struct, frozen=True):
@@ -106,6 +113,8 @@ async def open_store(
     replica = partial(_replica, database, held, clocks, is_shared=personal is not None)
     owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell)
     await parts.enter_async_context(owner)
+    if personal is None:
+        _seal_key(start, owner.replica)
     totals = owner.replica.totals
     events = EventLog(totals.events, totals.unstored_event)
     listeners.append(log)
@@ -126,6 +135,17 @@ async def open_store(
         slow_reader=reader,
         threads=threads,
     )
+
+
+def _seal_key(start: DaemonStart, replica: Replica) -> None:
+    """Let the recovery phrase open this home. A full disk only puts that off."""
+    enrolment = replica.identity.enrolment
+    public = enrolment.recovery_key if enrolment else recovery_key_of(replica.roster)
+    try:
+        if public is not None:
+            seal_store_key(start.home, start.key.key, public)
+    except (FractalityError, OSError) as error:
+        logger.warning("could not seal the key of the store: %s", type(error).__name__)
 
 
 def _replica(
@@ -152,6 +172,8 @@ async def open_api_access(store: OpenStore) -> Access:
     await store.parts.enter_async_context(access.keeping())
     if store.personal is not None:  # tickets end with the browser that got them
         access.tickets = store.personal.access.tickets
+    # An open tab has sent its token to the program that has the former port.
+    access.end_browsers_before(KeptPorts.of(store.home).moved_ms)
     if store.browsers is not None:
         access.take_over(store.browsers)
     return access

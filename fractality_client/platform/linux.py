@@ -221,11 +221,18 @@ def steady_ns() -> int:
 
 
 def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
-    """Return a function that opens a file like a double click; None without
-    a desktop.
+    """Return a function that opens a file in the browser; None without a desktop.
+
+    The program for HTML files can be another one, such as an editor.
     """
-    has_desktop = environment.get("DISPLAY") or environment.get("WAYLAND_DISPLAY")
-    return posix._opening_by("xdg-open", environment) if has_desktop else None
+    from fractality_client.platform.desktop_entries import browser_command
+
+    if not environment.get("DISPLAY") and not environment.get("WAYLAND_DISPLAY"):
+        return None
+    commands = filter(None, (browser_command(environment), ["xdg-open", "%u"]))
+    return next(
+        filter(None, (posix._opening_by(e, environment) for e in commands)), None
+    )
 
 
 def is_denied_locally(error: OSError) -> bool:

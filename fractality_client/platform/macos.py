@@ -37,6 +37,9 @@ _NOT_THROUGH_LINK: Final = 1
 """`FSOPT_NOFOLLOW`."""
 _OPEN_FILES: Final = 10_240
 """`OPEN_MAX`; a program starts with 256."""
+_HANDLERS: Final = (
+    "Library/Preferences/com.apple.LaunchServices/com.apple.launchservices.secure.plist"
+)
 
 
 def default_home(environment: Mapping[str, str]) -> Path:
@@ -157,7 +160,18 @@ def steady_ns() -> int:
 
 
 def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
-    return posix._opening_by("open", environment)
+    import plistlib
+
+    path = Path(environment.get("HOME", "/"), _HANDLERS)
+    try:
+        handlers = plistlib.loads(path.read_bytes())["LSHandlers"]
+    except (OSError, ValueError, KeyError):  # no default program was ever changed
+        return posix._opening_by(["open", "%u"], environment)
+    by_scheme = {
+        e.get("LSHandlerURLScheme"): e.get("LSHandlerRoleAll") for e in handlers
+    }
+    browser = by_scheme.get("http") or "com.apple.Safari"
+    return posix._opening_by(["open", "-b", browser, "%u"], environment)
 
 
 def is_denied_locally(error: OSError) -> bool:

@@ -5,7 +5,7 @@ import os
 import signal
 import stat
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import cache
 from pathlib import Path
@@ -261,21 +261,21 @@ def typed_lines(typed: Callable[[bytes], None]) -> Iterator[None]:
 
 
 def _opening_by(
-    name: str, environment: Mapping[str, str]
+    words: Sequence[str], environment: Mapping[str, str]
 ) -> Callable[[Path], bool] | None:
-    """Return a function that opens a file with the command `name`; None if it is
-    missing.
+    """Return a function that runs a command with a file's address in place of `%u`;
+    None if the command is missing.
     """
     import shutil
     import subprocess
 
-    command = shutil.which(name, path=environment.get("PATH"))
+    command = shutil.which(words[0], path=environment.get("PATH"))
     if command is None:
         return None
 
     def open_(file: Path) -> bool:
         process = subprocess.Popen(  # noqa: S603  # the system's command, our own file
-            [command, file.as_uri()],
+            [command, *(each.replace("%u", file.as_uri()) for each in words[1:])],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,

@@ -50,6 +50,7 @@ COMMANDS: Final[Mapping[str, str]] = {
 _STOP_EVENT: Final = "Local\\fractality-stop-{}"
 _QUERY_AND_WAIT, _MAY_SET, _STILL_WAITING, _FOR_EVER = 0x00101000, 2, 258, -1
 _BELOW_NORMAL: Final = 0x4000
+_EXECUTABLE: Final = 2
 _MAX_SOCKETS: Final = 512
 """The limit of `select`: more sockets would crash the event loop."""
 for _function in (_kernel.OpenProcess, _kernel.CreateEventW, _kernel.OpenEventW):
@@ -247,11 +248,23 @@ def typed_lines(typed: Callable[[bytes], None]) -> Iterator[None]:
 def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
     def open_(file: Path) -> bool:
         with suppress(OSError):
-            os.startfile(file)  # noqa: S606  # our own file
+            browser = _program_for("http")
+            if browser and browser != _program_for(".html"):
+                os.startfile(browser, arguments=file.as_uri())  # noqa: S606  # the user's
+            else:
+                os.startfile(file)  # noqa: S606  # our own file
             return True
         return False
 
     return None if "SSH_CONNECTION" in environment else open_
+
+
+def _program_for(kind: str) -> str:
+    """Return the program that opens a URL scheme or file extension, if any."""
+    path, size = ctypes.create_unicode_buffer(1024), ctypes.c_ulong(1024)
+    query = ctypes.WinDLL("shlwapi").AssocQueryStringW
+    has_failed = query(0, _EXECUTABLE, kind, "open", path, byref(size))
+    return "" if has_failed else path.value
 
 
 def is_reserved(connection: "socket.socket", part: int) -> bool:

@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from crdt.errors import ConflictError, MalformedError, StoreError
 from crdt.ids import DeviceId
+from crdt.roster.membership import heard_from
 from crdt.vectors import covers, merged
 from relay.mailbox.judging import check_part
 from relay.mailbox.open_space import OpenSpace
@@ -48,7 +49,8 @@ class RelayPort:
 
     async def keep_statements(self, statements: Sequence[bytes]) -> RosterState:
         """Validate and store statements."""
-        await self._space.keep_statements(statements)
+        roster = self._space.state.roster
+        await self._space.keep_statements(heard_from(self._peer, roster, statements))
         return self._space.state.roster_state(self._peer)
 
     async def load_statements(self, hashes: Sequence[bytes]) -> list[bytes]:

@@ -118,6 +118,26 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
             phone.kill()
 
 
+def test_a_removal_offers_to_leave_the_circles(browser, tmp_path):
+    """The dialog names them."""
+    with (
+        devices(tmp_path, "laptop", "phone") as (laptop, _),
+        on_devices(browser, laptop.api) as page,
+    ):
+        circle = laptop.api.request("POST", "/v1/circles", {"name": "Study"}).document
+        page.get_by_role("listitem", name="phone").get_by_text("Remove").click()
+        question = page.get_by_role("dialog")
+        expect(question).to_contain_text("in these circles: Study")
+        question.get_by_label("Leave these circles too").check()
+        keep_picture(page, "devices-remove-circles")
+
+        question.get_by_role("button", name="Remove").click()
+
+        expect(question).to_have_count(0)
+        route = f"/v1/circles/{circle['id']}"
+        wait_until(lambda: laptop.api.get(route)["state"] == "left")
+
+
 def test_a_removed_device_joins_anew_by_clicks(
     browser: Browser, tmp_path: Path
 ) -> None:

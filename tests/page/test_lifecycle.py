@@ -2,6 +2,8 @@
 
 from playwright.sync_api import expect
 
+from crdt.store.sealed_store_key import open_sealed_key
+from daemon.core.home.setup import new_words, open_key
 from daemon.system.system_service.manager import wait_until
 from daemon.system.system_service.supervisor import supervisor_pid
 from tests.support.daemons.browser import (
@@ -27,7 +29,10 @@ def test_from_the_welcome_screen_to_quitting_and_unlocking(browser, tmp_path):
         assert wait_until(desktop.autostart.exists, 30)
         page.get_by_text("Device name and passphrase").click()
         page.get_by_label("Passphrase").fill(PASSPHRASE)
+        page.get_by_role("button", name="Start empty").click()
+        expect(page.get_by_role("alert")).to_contain_text("the same passphrase")
         keep_picture(page, "welcome")
+        page.get_by_label("Type it again").fill(PASSPHRASE)
         page.get_by_role("button", name="Start empty").click()
         open_settings(page, "General")
         expect(page.get_by_label("Start when I log in")).to_be_checked()
@@ -60,6 +65,48 @@ def test_from_the_welcome_screen_to_quitting_and_unlocking(browser, tmp_path):
             keep_picture(page, "general")
             page.get_by_label("Starten, wenn").uncheck()
             assert wait_until(lambda: not desktop.autostart.exists(), 30)
+
+
+def test_the_phrase_replaces_a_forgotten_passphrase(browser, tmp_path):
+    """A home of an earlier release can do that after one start. Settings change it."""
+    with desktop_in(tmp_path) as desktop, browser.new_context() as context:
+        words, page = desktop.make_locked_home(), context.new_page()
+        (desktop.home / "store-key.sealed").unlink()
+        desktop.click()
+        api = desktop.browser()
+        api.request("POST", "/v1/setup/unlock", {"passphrase": PASSPHRASE})
+        assert api.put_node("mill").status == 201
+        desktop.run("quit")
+        desktop.click()
+        page.goto(desktop.opened()[-1])
+
+        page.get_by_role("button", name="I forgot it").click()
+        page.get_by_label("New passphrase").fill("the second one")
+        page.get_by_label("Type it again").fill("the second one")
+        page.locator("textarea").fill(new_words())
+        page.get_by_role("button", name="Unlock").click()
+        expect(page.get_by_role("alert")).to_contain_text("not the recovery phrase")
+        assert barriers(page) == []
+        keep_picture(page, "unlock-by-phrase")
+        page.locator("textarea").fill(words)
+        page.get_by_role("button", name="Unlock").click()
+        expect(page.get_by_role("banner")).to_be_visible()
+
+        open_settings(page, "General")
+        page.get_by_role("button", name="Change passphrase").click()
+        form = page.get_by_role("dialog")
+        form.get_by_label("Current passphrase").fill(PASSPHRASE)
+        form.get_by_label("New passphrase").fill("the third one")
+        form.get_by_label("Type it again").fill("the third one")
+        form.get_by_role("button", name="Change passphrase").click()
+        expect(form.get_by_text("This passphrase is wrong.")).to_be_visible()
+        keep_picture(page, "change-passphrase")
+        form.get_by_label("Current passphrase").fill("the second one")
+        form.get_by_role("button", name="Change passphrase").click()
+        expect(page.get_by_text("The passphrase is changed.").last).to_be_visible()
+        assert desktop.api.get("/v1/nodes/mill")["label"] == "mill"
+        key = open_key(desktop.home, lambda: "the third one").key
+        assert key == open_sealed_key(desktop.home, words)
 
 
 def test_a_picture_that_members_lack_is_shared_by_a_button(browser, tmp_path):

@@ -51,9 +51,9 @@ def test_a_node_is_written_only_as_it_was_read(api, method, part):
     api.request("PATCH", path, {"metadata": {"n": 1}})
     api.request("PUT", f"{path}/body", content=b"changed")
 
-    refused = api.request(method, path, WRITES[method], headers={"If-Match": outdated})
-
-    assert (refused.status, api.get(path)["label"]) == (412, "old")
+    for given in outdated, "":
+        refused = api.request(method, path, WRITES[method], headers={"If-Match": given})
+        assert (refused.status, api.get(path)["label"]) == (412, "old")
     headers = {"If-Match": f'"x", {tag(api, path + part)}', "Idempotency-Key": path}
     for _ in range(2):
         assert api.request(method, path, WRITES[method], headers=headers).status < 300

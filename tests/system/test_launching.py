@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from daemon.core.home.ports import KeptPorts
 from daemon.system.browser import open_address
 from daemon.system.system_service.manager import wait_until
 from daemon.system.system_service.supervisor import supervisor_pid
@@ -135,3 +136,49 @@ def test_a_browser_that_is_a_snap_gets_a_file_that_it_may_read(desktop):
     query.chmod(0o755)
     open_address("http://127.0.0.1/", desktop.home / "open.html", desktop.variables)
     assert desktop.opened() == [(common / "open.html").as_uri()]
+
+
+def test_the_browser_gets_the_file_if_another_program_opens_html(desktop):
+    """No argument has the sign-in code."""
+    query, browser = desktop.folder / "xdg-mime", desktop.folder / "my browser"
+    query.write_text(
+        '#!/bin/sh\n[ "$3" = text/html ] && echo chat.desktop || echo web.desktop\n'
+    )
+    browser.write_text('#!/bin/sh\necho "$*" > "$HOME/browsed"\n')
+    for each in query, browser:
+        each.chmod(0o755)
+    entry = desktop.folder / ".local/share/applications/web.desktop"
+    entry.parent.mkdir(parents=True)
+    entry.write_text(
+        f'[Desktop Entry]\nExec="{browser}" --new %i %U\n[Desktop Action a]\nExec=a\n'
+    )
+    file = desktop.folder / "open.html"
+
+    assert open_address("http://127.0.0.1/#open=code", file, desktop.variables)
+
+    assert (desktop.folder / "browsed").read_text() == f"--new {file.as_uri()}\n"
+    assert desktop.opened() == []
+
+
+def test_a_home_without_set_ports_takes_free_ones_and_keeps_them(desktop):
+    """Commands find it. Sessions end, as open tabs reach the port's new owner."""
+    make_home(desktop.home)
+    del desktop.variables["FRACTALITY_PORT"], desktop.variables["FRACTALITY_PEER_PORT"]
+    with socket.create_server(("", 0)) as one, socket.create_server(("", 0)) as two:
+        KeptPorts(one.getsockname()[1], two.getsockname()[1]).keep(desktop.home)
+        desktop.click()
+        first, kept = desktop.browser(), KeptPorts.of(desktop.home)
+        assert first.port == kept.port != one.getsockname()[1]
+        assert kept.peer_port != two.getsockname()[1]
+        assert desktop.run("quit").returncode == 0
+    desktop.click()
+    assert first.request("GET", "/v1/status").status == 200
+    assert KeptPorts.of(desktop.home) == kept
+    assert desktop.run("quit").returncode == 0
+
+    with socket.create_server(("127.0.0.1", kept.port)):
+        desktop.click()
+
+    assert desktop.run("status").returncode == 0
+    assert Api(desktop.api.port, first.token).request("GET", "/v1/status").status == 401
+    assert desktop.browser().request("GET", "/v1/status").status == 200

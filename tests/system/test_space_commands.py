@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from daemon.core.home.home import has_store
-from daemon.core.home.setup import change_passphrase, open_key
+from daemon.core.home.passphrases import change_passphrase
+from daemon.core.home.setup import open_key
 from daemon.system.doctor.space_examination import examine_spaces
 from fractality_client import FractalityError, list_spaces, open_graph
 from tests.support.daemons.command_line import CommandLine

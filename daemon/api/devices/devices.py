@@ -86,6 +86,8 @@ class RevokedDevice(DeviceDocument, frozen=True):
     paired: list[str] = msgspec.field(default_factory=list)
     """The person's other devices that the removed device paired; they stay."""
     spaces: list[RevokedInSpace] = msgspec.field(default_factory=list)
+    circles: list[NamedId] = msgspec.field(default_factory=list)
+    """The person's circles. The removed device has the keys to act in them."""
 
 
 class DeviceList(msgspec.Struct, frozen=True):
@@ -249,6 +251,8 @@ async def delete_device(call: Call) -> web.Response:
         revoked.paired.extend(invited_by(person, service, device))
         spaces = {*person.elsewhere(), *(each.id for each in service.spaces.held)}
         revoked.spaces.extend(_revoked_in(person, e, device) for e in sorted(spaces))
+        active = (each for each in service.circles.all() if each.is_active)
+        revoked.circles.extend(NamedId(each.id.hex(), each.name) for each in active)
     return json_response(revoked)
 
 

@@ -191,33 +191,52 @@ def check_words(
     )
 
 
-@click.command(short_help="Set or change the passphrase.")
+@click.command(short_help="Set, change or reset the passphrase.")
+@click.option(
+    "--reset",
+    is_flag=True,
+    help="Open the home with your recovery phrase, if the passphrase is forgotten or"
+    " the keyring has lost the key.",
+)
+@click.option(
+    "--keyring",
+    is_flag=True,
+    help="With --reset: keep the key in the keyring, and set no passphrase.",
+)
 @pass_session
-def passphrase(session: Session) -> None:
+def passphrase(session: Session, *, reset: bool, keyring: bool) -> None:
     """Set or change the passphrase that protects this home.
 
     Stop the daemon first. Afterwards it asks for the passphrase at each start, in the
     terminal or else in the browser. Backups still open with your recovery phrase.
     """
-    from daemon.core.home.setup import change_passphrase
+    from daemon.core.home.passphrases import change_passphrase, reset_passphrase
 
-    change_passphrase(session.home, ask_present_passphrase, ask_new_passphrase)
+    if reset:
+        ask_new = None if keyring else ask_new_passphrase
+        reset_passphrase(session.home, read_words, ask_new)
+    elif keyring:
+        raise click.UsageError("--keyring needs --reset.")
+    else:
+        change_passphrase(session.home, ask_present_passphrase, ask_new_passphrase)
     if session.as_json:
-        print_json({"key_source": "passphrase"})
-        return
-    click.echo("This home now opens only with the new passphrase.")
+        print_json({"key_source": "keyring" if keyring else "passphrase"})
+    elif keyring:
+        click.echo("The key of this home is in the keyring again.")
+    else:
+        click.echo("This home now opens with the new passphrase.")
 
 
 @click.command(short_help="Run Fractality in the foreground.")
 @click.option(
     "--port",
     type=WholeNumber(0, 65535),
-    help="Port of the local API.  [default: 7373]",
+    help="Port of the local API.  [default: 7373, or a free one]",
 )
 @click.option(
     "--peer-port",
     type=WholeNumber(0, 65535),
-    help="Port for connections from other devices.  [default: 7374]",
+    help="Port for connections from other devices.  [default: 7374, or a free one]",
 )
 @click.option(
     "--no-discovery",

@@ -49,11 +49,11 @@ class ConfigError(FractalityError):
 class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """All settings of a daemon."""
 
-    port: Port = 7373
-    """Port of the local API; 0 takes any free one."""
+    port: Port | None = None
+    """Port of the local API; 0 takes any free one. By default see `KeptPorts`."""
     public_url: str | None = None
     """The address of the web app behind a reverse proxy."""
-    peer_port: Port = 7374
+    peer_port: Port | None = None
     """Port for other devices; 0 takes any free one."""
     discovery: bool = True
     """Whether to look for peers on the local network and be seen there."""

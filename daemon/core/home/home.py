@@ -3,10 +3,11 @@
 store.db, -wal, -shm   the encrypted store        crdt.store.database
 files                  attachments, sealed       daemon.attachments
 streams-N.archive      old histories, sealed      crdt.read_model.stream_archive
-store.check, store.mark, store-key.json, store.key
+store.check, store.mark, store-key.json, store-key.sealed, store.key
                        open and guard the store   crdt.store
 config.toml            settings that the person may write
 token                  gives programs access to the API, mode 0600
+ports.json             the ports that were taken in place of the default ones
 run.json               port and process of the running daemon
 open.html              leads a browser to the page, with a code that works once
 programs               the tokens of programs, one file for each, mode 0600

@@ -18,7 +18,6 @@ from crdt.errors import (
     ConflictError,
     DamagedError,
     KeyUnavailableError,
-    NotFoundError,
 )
 from crdt.ids import format_id
 from crdt.keys.crypto import KEY_BYTES
@@ -38,16 +37,16 @@ from crdt.keys.space_keys import (
 )
 from crdt.read_model.stream_archive import unpack_backup
 from crdt.replica.backup import open_backup, read_record
-from crdt.store.database import Connection, Database, is_outdated
+from crdt.store.database import Connection, Database
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
     create_store_key,
     find_store_key,
     has_store_key,
-    set_passphrase,
 )
 from crdt.store.schema_versions import is_legacy
+from crdt.store.sealed_store_key import seal_store_key
 from crdt.store.settings import is_of_shared_space, read_folders, read_schedule
 from crdt.store.sources.notes_folders import read_notes_folders
 from crdt.store.sqlite_errors import store_errors
@@ -139,6 +138,8 @@ def initialise(
             if keeps_words:
                 with store_errors():
                     write_unconfirmed_phrase(database.writer, new_phrase(entropy))
+            if identity.enrolment is not None:
+                seal_store_key(folder, key.key, identity.enrolment.recovery_key)
         hide_from_git(home)
         choose_model(home, environment)
     return InitResult.of(new_phrase(entropy), identity, key.source)
@@ -266,28 +267,6 @@ def open_key(
         raise KeyUnavailableError(message)
     credential = partial(read_credential, home)
     return find_store_key(home, environment, ask_passphrase, read_credential=credential)
-
-
-def change_passphrase(
-    home: Path,
-    ask_present: AskPassphrase,
-    ask_new: AskPassphrase,
-    *,
-    environment: Mapping[str, str] = os.environ,
-) -> None:
-    """Lock an existing home by a new passphrase, also one that had none.
-
-    Raises `StoreInUseError` while a daemon runs, and `WrongKeyError` or
-    `KeyUnavailableError` if the present key does not open the store.
-    """
-    if not has_store(home):
-        raise NotFoundError(f"There is no device in {home}; nothing was changed.")
-    with locked(home):
-        key = open_key(home, ask_present, environment=environment)
-        if not is_outdated(home, key.key):  # which checks the key, too
-            with Database(home, key.key) as database:
-                load_secrets(database.writer)
-        set_passphrase(home, key, ask_new, secrets.token_bytes)
 
 
 def store_secrets(connection: Connection, held: Secrets) -> None:

@@ -11,8 +11,8 @@ Rules of this file:
 1. Only present and former members get an answer.
 2. Anybody who knows this device's key can ask, also a device that was removed. So the
    event loop judges each request by the roster that it knows. The owner's thread gets
-   only new statements of the asking device itself that can have an effect, and only at
-   a limited rate.
+   only new statements of the asking device itself, unless that was removed, and only
+   at a limited rate.
 """
 
 from collections.abc import Callable, Sequence
@@ -64,7 +64,7 @@ class IntroductionRequest(
 
 
 def new_statements(roster: Roster, asked: IntroductionRequest) -> tuple[bytes, ...]:
-    """Return the unknown statements of a request; none if they can have no effect."""
+    """Return the unknown statements of a request; none of a removed device."""
     device = DeviceId(asked.device)
     if roster.member(device) is not None and not roster.may_still_state(device):
         return ()

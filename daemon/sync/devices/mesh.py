@@ -113,6 +113,7 @@ class Mesh(RunningPart):
         self._deps = deps
         self._tell = tell
         self.outer: Final = deps.outer
+        self._was_removed = False
         self._listeners: list[MeshListener] = [deps.outer]
         self._helped: dict[DeviceId, bytes] = {}
         """For each device that lacks a key: the roster at the last try to grant it."""
@@ -371,8 +372,10 @@ class Mesh(RunningPart):
         await self._deps.owner.run(lambda replica: replica.write_store(write))
 
     def _tell_pause(self) -> None:
+        """Pause the listeners, such as circles, also while this device is removed."""
+        self._was_removed = self.view.this_device.is_removed
         for each in self._listeners:
-            each.pause(is_paused=self.view.is_paused)
+            each.pause(is_paused=self.view.is_paused or self._was_removed)
 
     def _network_changed(self) -> None:
         self.meetings.network_changed()
@@ -436,6 +439,8 @@ class Mesh(RunningPart):
         """Keep links to the members of the space, and end those to removed devices."""
         # A running session first tells a removed device that it was removed.
         self.connections.set_wanted(self.view.others | self._sessions.peers)
+        if self.view.this_device.is_removed != self._was_removed:
+            self._tell_pause()
         self.device_addresses.follow_roster()
         self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()

@@ -31,8 +31,15 @@ from daemon.sync.devices.report import (
     unenrolled_report,
 )
 from daemon.sync.devices.roster_upkeep import found_roster, remove_device, rename_device
-from daemon.sync.devices.status import PeerStatus, SpaceState, Unlinked, space_state
-from daemon.sync.devices.status_messages import explain
+from daemon.sync.devices.status import (
+    AtRelay,
+    Carried,
+    PeerStatus,
+    SpaceState,
+    Unlinked,
+    space_state,
+)
+from daemon.sync.devices.status_messages import explain, explain_dispute
 from fractality_client.messages import Message, join_messages
 from transport.dialing.reasons import (
     DialFailed,
@@ -41,6 +48,7 @@ from transport.dialing.reasons import (
     NoAddress,
     NoRoute,
     Reason,
+    RelayFailure,
     explained,
 )
 from transport.discovery.local_addresses import is_any_nearby
@@ -390,6 +398,15 @@ class Overview(msgspec.Struct, frozen=True):
         status = self._status(member)
         trouble = None if is_this else status.trouble
         cause, fix = (None, None) if trouble is None else explain(trouble)
+        is_disputed = False
+        if isinstance(trouble, Unlinked | Apart | Carried | AtRelay) and (
+            removers := self.mesh.view.removers(are_void=True)
+        ):
+            is_disputed = _is_turned_away(self.mesh.connections.explain(member.device))
+            # A device that is only switched off keeps its cause.
+            disputed, fix = explain_dispute(removers)
+            causes = [disputed] if is_disputed or not cause else [cause, disputed]
+            cause = join_messages(causes, "; ")
         if fix and self.mesh.view.is_shared and "join CODE --again" in fix:
             fix = join_messages((fix, _JOINING_SHARED))
         return DeviceReport(
@@ -410,7 +427,7 @@ class Overview(msgspec.Struct, frozen=True):
             if is_this
             else self.mesh.view.record(member.device).version,
             through=status.through,
-            has_fault=status.has_fault,
+            has_fault=status.has_fault or is_disputed,
             unknown_to=self._unknown_to(member) if is_relay(member) else (),
             keeps_confirmations=self.mesh.confirmations.are_kept_by(member.device),
             has_changes=is_this or status.has_changes,
@@ -443,3 +460,9 @@ _JOINING_SHARED: Final = Message(
     "(That command is for a personal space. In this shared one, export what only that"
     " device has, leave the space there, and ask an admin for a new invitation.)",
 )
+
+
+def _is_turned_away(reason: Reason) -> bool:
+    """Whether a device or relay was reached, and did not let this device in."""
+    causes = FailureCause.UNANSWERED, RelayFailure.REMOVED
+    return isinstance(reason, DialFailed) and reason.cause in causes

@@ -201,7 +201,7 @@ class Sessions:
         return self._view.holdings_for(peer)
 
     def may_hand_in(self, peer: DeviceId) -> bool:
-        """Whether a peer is not removed, or may still get its removal reversed."""
+        """Whether no removal in effect names a peer."""
         roster = self._view.holding.roster
         return roster.member(peer) is None or roster.may_still_state(peer)
 

@@ -142,6 +142,12 @@ class SpaceView(msgspec.Struct, eq=False):
             held_deletions=self.holding.held_deletions,
         )
 
+    def removers(self, *, are_void: bool = False) -> str:
+        """Return the names of the devices that have removed this one, or tried to."""
+        roster = self.holding.roster
+        found = roster.removers(self.identity.device, are_void=are_void)
+        return ", ".join(self.name(roster.members[each]) for each in found)
+
     @property
     def others(self) -> frozenset[DeviceId]:
         """The other members: there should be a link to each."""

@@ -310,3 +310,35 @@ _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
         ),
     ),
 }
+
+
+def explain_removal(removers: str) -> tuple[str, str]:
+    """Return who has removed this personal device, and the ways back."""
+    return (
+        Message("sync.removed_by", "{names} removed this device", names=removers),
+        Message(
+            "sync.removed_by.fix",
+            "Its notes are still here. If you did that, pair it again: fractality join"
+            " CODE --again. If a thief did, come back with your recovery phrase, and"
+            " remove that device. The manual has the steps, under 'If a thief removes"
+            " your devices'.",
+        ),
+    )
+
+
+def explain_dispute(removers: str) -> tuple[str, str]:
+    """Return why a peer may ignore this device, after a removal that is void here."""
+    return (
+        Message(
+            "sync.removal_disputed",
+            "{names} removed this device too, and the other side may have heard of that"
+            " first",
+            names=removers,
+        ),
+        Message(
+            "sync.removal_disputed.fix",
+            "If it lists this device as removed, remove {names} there. Then pair this"
+            " device again: fractality join CODE --again",
+            names=removers,
+        ),
+    )

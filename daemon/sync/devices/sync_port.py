@@ -19,7 +19,7 @@ from crdt.errors import DiskFullError, MalformedError
 from crdt.ids import DeviceId
 from crdt.replica.checkpoint_reader import InstalledPart
 from crdt.replica.replica import Replica
-from crdt.roster.membership import RosterChange
+from crdt.roster.membership import RosterChange, heard_from
 from crdt.vectors import MAX_SEQUENCE, VersionVector
 from daemon.core.memory import uncollected
 from daemon.core.writer.owner import Owner
@@ -170,13 +170,15 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         """
         if not self.deps.may_hand_in(self.peer):
             return self.deps.roster_state(self.peer)
+
+        def receive(some: Sequence[bytes], replica: Replica) -> RosterChange:
+            heard = heard_from(self.peer, replica.roster, some)
+            return replica.receive_statements(heard, self.wall_ms())
+
         changes = list[RosterChange]()
         for start in range(0, len(statements), STATEMENTS_AT_ONCE):
             some = statements[start : start + STATEMENTS_AT_ONCE]
-            receive = partial(Replica.receive_statements, encoded=some)
-            changes.append(
-                await self.owner.run(partial(receive, now_ms=self.wall_ms()))
-            )
+            changes.append(await self.owner.run(partial(receive, some)))
         if changes:
             self.deps.roster_changed(reduce(RosterChange.followed_by, changes))
         return self.deps.roster_state(self.peer)

@@ -371,7 +371,9 @@ def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) 
         "pairing.inviter_not_found",
         "{reason} Nothing was kept on this device. Is 'fractality pair' still waiting"
         " there? It shows an address: fractality join CODE --at HOST:PORT. From"
-        " another network, paste its whole invitation instead of the code.",
+        " another network, paste its whole invitation instead of the code. The firewall"
+        " of the other computer may block Fractality: on Windows, set its network to"
+        " Private.",
         reason=where,
     )
 

@@ -33,6 +33,7 @@ from daemon.core.home.home import (
 )
 from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.machine_home import SYSTEM_HOME
+from daemon.core.home.ports import KeptPorts
 from daemon.core.home.setup import load_secrets, open_key
 from daemon.core.home.upgrade import upgrade_home
 from daemon.core.installation import install_command
@@ -207,7 +208,8 @@ def _files(home: Path) -> str:
 
 def _settings(home: Path, environment: Mapping[str, str]) -> str:
     config = load_config(home, environment, {})
-    return f"valid; the API's port is {config.port or 'any free one'}"
+    port = KeptPorts.of(home).port if config.port is None else config.port
+    return f"valid; the API's port is {port or 'any free one'}"
 
 
 def _meaning(config: Config) -> str:

@@ -4,14 +4,14 @@ import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { DeviceDocument, MissingNodes } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { Dialog, Question } from "../shell/dialogs.tsx";
+import { Dialog } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { isAdmin } from "../api/spaces.ts";
-import { spaceName } from "../shell/space_names.ts";
 import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { NameForm } from "./name_form.tsx";
+import { Removal } from "./removal.tsx";
 import { isNew, standingOf, wayOf } from "./standing.ts";
 
 const FEW = 3; // thoughts that are named on the card itself
@@ -30,8 +30,6 @@ export function DeviceCard({ space, device, isPartial, onChange }: DeviceCardPro
   const [asked, setAsked] = useState<Asked>(null);
   const missing = useMissing(space, device);
   const path = { id: device.id };
-  const { only_there: onlyThere } = device.attachments;
-  const lost = onlyThere > 0 ? [texts.devices.files.onlyThere(device.name, onlyThere)] : [];
   const close = () => setAsked(null);
   return (
     <li class="device" aria-label={device.name}>
@@ -65,19 +63,7 @@ export function DeviceCard({ space, device, isPartial, onChange }: DeviceCardPro
           }}
         />
       )}
-      {asked === "remove" && (
-        <Question
-          title={texts.devices.removeTitle(device.name)}
-          means={[...lost, ...(space === null ? texts.devices.removeMeans : [texts.devices.removeFrom(spaceName(space))])]}
-          action={texts.devices.remove}
-          onClose={close}
-          onYes={async () => {
-            await ask("DELETE /v1/devices/{id}", { space, path });
-            void (space ?? tell(texts.devices.removed(device.name)));
-            onChange();
-          }}
-        />
-      )}
+      {asked === "remove" && <Removal space={space} device={device} onRemoved={onChange} onClose={close} />}
     </li>
   );
 }

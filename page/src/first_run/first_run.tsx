@@ -8,8 +8,9 @@ import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
+import { contentOf, DeviceWishes, Trouble, Wishes, type WishFields } from "./form.tsx";
 import { WithBackup, WithDevice, WithInvitation, WithWords } from "./known_person.tsx";
+import { differs, NOTHING_TYPED } from "./new_passphrase.tsx";
 import { StartAtLogin } from "./start_at_login.tsx";
 import { Unlock } from "./unlock.tsx";
 
@@ -23,7 +24,7 @@ const { ways } = texts.firstRun;
 
 export function FirstRun() {
   const [form, setForm] = useState<keyof typeof FORMS | null>(null);
-  const wishes = useState<DeviceContent>({});
+  const wishes = useState<WishFields>(NOTHING_TYPED);
   const [beganLocked] = useState(setup.value?.state === "locked");
   if (beganLocked || setup.value?.state === "locked") {
     return <Unlock />;
@@ -41,10 +42,15 @@ export function FirstRun() {
 function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
   const [wishes] = useContext(DeviceWishes);
   const [problem, setProblem] = useState<Problem | null>(null);
+  const [wasRefused, setRefused] = useState(false);
   const start = (...first: Place) => {
+    if (differs(wishes)) {
+      setRefused(true);
+      return;
+    }
     setProblem(null);
     goInstead(null, ...first);
-    ask("POST /v1/setup/start", { body: wishes }).catch((refusal: Problem) => {
+    ask("POST /v1/setup/start", { body: contentOf(wishes) }).catch((refusal: Problem) => {
       setProblem(refusal);
       if (refusal.code !== "setup.in_progress") {
         goInstead(null, "home");
@@ -68,6 +74,11 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
             />
           </ul>
           <Trouble problem={problem} />
+          {wasRefused && differs(wishes) && (
+            <p class="error-line" role="alert">
+              {texts.lifecycle.mustMatch}
+            </p>
+          )}
           <p class="first-run-others">
             <Button kind="text" onClick={() => onForm("backup")}>
               {ways.backup}
@@ -77,7 +88,7 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
             </Button>
           </p>
           <Wishes />
-          <StartAtLogin hasPassphrase={Boolean(wishes.passphrase)} />
+          <StartAtLogin hasPassphrase={wishes.first !== ""} />
         </>
       ) : (
         <p role="status">{setup.value && messageOf(setup.value, "detail")}</p>

@@ -9,13 +9,22 @@ import { Headline } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { setup } from "../api/setup.ts";
+import { differs, NewPassphrase, NOTHING_TYPED, type Typed } from "./new_passphrase.tsx";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
 /** What a person wants for the new device, whatever the way. */
 export type DeviceContent = Pick<NewcomerContent, "name" | "key_source" | "passphrase">;
 
-/** They stay when the person goes from one way to another. */
-export const DeviceWishes = createContext<[DeviceContent, (wishes: DeviceContent) => void]>([{}, () => undefined]);
+/** The fields for the new device. They stay when the person goes from one way to another. */
+export interface WishFields extends Typed {
+  name?: string;
+}
+
+export const DeviceWishes = createContext<[WishFields, (wishes: WishFields) => void]>([NOTHING_TYPED, () => undefined]);
+
+export function contentOf({ name, first }: WishFields): DeviceContent {
+  return { ...(name === undefined ? {} : { name }), ...(first === "" ? {} : { passphrase: first, key_source: "passphrase" }) };
+}
 
 interface WayProps {
   title: string;
@@ -46,7 +55,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
     setProblem(null);
     setBusy(true);
     try {
-      await onBegin(wishes);
+      await onBegin(contentOf(wishes));
     } catch (error) {
       if (!(error instanceof Problem)) {
         throw error;
@@ -64,7 +73,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
       </fieldset>
       <Trouble problem={problem} />
       <p class="way-buttons">
-        <button class="button button-main" disabled={!canBegin || isBusy} aria-busy={isBusy}>
+        <button class="button button-main" disabled={!canBegin || isBusy || differs(wishes)} aria-busy={isBusy}>
           {action}
         </button>
         <button type="button" class="button" disabled={isBusy} onClick={onBack}>
@@ -110,25 +119,16 @@ export function WordsField({ value, onText }: { value: string; onText: (text: st
 export function Wishes() {
   const [given, onGiven] = useContext(DeviceWishes);
   const [first = "key-file"] = setup.value?.key_sources ?? [];
-  const lock = (passphrase: string) => {
-    const { passphrase: _, key_source: __, ...others } = given;
-    onGiven(passphrase === "" ? others : { ...others, passphrase, key_source: "passphrase" });
-  };
+  const [isOpen] = useState(given.first !== "");
   return (
-    <details class="wishes" open={first === "passphrase"}>
+    <details class="wishes" open={isOpen || first === "passphrase"}>
       <summary>{texts.firstRun.wishes}</summary>
       <Field
         name={texts.firstRun.deviceName}
         value={given.name ?? setup.value?.name ?? ""}
         onText={(name) => onGiven({ ...given, name })}
       />
-      <Field
-        name={texts.firstRun.passphrase}
-        hint={texts.firstRun.lockedBy[first]}
-        isSecret
-        value={given.passphrase ?? ""}
-        onText={lock}
-      />
+      <NewPassphrase name={texts.firstRun.passphrase} hint={texts.firstRun.lockedBy[first]} typed={given} onTyped={(typed) => onGiven({ ...given, ...typed })} />
     </details>
   );
 }

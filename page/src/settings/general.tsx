@@ -1,10 +1,13 @@
-// When Fractality runs: the start at login, and quitting.
+// When Fractality runs: the start at login, the passphrase, and quitting.
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { differs, NewPassphrase, NOTHING_TYPED } from "../first_run/new_passphrase.tsx";
 import { StartAtLogin } from "../first_run/start_at_login.tsx";
-import { Question } from "../shell/dialogs.tsx";
+import { Form, Question } from "../shell/dialogs.tsx";
+import { Field } from "../shell/field.tsx";
+import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Part } from "../shell/settings_parts.tsx";
 import { hasUnsaved } from "../shell/unsaved.ts";
@@ -16,14 +19,22 @@ export function General() {
   const autostart = useAnswer("GET /v1/autostart", {});
   const status = useAnswer("GET /v1/status", { space: null });
   const [isAsking, setAsking] = useState(false);
+  const [isChanging, setChanging] = useState(false);
+  const hasPassphrase = status.value?.at_rest.key_source === "passphrase";
   if (autostart.value?.is_system_service) {
     return <p class="soft">{words.systemService}</p>;
   }
   return (
     <>
       <Part title={words.startup} about={words.aboutStartup}>
-        <StartAtLogin hasPassphrase={status.value?.at_rest.key_source === "passphrase"} />
+        <StartAtLogin hasPassphrase={hasPassphrase} />
       </Part>
+      {hasPassphrase && (
+        <Part title={texts.firstRun.passphrase} about={words.aboutPassphrase}>
+          <Button onClick={() => setChanging(true)}>{words.change}</Button>
+        </Part>
+      )}
+      {isChanging && <PassphraseForm onClose={() => setChanging(false)} />}
       <Part title={words.quitTitle} about={words.aboutQuit}>
         <Button onClick={() => setAsking(true)}>{words.quit}</Button>
       </Part>
@@ -37,5 +48,26 @@ export function General() {
         />
       )}
     </>
+  );
+}
+
+function PassphraseForm({ onClose }: { onClose: () => void }) {
+  const [passphrase, setPassphrase] = useState("");
+  const [typed, setTyped] = useState(NOTHING_TYPED);
+  const change = async () => {
+    await ask("PUT /v1/passphrase", { body: { passphrase, new: typed.first } });
+    tell(words.changed);
+  };
+  return (
+    <Form
+      title={words.change}
+      action={words.change}
+      canSend={passphrase !== "" && typed.first !== "" && !differs(typed)}
+      onSend={change}
+      onClose={onClose}
+    >
+      <Field name={words.present} isSecret value={passphrase} onText={setPassphrase} />
+      <NewPassphrase typed={typed} onTyped={setTyped} />
+    </Form>
   );
 }

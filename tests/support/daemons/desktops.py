@@ -33,8 +33,11 @@ class Desktop:
             FRACTALITY_DISCOVERY="false",
         )
 
-    def make_locked_home(self) -> None:
-        initialise(self.home, None, "passphrase", lambda: PASSPHRASE, environment={})
+    def make_locked_home(self) -> str:
+        """Return the recovery phrase of a new home with a passphrase."""
+        return initialise(
+            self.home, None, "passphrase", lambda: PASSPHRASE, environment={}
+        ).words
 
     def run(self, *words: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(

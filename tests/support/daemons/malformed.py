@@ -638,6 +638,12 @@ EXAMPLES: Final = {
         document={"shown": "0", "answers": ["a", "b", "c"]}, refusal=409
     ),
     "POST /v1/setup/start": Example(document={}, refusal=409),
+    "POST /v1/setup/reset": Example(
+        document={"words": "a", "passphrase": "b"}, refusal=403
+    ),
+    "PUT /v1/passphrase": Example(
+        document={"passphrase": "a", "new": "b"}, refusal=403
+    ),
     "POST /v1/setup/unlock": Example(document={"passphrase": "a b c"}, refusal=403),
     "GET /v1/autostart": Example(),
     "PUT /v1/autostart": Example(

@@ -1,5 +1,6 @@
 """Commands that list, sync and remove the person's devices."""
 
+import sys
 import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -285,12 +286,14 @@ def _is_named(device: Document, text: str) -> bool:
 @click.command(short_help="Permanently remove a lost or sold device.")
 @click.argument("device")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@click.option("--leave-circles", is_flag=True, help="Leave all your circles, too.")
 @pass_session
-def revoke(session: Session, *, device: str, yes: bool) -> None:
+def revoke(session: Session, *, device: str, yes: bool, leave_circles: bool) -> None:
     """Permanently remove DEVICE (a name or an id) from your devices.
 
     It receives no new changes or keys, and is removed from your shared spaces too. The
-    data that it already has stays on it.
+    data that it already has stays on it. So do the keys of your circles: only leaving
+    them ends that, which is permanent and withdraws your posts.
     """
     client = session.client()
     chosen = chosen_device(items(client.get("/v1/devices")), device)
@@ -305,6 +308,8 @@ def revoke(session: Session, *, device: str, yes: bool) -> None:
             click.get_current_context().exit(Exit.FAILED)
     answer = client.call("DELETE", f"/v1/devices/{chosen['id']}")
     if session.as_json:
+        if leave_circles:
+            _leave(session, answer.get("circles", ()))
         print_json(answer)
         return
     click.echo(
@@ -323,6 +328,26 @@ def revoke(session: Session, *, device: str, yes: bool) -> None:
         click.echo(f"Shared space {safe_line(space['name'])}: {state}.")
         print_entries(space["pending"])
         _print_added(space["invited"])
+    if circles := answer.get("circles"):
+        _warn_of_circles(session, circles, leaves=leave_circles, may_ask=not yes)
+
+
+def _warn_of_circles(
+    session: Session, circles: Sequence[Document], *, leaves: bool, may_ask: bool
+) -> None:
+    names = safe_line(", ".join(each["name"] for each in circles))
+    click.echo(f"It still has the keys to read and post as you in: {names}.")
+    question = "Leave these circles? Your posts disappear, and you cannot rejoin."
+    if leaves or (may_ask and sys.stdin.isatty() and confirm(question)):
+        _leave(session, circles)
+        click.echo("You have left these circles.")
+    else:
+        hint("If a thief may have it: fractality circle leave CIRCLE")
+
+
+def _leave(session: Session, circles: Sequence[Document]) -> None:
+    for each in circles:
+        session.client().call("DELETE", f"/v1/circles/{each['id']}")
 
 
 def _print_added(names: Sequence[str] | None) -> None:

@@ -72,7 +72,9 @@ class HubHandler(BaseHTTPRequestHandler):
             status, retry_after = self.server.refusals.pop(0)
             self.send_response_only(status)
             self.send_header("Date", "Sun, 06 Nov 1994 08:49:00 GMT")
-            self.send_header("Retry-After", retry_after)
+            self.send_header(
+                "RateLimit" if ";t=" in retry_after else "Retry-After", retry_after
+            )
             self.end_headers()
             return
         if self.server.page_status is not None:
@@ -196,6 +198,7 @@ def test_a_page_instead_of_the_file_spoils_nothing(hub, status, said):
         ([(429, "7"), (503, "0")], [7, 1]),
         ([(503, "Sun, 06 Nov 1994 08:49:37 GMT")], [37]),
         ([(429, "Sunday, 06-Nov-94 08:50:00 GMT")], [60]),
+        ([(429, '"resolvers";r=0;t=12')], [12]),
         ([(429, "Sun Nov  6 08:49:05 1994")], [5]),
         ([(429, "Sat, 05 Nov 1994 08:49:37 GMT")], [1]),
     ],

@@ -8,9 +8,10 @@ import pytest
 
 from daemon.access.access import access_without_store
 from daemon.api.routing import Call, route
-from daemon.api.server import LOOPBACK, ApiServer, PortInUseError, bound_socket
+from daemon.api.server import LOOPBACK, ApiServer, bound_socket
 from daemon.api.service import ServedHome
 from daemon.core.metrics import Metrics
+from transport.dialing.endpoint import PortInUseError
 
 
 def test_a_port_is_taken_before_requests_are_answered() -> None:

@@ -106,7 +106,7 @@ def test_what_is_accepted_is_valid(flags: dict[str, Any]) -> None:
             config = load_config(home, {}, flags)
         except ConfigError:
             return
-    assert 0 <= config.port <= 65535
+    assert 0 <= (config.port or 0) <= 65535
     assert 0 <= config.peer_port <= 65535
     assert isinstance(config.discovery, bool)
     assert config.log_level in {"debug", "info", "warning", "error"}

@@ -20,10 +20,10 @@ from crdt.ids import format_id
 from crdt.keys.crypto import person_id, person_keys
 from crdt.keys.phrase import new_phrase, parse_phrase
 from crdt.store.database import Database
+from daemon.core.home.passphrases import change_passphrase
 from daemon.core.home.setup import (
     InitResult,
     Secrets,
-    change_passphrase,
     initialise,
     load_secrets,
     open_key,
@@ -91,6 +91,7 @@ def test_a_new_home_holds_a_device_of_a_new_person(home: Path) -> None:
         "store.key",
         "store.mark",
         "store-key.json",
+        "store-key.sealed",
     }
     assert all(map(platform.is_private, (home, *home.iterdir())))
 

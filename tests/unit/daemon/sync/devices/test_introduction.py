@@ -180,15 +180,15 @@ async def test_what_a_removed_device_states_is_not_stored() -> None:
         assert own.is_removed
 
 
-async def test_a_senior_device_is_heard_after_its_removal() -> None:
-    """If two devices have removed each other, the junior one learns that it lost."""
+async def test_a_senior_device_is_not_heard_after_its_removal() -> None:
+    """Its backdated removal of the remover would bring it back."""
     async with parties((0, 1), (0, 1)) as (laptop, phone):
         phone.say(removal(phone, laptop))
         laptop.say(removal(laptop, phone))
 
         await introduce(laptop, phone)
 
-        assert phone.replica.roster.ranked == (laptop.id,)
+        assert phone.replica.roster.ranked == (phone.id,)
 
 
 async def test_new_statements_of_one_address_are_limited() -> None:
