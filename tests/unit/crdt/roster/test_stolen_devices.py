@@ -33,7 +33,7 @@ def with_removal(author, held, removed):
         own.keys,
         identity(removed).device,
         cut=EMPTY_CHAIN,
-        new_epoch_secret=b"\x05" * 32,
+        new_epoch_secret=bytes([author + 1, len(held)]) * 16,
     )
     return held | {encoded}
 
