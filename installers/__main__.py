@@ -1,4 +1,4 @@
-"""Build the .deb, the archive and the Windows installer, with checksums, in dist/."""
+"""Build the .debs, the archives and the Windows installer, with checksums, in dist/."""
 
 import argparse
 import hashlib
@@ -12,18 +12,21 @@ from crdt.errors import InvalidError
 from daemon.access.phone_server.app_files import app_address
 from installers import formats, staging
 from installers.project import BUILD, DIST, BuildError
+from installers.runtime import LINUX, LINUX_ARM, WINDOWS
 
 
 def build(options: formats.PackOptions, phone_app: str | None = None) -> list[Path]:
-    """Build the three packages, and return their paths."""
+    """Build the five packages, and return their paths."""
     BUILD.mkdir(exist_ok=True)
     options.output.mkdir(exist_ok=True)
     with TemporaryDirectory(dir=BUILD) as work, ThreadPoolExecutor() as pool:
-        linux, windows = staging.stage(Path(work), phone_app)
+        staged = staging.stage(Path(work), phone_app)
         jobs = [
-            pool.submit(formats.deb, linux, options),
-            pool.submit(formats.archive, linux, options),
-            pool.submit(formats.windows_installer, windows, options),
+            pool.submit(formats.deb, staged[LINUX], LINUX, options),
+            pool.submit(formats.archive, staged[LINUX], LINUX, options),
+            pool.submit(formats.windows_installer, staged[WINDOWS], options),
+            pool.submit(formats.deb, staged[LINUX_ARM], LINUX_ARM, options),
+            pool.submit(formats.archive, staged[LINUX_ARM], LINUX_ARM, options),
         ]
         return [job.result() for job in jobs]
 

@@ -19,6 +19,7 @@ from installers.project import (
     VERSION,
     run,
 )
+from installers.runtime import Target
 
 _XZ_LEVEL: Final = 3
 _DEBIAN: Final = SOURCES / "debian"
@@ -37,21 +38,23 @@ class PackOptions(msgspec.Struct, frozen=True):
         return f"{VERSION}-{self.revision}"
 
 
-def archive(staged: Path, options: PackOptions) -> Path:
+def archive(staged: Path, target: Target, options: PackOptions) -> Path:
     name = f"fractality-{options.version}"
     suffix = "tar" if options.is_uncompressed else "tar.xz"
-    file = options.output / f"{name}-linux-x86_64.{suffix}"
-    _copy_for_tar(staged, staged.with_name(name))
+    file = options.output / f"{name}-linux-{target.machine}.{suffix}"
+    folder = staged.with_name(f"archive-{target.name}")
+    _copy_for_tar(staged, folder / name)
     run(
         *("env", f"XZ_OPT=-{_XZ_LEVEL}", "tar", "--create", "--auto-compress"),
         *("--sort=name", "--owner=0", "--group=0", "--numeric-owner"),
-        *(f"--file={file}", f"--directory={staged.parent}", name),
+        *(f"--file={file}", f"--directory={folder}", name),
     )
     return file
 
 
-def deb(staged: Path, options: PackOptions) -> Path:
-    root = staged.with_name("deb")
+def deb(staged: Path, target: Target, options: PackOptions) -> Path:
+    architecture = target.debian_architecture
+    root = staged.with_name(f"deb-{architecture}")
     prefix = root / DEBIAN_PREFIX.relative_to("/")
     _copy_for_tar(staged, prefix)
     shutil.copy(_DEBIAN / "daemons.py", prefix)
@@ -60,8 +63,8 @@ def deb(staged: Path, options: PackOptions) -> Path:
     (root / "usr/bin").mkdir()
     (root / "usr/bin/fractality").symlink_to("../lib/fractality/bin/fractality")
     _add_shared_files(root / "usr/share", options)
-    _add_control_files(root, options)
-    file = options.output / f"fractality_{options.version}_amd64.deb"
+    _add_control_files(root, architecture, options)
+    file = options.output / f"fractality_{options.version}_{architecture}.deb"
     compression = ["-Znone"] if options.is_uncompressed else ["-Zxz", f"-z{_XZ_LEVEL}"]
     run("dpkg-deb", "--root-owner-group", *compression, "--build", root, file)
     return file
@@ -87,12 +90,15 @@ def _add_shared_files(share: Path, options: PackOptions) -> None:
         file.write_bytes(gzip.compress(content, mtime=0) if is_gzip else content)
 
 
-def _add_control_files(root: Path, options: PackOptions) -> None:
+def _add_control_files(root: Path, architecture: str, options: PackOptions) -> None:
     files, folder = _files(root), root / "DEBIAN"
     folder.mkdir()
     template = (_DEBIAN / "control").read_text("utf-8")
     control = template.format(
-        version=options.version, maintainer=_MAINTAINER, size=_kibibytes(files)
+        version=options.version,
+        architecture=architecture,
+        maintainer=_MAINTAINER,
+        size=_kibibytes(files),
     )
     (folder / "control").write_text(control, "utf-8")
     with (folder / "md5sums").open("w", encoding="utf-8") as checksums:

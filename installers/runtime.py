@@ -35,6 +35,8 @@ class Target(msgspec.Struct, frozen=True):
     conda_platform: str
     wheel_platform: str
     stdlib: str
+    machine: str = "x86_64"
+    debian_architecture: str = "amd64"
 
     @property
     def runtime(self) -> Path:
@@ -46,16 +48,25 @@ class Target(msgspec.Struct, frozen=True):
 
 
 LINUX: Final = Target("linux", "linux-64", "x86_64-manylinux_2_28", f"lib/{PYTHON}")
+LINUX_ARM: Final = Target(
+    "linux-arm",
+    "linux-aarch64",
+    "aarch64-manylinux_2_28",
+    LINUX.stdlib,
+    "aarch64",
+    "arm64",
+)
 WINDOWS: Final = Target("windows", "win-64", "x86_64-pc-windows-msvc", "Lib")
+TARGETS: Final = LINUX, LINUX_ARM, WINDOWS
 _INTERPRETER: Final = LINUX.runtime / "bin" / PYTHON
-"""The Python that compiles bytecode, also for Windows: only its minor
+"""The Python that compiles bytecode, for all systems: only its minor
 version matters.
 """
 
 
 def build_runtimes() -> None:
     """Build the runtime of each system, unless its inputs are unchanged."""
-    for target in (LINUX, WINDOWS):
+    for target in TARGETS:
         stamp, digest = target.runtime.with_suffix(".sha256"), _input_digest(target)
         if not stamp.exists() or stamp.read_text("ascii") != digest:
             stamp.unlink(missing_ok=True)
@@ -126,10 +137,10 @@ def _build(target: Target) -> None:
     )
     _check_pins(site_packages)
     licences.collect(prefix, site_packages)
-    if target == LINUX:
-        _trim_linux(prefix, site_packages)
-    else:
+    if target == WINDOWS:
         _gather_dlls(prefix, site_packages)
+    else:
+        _trim_linux(target, site_packages)
     for pattern in _lines(SOURCES / "unused.txt"):
         remove(prefix, pattern.format(stdlib=target.stdlib, site=target.site_packages))
     compile_bytecode(prefix / target.stdlib)
@@ -164,17 +175,19 @@ def _check_pins(site_packages: Path) -> None:
             raise BuildError(f"Pin {package.name} in {' or '.join(_CONSTRAINTS)}.")
 
 
-def _trim_linux(prefix: Path, site_packages: Path) -> None:
+def _trim_linux(target: Target, site_packages: Path) -> None:
     """Remove other programs than Python, debug symbols and needless execute bits."""
+    prefix = target.runtime
+    python = prefix / "bin" / PYTHON
     for program in (prefix / "bin").iterdir():
-        if program != _INTERPRETER:
+        if program != python:
             program.unlink()
     modules = [
         each
         for each in site_packages.parent.rglob("*.so")
         if _NOT_STRIPPED.isdisjoint(each.relative_to(prefix).parts)
     ]
-    run("strip", "--strip-unneeded", _INTERPRETER, *modules)
+    run(f"{target.machine}-linux-gnu-strip", "--strip-unneeded", python, *modules)
     run("chmod", "--recursive", "a-x,a+X", prefix / "lib", prefix / "licences")
 
 

@@ -16,24 +16,25 @@ from daemon.access.phone_server.app_files import ADDRESS_FILE
 from daemon.system.system_service.menu_entry import set_icon
 from installers import runtime
 from installers.project import REPOSITORY, SOURCES, BuildError, link_tree, run
-from installers.runtime import LINUX, PYTHON, WINDOWS, Target
+from installers.runtime import LINUX, LINUX_ARM, PYTHON, TARGETS, WINDOWS, Target
 
 _WEB_APP_LICENCES: Final = REPOSITORY / "daemon/page/site/files/licences.txt"
 
 
-def stage(work: Path, phone_app: str | None = None) -> tuple[Path, Path]:
-    """Create the program's folders for Linux and for Windows in `work`."""
+def stage(work: Path, phone_app: str | None = None) -> dict[Target, Path]:
+    """Create the program's folder for each system in `work`."""
     if not _WEB_APP_LICENCES.exists():
         raise BuildError("The web app is not built. Run: make page")
     runtime.build_runtimes()
     program = _build_program(work)
-    linux, windows = (_combine(each, program, work) for each in (LINUX, WINDOWS))
-    for each in (linux, windows) if phone_app else ():
+    staged = {each: _combine(each, program, work) for each in TARGETS}
+    for each in staged.values() if phone_app else ():
         (each / ADDRESS_FILE).write_text(f"{phone_app}\n", "utf-8")
-    _add_linux_launchers(linux)
-    _add_windows_launchers(windows)
-    run("chmod", "--recursive", "u+w,go-w,a+rX", linux)
-    return linux, windows
+    _add_windows_launchers(staged[WINDOWS])
+    for each in staged[LINUX], staged[LINUX_ARM]:
+        _add_linux_launchers(each)
+        run("chmod", "--recursive", "u+w,go-w,a+rX", each)
+    return staged
 
 
 def _build_program(work: Path) -> Path:

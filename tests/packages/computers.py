@@ -22,6 +22,8 @@ class Packages(NamedTuple):
     deb: Path
     archive: Path
     installer: Path
+    arm_deb: Path
+    arm_archive: Path
 
 
 def run(*command, status=0, **options):
