@@ -28,7 +28,7 @@ def front_of(node: Node) -> str:
 def front_in(text: str) -> str:
     """Return the invalid front matter with which a text begins, or nothing."""
     front = split_front(text)[0]
-    return "" if is_valid(front) else front
+    return "" if not front or is_valid(front) else front
 
 
 def with_front(node: Node, front: str) -> tuple[Metadata, str]:

@@ -38,6 +38,8 @@ _DOCUMENT_BYTES: Final = 512 * 1024
 """Limit for the snapshots of all cached documents. The loaded documents take about 30
 times as much memory.
 """
+_TEXT_CHARACTERS: Final = 1_000_000
+"""Limit for the cached texts, which spare a bulk change a second document for each."""
 _SHORT_BYTES: Final = 1024
 """A snapshot up to this size is rewritten as cheaply as a tail."""
 _TAIL_UPDATES: Final = 64
@@ -74,7 +76,6 @@ class _Reading(msgspec.Struct):
 
     stored: _Stored = _Stored()
     summary: BodySummary | None = None
-    text: str = ""
     document: OpenBody | None = None
 
 
@@ -91,6 +92,9 @@ class Bodies:
         self._connection = connection
         self._client_id = client_id
         self._readings: dict[int, _Reading] = {}
+        self._texts: dict[bytes, str] = {}
+        """Recent texts by their hashes, the oldest first."""
+        self._characters = 0
 
     def load(self, number: int) -> OpenBody:
         """Return the body of a node row, to change it and then save or drop it."""
@@ -106,10 +110,12 @@ class Bodies:
 
     def text(self, number: int) -> str:
         """Return the text of a node row. Unlike `load`, it leaves it in the cache."""
-        reading = self._readings.get(number)
-        if reading is not None and reading.stored == _read(self._connection, number):
-            return reading.text
-        return load_text(self._connection, number)
+        text_hash = body_hash(self._connection, number)
+        text = self._texts.get(text_hash)
+        if text is None:
+            text = load_text(self._connection, number)
+            self._keep_text(text_hash, text)
+        return text
 
     def has(self, number: int) -> bool:
         """Whether anybody ever wrote into the body of a node row."""
@@ -144,14 +150,24 @@ class Bodies:
         summary = document.summary
         while (size := summary.size) > _READING_BYTES and summary.authors:
             del summary.authors[0]
+        self._keep_text(hashes[1], text)
         if size + len(text) <= _READING_BYTES:
-            reading = _Reading(stored, summary, text, document if tail else None)
+            reading = _Reading(stored, summary, document if tail else None)
             self._readings[number] = reading
             self._evict()
         return hashes
 
     def clear_cache(self) -> None:
         self._readings.clear()
+        self._texts.clear()
+        self._characters = 0
+
+    def _keep_text(self, text_hash: bytes, text: str) -> None:
+        if text and text_hash not in self._texts:
+            self._texts[text_hash] = text
+            self._characters += len(text)
+        while self._characters > _TEXT_CHARACTERS and len(self._texts) > 1:
+            self._characters -= len(self._texts.pop(next(iter(self._texts))))
 
     def _evict(self) -> None:
         if len(self._readings) > _READINGS:

@@ -20,7 +20,7 @@ from crdt.errors import InvalidError
 from crdt.graph.derived import is_derived
 from crdt.graph.records import Edge, Metadata
 from crdt.ids import EdgeId
-from crdt.properties import property_lines
+from crdt.properties import front_matter, property_lines
 from daemon.formats.labels import label_of
 from daemon.formats.markdown import links, notes, properties
 from daemon.formats.markdown.attachments import ATTACHED
@@ -36,6 +36,7 @@ from daemon.formats.markdown.note_text import (
     NoteForm,
     NoteText,
     content_of,
+    fields_in,
     form_of,
 )
 from daemon.formats.markdown.notes import (
@@ -147,8 +148,9 @@ def _stored_parts(exported: ExportedNode) -> NoteText:
     form = form_of(origin)
     if origin and (text := notes.stored_text({}, body, form.front)).fault:
         return replace(text, form=replace(form, has_front_in_body=True))
+    inner, _ = front_matter.split(form.front)
     try:
-        return NoteText(property_lines.fields_of(form.front), body, form)
+        return NoteText({} if inner is None else fields_in(inner), body, form)
     except InvalidError:  # merged lines can be no YAML; the metadata have all values
         return NoteText({}, body, replace(form, front=""))
 

@@ -4,6 +4,7 @@ Rule: `NoteForm.file_of` gives the file back, byte for byte, unless the body had
 shortened.
 """
 
+import copy
 import re
 from typing import Any, Final
 
@@ -14,6 +15,7 @@ from crdt.graph.origin import Origin
 from crdt.ids import MAX_BODY_BYTES
 from crdt.properties import front_matter
 from daemon.formats.labels import clipped
+from daemon.formats.markdown.parse_cache import ParseCache
 from fractality_client.messages import Message, message_of
 
 MAX_FRONT_MATTER: Final = 2 * 1024 * 1024
@@ -24,6 +26,10 @@ _DATA_URL: Final = re.compile(
     r"(data:[\w.+/-]{1,99}(?:;[\w.+=-]{1,99})*,)[\w+/=%-]{64,}+", re.ASCII
 )
 """A file inside the text, for example a picture."""
+_FIELDS: Final = ParseCache[dict[str, Any]](
+    100_000, lambda fields: 100 + len(repr(fields))
+)
+"""A change mostly leaves the front matter as it was, and reads both versions."""
 
 
 class NoteForm(msgspec.Struct, frozen=True):
@@ -80,6 +86,11 @@ class NoteText(msgspec.Struct, frozen=True):
         return NoteText(self.fields, self.form.front + self.body, form, fault)
 
 
+def fields_in(front: str) -> dict[str, Any]:
+    """Return the fields of an unfenced front matter, or raise `InvalidError`."""
+    return copy.deepcopy(_FIELDS.get(front, None, lambda: front_matter.decode(front)))
+
+
 def part(content: bytes, known: NoteText | None = None) -> NoteText:
     """Split a note file into its parts; raise `InvalidError` if it is not UTF-8.
 
@@ -110,7 +121,7 @@ def part(content: bytes, known: NoteText | None = None) -> NoteText:
         parts = NoteText(known.fields, body, form)
         return parts.with_fault(known.fault) if known.fault else parts
     try:
-        return NoteText(front_matter.decode(front), body, form)
+        return NoteText(fields_in(front), body, form)
     except InvalidError as error:
         fields = front_matter.salvage(front)
         return NoteText(fields, body, form).with_fault(message_of(error))

@@ -226,6 +226,11 @@ class FolderCycle:
         """Request a full scan, in case a change was not reported."""
         self._must_walk = True
 
+    def hurry(self) -> None:
+        """Request a full scan that also reads the files that keep changing."""
+        self.look_again()
+        self._files.hurry()
+
     def answer(self, *, are_deleted: bool) -> None:
         """Confirm or reject the pending mass deletion, if there is one."""
         if self.gone is not None:

@@ -99,7 +99,7 @@ class CycleRunner:
         scan = Scan()
 
         def begin() -> None:
-            self._cycle.look_again()
+            self._cycle.hurry()
             self._scans.append(scan)
 
         self._work.put(begin)
@@ -199,7 +199,9 @@ class CycleRunner:
         self._scans = [each for each in self._scans if not each.is_over]
         if has_failed:
             self._cycle.look_again()
+        if not is_done:
             return _RETRY_SECONDS
+        # An open question ends only by an answer or a change, which both wake us.
         return None if next_ms is None else next_ms / 1000
 
     def _follow_scans(self) -> None:

@@ -15,6 +15,10 @@ _SETTLED_OTHER_MS: Final = 300
 """How long any other file must stay unchanged to count as completely written."""
 EMPTIED_MS: Final = 1_000
 """The wait for an empty or missing file, which an editor may be about to rewrite."""
+_LARGE_BYTES: Final = 1_000_000
+_FIRST_REST_MS: Final = 2_000
+MAX_REST_MS: Final = 30_000
+"""A large file that keeps changing is read after twice the time, up to this."""
 
 
 class SeenFile(msgspec.Struct, frozen=True):
@@ -22,6 +26,14 @@ class SeenFile(msgspec.Struct, frozen=True):
 
     mark: FileMark | None
     since_ms: int
+
+
+class _Reading(msgspec.Struct, frozen=True):
+    """The last reading of a large file, and the least time until the next one."""
+
+    mark: FileMark
+    at_ms: int
+    rest_ms: int
 
 
 class SettlingFiles:
@@ -39,6 +51,11 @@ class SettlingFiles:
         self._awake_ms = awake_ms
         self.seen: dict[str, SeenFile | None] = {}
         """The pending files; None for one that was not checked yet."""
+        self._readings: dict[str, _Reading] = {}
+
+    def hurry(self) -> None:
+        """Let files that keep changing be read as soon as they have settled."""
+        self._readings.clear()
 
     def add(self, paths: Iterable[str]) -> None:
         """Queue files, to be read once they have stopped changing."""
@@ -58,7 +75,18 @@ class SettlingFiles:
             if seen and seen.mark and seen.mark.is_still(mark):
                 since_ms = seen.since_ms
             seen = self.seen[path] = SeenFile(mark, since_ms)
-        return mark, now_ms >= self._due_ms(path, seen)
+        is_settled = now_ms >= self._due_ms(path, seen)
+        if is_settled and mark and mark.size > _LARGE_BYTES and not is_note(path):
+            self._note_reading(path, mark, now_ms)
+        return mark, is_settled
+
+    def _note_reading(self, path: str, mark: FileMark, now_ms: int) -> None:
+        last = self._readings.get(path)
+        if mark == self._agreed_mark(path) or (last and last.mark == mark):
+            return
+        is_busy = last is not None and now_ms - last.at_ms < 2 * MAX_REST_MS
+        rest_ms = 2 * last.rest_ms if last and is_busy else _FIRST_REST_MS
+        self._readings[path] = _Reading(mark, now_ms, min(rest_ms, MAX_REST_MS))
 
     def next_ms(self) -> int | None:
         """Return the milliseconds until the next pending file settles, if any."""
@@ -76,4 +104,8 @@ class SettlingFiles:
             return seen.since_ms
         is_emptied = agreed is not None and (mark is None or mark.size == 0)
         settled_ms = SETTLED_MS if is_note(path) else _SETTLED_OTHER_MS
-        return seen.since_ms + (EMPTIED_MS if is_emptied else settled_ms)
+        due_ms = seen.since_ms + (EMPTIED_MS if is_emptied else settled_ms)
+        last = self._readings.get(path)
+        if last is None or mark is None or last.mark == mark:
+            return due_ms
+        return max(due_ms, last.at_ms + last.rest_ms)
