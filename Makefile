@@ -93,14 +93,16 @@ test-all: ## Run both of these with the variants of each test, and test-packages
 	@$(MAKE) --no-print-directory --jobs 1 test test-slow test-packages PYTEST="--variants $(PYTEST)"
 
 .PHONY: packages
-packages: $(DEVELOPING) $(SITE) ## Build the .deb, the archive and the Windows installer in dist/; needs micromamba.
+packages: $(DEVELOPING) $(SITE) ## Build the packages for Linux and Windows in dist/; needs micromamba.
 	@CI=true scripts/system-packages packages
 	$(PYTHON_HERE) -m installers $(ARGS)
+
+FOR_PACKAGES = $(FOR_SYSTEMD) xdg-utils libstdc++6-arm64-cross
 
 .PHONY: test-packages
 test-packages: packages $(ENGLISH) releases ## Install, upgrade and remove them in a bare Debian and under Wine; needs root.
 	@CI=true scripts/system-packages test installing
-	@dpkg --status $(FOR_SYSTEMD) xdg-utils > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD) xdg-utils
+	@dpkg --status $(FOR_PACKAGES) > /dev/null 2>&1 || scripts/debian $(FOR_PACKAGES)
 	scripts/test-packages $(PYTHON_HERE) $(PYTEST)
 
 .PHONY: unit
@@ -249,7 +251,8 @@ household: $(DEVELOPING) $(if $(REAL),postgresql releases) ## Simulate two peopl
 .PHONY: kills
 kills: $(DEVELOPING) ## Kill devices that sync notes folders, and check for lost text; ROUNDS=100.
 	KILLS=$(or $(ROUNDS),100) SEED=$(or $(SEED),1) $(PYTHON_HERE) -m pytest -n0 \
-		tests/system/test_notes_folders.py::test_kills_lose_and_double_nothing
+		tests/system/test_notes_folders.py::test_kills_lose_and_double_nothing \
+		tests/system/test_changed_attachments.py::test_kills_while_a_changed_file_arrives
 
 .PHONY: bench
 bench: install $(ENGLISH) postgresql ## Run the benchmarks; prints a line of JSON per case, then a table.

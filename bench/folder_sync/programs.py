@@ -12,6 +12,7 @@ from typing import Any, Final, Protocol
 from xml.etree import ElementTree as ET
 
 from bench.devices import in_step, pair, wait_until
+from bench.folder_sync import files
 from bench.process import PROGRAM, DaemonProcess
 
 _OFFLINE: Final = {
@@ -44,6 +45,15 @@ class SyncProgram(Protocol):
 
     def is_done(self) -> bool:
         """Whether all devices report that they are in sync."""
+
+    def scan(self) -> None:
+        """Let the first device read a changed file without a delay."""
+
+    def received_megabytes(self) -> float:
+        """Return what the second device has got from the first."""
+
+    def kept_megabytes(self) -> float:
+        """Return the size of the second device's home, without the synced folder."""
 
 
 class Fractality:
@@ -91,6 +101,16 @@ class Fractality:
         is_read = all(each["in_step"] and each["notes"] for each in folders)
         return is_read and (len(self.daemons) == 1 or in_step(self.daemons))
 
+    def scan(self) -> None:
+        self.daemons[0].ask("POST", "/v1/sync", {})
+
+    def received_megabytes(self) -> float:
+        peers = self.daemons[-1].ask("GET", "/v1/peers")["items"]
+        return float(sum(each["bytes_in"] for each in peers) / 1e6)
+
+    def kept_megabytes(self) -> float:
+        return _megabytes_in(self._root / "desk")
+
     def _run(self, home: Path) -> None:
         daemon = DaemonProcess(home, embeddings=self._embeddings, program=self._program)
         self.daemons.append(self._stack.enter_context(daemon))
@@ -110,7 +130,7 @@ class UpgradedFractality(Fractality):
 
 
 class Syncthing:
-    """Devices of Syncthing, with its default delay of 10 s; see `SyncProgram`."""
+    """Devices of Syncthing, which wait 1 s after a change; see `SyncProgram`."""
 
     def __init__(
         self, root: Path, stack: ExitStack, program: str = "syncthing"
@@ -132,7 +152,12 @@ class Syncthing:
 
     def add(self, folder: Path) -> None:
         """Let the latest device sync a folder."""
-        asked = {"id": "notes", "path": str(folder), "devices": self._members()}
+        asked = {
+            "id": "notes",
+            "path": str(folder),
+            "devices": self._members(),
+            "fsWatcherDelayS": 1,
+        }
         self._devices[-1].ask("POST", "/rest/config/folders", asked)
 
     def join(self, folder: Path) -> None:
@@ -152,6 +177,16 @@ class Syncthing:
             and not each["needTotalItems"]
             for each in states
         )
+
+    def scan(self) -> None:
+        self._devices[0].ask("POST", "/rest/db/scan?folder=notes&sub=book.pdf")
+
+    def received_megabytes(self) -> float:
+        total = self._devices[-1].ask("GET", "/rest/system/connections")["total"]
+        return float(total["inBytesTotal"] / 1e6)
+
+    def kept_megabytes(self) -> float:
+        return _megabytes_in(self._root / "device-1")
 
     def _members(self) -> list[dict[str, str]]:
         return [{"deviceID": each.id} for each in self._devices]
@@ -226,6 +261,10 @@ class _SyncthingDevice:
                 message = f"Syncthing: {method} {path}: {answer.status}"
                 raise RuntimeError(message)
             return json.loads(answer.read() or "null")
+
+
+def _megabytes_in(folder: Path) -> float:
+    return sum(files.sizes(folder).values()) / 1e6
 
 
 def _free_ports() -> tuple[int, int]:

@@ -23,6 +23,7 @@ _STEPS: Final = {
     "replace": "A word replaced in {:,} notes",
     "rename": "A folder of {:,} files renamed",
     "save": "One note saved",
+    "append": "{:,} appends to a file of 30 MB",
     "rest": "At rest",
 }
 _ROWS: Final = {
@@ -31,6 +32,7 @@ _ROWS: Final = {
     "replace": ("CPU", "written", "time"),
     "rename": ("CPU", "written", "time"),
     "save": ("CPU", "written", "time"),
+    "append": ("sent for one", "kept in a home"),
     "rest": ("CPU", "memory"),
 }
 
@@ -47,12 +49,15 @@ def beside_syncthing(
 
     `syncthings` are commands, and so is `release`, another version of Fractality.
     """
-    pace = Pace(saves=1, rest_seconds=1, idle_seconds=1) if is_quick else Pace()
+    pace = (
+        Pace(saves=1, rest_seconds=1, idle_seconds=1, appends=1) if is_quick else Pace()
+    )
     ours = _logged(measure_folder(folder, Fractality, pace, word))
     others: list[dict[str, dict[str, Figure]]] = [{}]
-    few = pace._replace(saves=min(pace.saves, 3))  # each waits for ten seconds
     for program in syncthings:
-        figures = measure_folder(folder, partial(Syncthing, program=program), few, word)
+        figures = measure_folder(
+            folder, partial(Syncthing, program=program), pace, word
+        )
         others[0][f"Syncthing {syncthing_version(program)}"] = _logged(figures)
     if release is not None:
         older = partial(Fractality, program=[release])
@@ -81,7 +86,9 @@ def upgraded_table(folder: Path, word: str | None, release: str) -> str:
     filled.
     """
     upgraded = partial(UpgradedFractality, program=[release])
-    found = _logged(measure_folder(folder, upgraded, Pace(rest_seconds=5), word))
+    found = _logged(
+        measure_folder(folder, upgraded, Pace(rest_seconds=5, appends=1), word)
+    )
     lines = [f"| Homes of {fractality_version(release)} | CPU | written |"]
     lines.append("|---|---|---|")
     for step in ("replace", "rename", "save"):

@@ -3,6 +3,7 @@
 A step ends when the two folders have equal bytes and both devices have become idle.
 """
 
+import random
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -19,6 +20,7 @@ from bench.report import Figure
 
 _IDLE_SHARE: Final = 0.05
 """Devices that use less than this share of a core are idle."""
+_BOOK_BYTES: Final = 30_000_000
 
 
 class Pace(NamedTuple):
@@ -28,6 +30,7 @@ class Pace(NamedTuple):
     rest_seconds: float = 20
     idle_seconds: int = 6
     """The idle time after which devices have finished their deferred work."""
+    appends: int = 20
 
 
 class _Used(NamedTuple):
@@ -66,6 +69,7 @@ def measure_folder(
         yield from run.change("rename", partial(files.rename_largest_folder, here))
         yield from run.rest(pace.rest_seconds)
         yield from run.saves(pace.saves)
+        yield from run.appends(pace.appends)
 
 
 class _Run:
@@ -127,6 +131,27 @@ class _Run:
         yield Figure("save, time", 1, "s", median(waits), count=len(waits))
         yield Figure("save, CPU", 1, "s", used.cpu / len(waits))
         yield Figure("save, written", 1, "MB", used.written / len(waits))
+        self._check_equal(None)
+
+    def appends(self, count: int) -> Iterator[Figure]:
+        """Yield the costs of small appends to a large file, each of which is synced."""
+        book, program = self._here / "book.pdf", self._program
+        kept = program.kept_megabytes()
+        received = 0.0
+        for number in range(count + 1):
+            with book.open("ab") as file:
+                file.write(
+                    random.Random(number).randbytes(2_000 if number else _BOOK_BYTES)
+                )
+            program.scan()
+            wait_until(partial(self._has_arrived, files.sizes(self._here)), every=0.2)
+            received = received if number else program.received_megabytes()
+        sent = (program.received_megabytes() - received) / count
+        self._settle()
+        yield Figure("append, sent for one", count, "MB", sent)
+        yield Figure(
+            "append, kept in a home", count, "MB", program.kept_megabytes() - kept
+        )
         self._check_equal(None)
 
     def _has_arrived(self, wanted: dict[str, int]) -> bool:

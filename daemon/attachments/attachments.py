@@ -41,6 +41,7 @@ from crdt.store.settings import (
 from crdt.store.sources.merge_bases import base_files
 from daemon.attachments.described import DescribedFile, described_file, hash_of
 from daemon.attachments.exchange import FileExchange, FilePeers
+from daemon.attachments.file_history import FileHistory
 from daemon.attachments.file_store import HeldFile
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.references import References, read_changed, read_files
@@ -113,6 +114,8 @@ class Attachments(RunningPart):
         self, local_files: LocalFiles, peers: FilePeers, deps: AttachmentDeps
     ) -> None:
         self.local_files: Final = local_files
+        self.references: Final = References()
+        self._history = FileHistory(deps.reader, local_files, self.references)
         self.exchange: Final = FileExchange(
             local_files,
             peers,
@@ -120,8 +123,8 @@ class Attachments(RunningPart):
             keeps_all=deps.limit is None,
             lost=lambda file: self._fetch([file]),
             changed=self._tell,
+            former=self._history.former,
         )
-        self.references: Final = References()
         self.has_changes: Final = asyncio.Event()
         """Set when a file has arrived or its node has changed; see `TextIndexer`."""
         self.on_followed: Callable[[], None] = lambda: None
@@ -349,6 +352,13 @@ class Attachments(RunningPart):
             is_pending=is_lacking or known.lacks(file, others),
         )
 
+    def is_gone(self, file: str | None) -> bool:
+        """Whether no device is known to have a file that no node describes any more."""
+        if file is None or not self.has_begun or hash_of(file) in self.references:
+            return False
+        is_here = hash_of(file) in self.local_files.held
+        return not is_here and not self.copies(hash_of(file)).holders
+
     async def count_only_here(self) -> int:
         """Return how many files of the graph only this device is known to hold."""
         await self._wait_begun()
@@ -390,6 +400,7 @@ class Attachments(RunningPart):
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._follow_graph())
             tasks.create_task(self._repeat(self._save_news, _SAVE_SECONDS))
+            tasks.create_task(self._repeat(self._thin, 0))
             tasks.create_task(self._repeat(self.tidy, _TIDY_SECONDS))
 
     async def _try_to_begin(self) -> None:
@@ -439,6 +450,7 @@ class Attachments(RunningPart):
                 continue
             before = set(self.references)
             corrected = self.references.described_otherwise(found.values())
+            self._history.note_replaced(self.references.replaced(found))
             if is_all:
                 self.references.replace(found)
             else:
@@ -527,9 +539,7 @@ class Attachments(RunningPart):
             await self.follow_up()  # else a request could fetch an erased file again
         # Notes of this home's previous device may still arrive, and need their files.
         is_whole = not waiting_stores(self._deps.home, carried)
-        described = await self.local_files.run(lambda _: self._all_described())
-        described |= _hashes(await run(lambda r: r.erasures.kept_files()))
-        bases = _hashes(await run(lambda r: r.read_store(base_files)))
+        described, bases = await self._described_and_bases()
         held, limit = self.local_files.held, self._deps.limit
         now_ms = self._deps.clocks.wall_ms()
         # A file's grace period starts only when `references` has seen the change.
@@ -543,16 +553,35 @@ class Attachments(RunningPart):
                 limit,
                 lambda file: self.exchange.copies.is_kept(file, others),
             )
-        if removed:
-            self.exchange.dropped(removed)
-        for file in removed:
-            await self.local_files.remove(file)
-        if removed:
-            self._tell()
+        await self._remove(removed)
         await self.local_files.run(lambda store: store.remove_parts(described))
         if erased:
             forget = partial(write_erased_files, files=erased, are_gone=True)
             await run(lambda replica: replica.write_store(forget))
+
+    async def _thin(self) -> None:
+        """Delete versions of attachments that are replaced again and again."""
+
+        async def read_needed() -> set[FileHash]:
+            described, bases = await self._described_and_bases()
+            await self.follow_up()
+            return described.union(self.references, bases)
+
+        await self._remove([*await self._history.superfluous(read_needed)])
+
+    async def _remove(self, files: Sequence[FileHash]) -> None:
+        if files:
+            self.exchange.dropped(files)
+            for file in files:
+                await self.local_files.remove(file)
+            self._tell()
+
+    async def _described_and_bases(self) -> tuple[set[FileHash], set[FileHash]]:
+        """Return the files of nodes, trash and pending erasures; and merge bases."""
+        run = self._deps.owner.run
+        described = await self.local_files.run(lambda _: self._all_described())
+        described |= _hashes(await run(lambda r: r.erasures.kept_files()))
+        return described, _hashes(await run(lambda r: r.read_store(base_files)))
 
     def _all_described(self) -> set[FileHash]:
         """Return the files of all nodes, also of those in the trash."""

@@ -74,8 +74,8 @@ class FilesByFolder:
         self._lists: dict[bytes, Wishes] = {}
         self._tried: dict[FileHash, int] = {}
         """When reading each file last failed, in milliseconds since 1970."""
-        self._left: Collection[FileHash] = ()
-        """The attachments that the last plan wanted in the transfer folder."""
+        self._left: set[FileHash] = set()
+        """The attachments that plans have wanted in the transfer folder."""
 
     async def step(self) -> None:
         """Read the files that this device lacks, then write the files others lack."""
@@ -197,4 +197,6 @@ class FilesByFolder:
             listed.update(filter(None, found_parts(names, self._keys, file, size)))
         is_gone = any(self._files.held_size(each) is None for each in self._left)
         await self._folder.tidy(listed, self._wall_ms(), 0 if is_gone else _SPARE_MS)
-        self._left = plan.leave.keys()
+        if is_gone:
+            self._left.clear()
+        self._left.update(plan.leave)

@@ -6,7 +6,8 @@ pieces to request from which device; this module performs the requests.
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterable, Sequence
+from collections import Counter
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from hmac import compare_digest
@@ -24,7 +25,9 @@ from crdt.errors import (
 from crdt.ids import DeviceId
 from crdt.keys.crypto import KEY_BYTES
 from daemon.attachments.copies import Copies
+from daemon.attachments.file_store import FileStore
 from daemon.attachments.local_files import LocalFiles
+from daemon.attachments.piece_hashes import PieceHashes
 from daemon.attachments.piece_requests import Giving
 from daemon.attachments.pipes import GivingPipe, open_pipe
 from daemon.core.clocks import Clocks
@@ -48,6 +51,8 @@ from transport.file_sync.frames import (
     FileHash,
     FilesDropped,
     FilesHeld,
+    HashesGiven,
+    HashesWanted,
     PieceGiven,
     PiecesWanted,
     PipeOpened,
@@ -112,12 +117,19 @@ class FileExchange(RunningPart, MeshListener):
         keeps_all: bool,
         lost: Callable[[FileHash], None] = lambda file: None,
         changed: Callable[[], None] = lambda: None,
+        former: Callable[[FileHash], Awaitable[FileHash | None]] | None = None,
     ) -> None:
         """`keeps_all` is announced to other devices.
 
         `lost` is called when a file is damaged here and must be fetched, and `changed`
-        when the files of this device or a connected one may have changed.
+        when the files of this device or a connected one may have changed. `former`
+        returns the stored version that a file replaces.
         """
+        self._former = former
+        self.piped_in: Final = Counter[DeviceId]()
+        self.piped_out: Final = Counter[DeviceId]()
+        """The bytes that went through the pipes of each connected device."""
+        self._hashes = PieceHashes(local_files, self._tell)
         self.lost = lost
         self._changed = changed
         self.copies: Final = Copies(changed)
@@ -305,13 +317,18 @@ class FileExchange(RunningPart, MeshListener):
         with suppress(LinkClosedError):
             for start in range(0, max(1, len(held)), MAX_TOLD):
                 some = held[start : start + MAX_TOLD]
-                self._tell(peer, FilesHeld(some, start == 0, self._keeps_all))
+                self._tell(
+                    peer,
+                    FilesHeld(some, start == 0, self._keeps_all, gives_hashes=True),
+                )
                 if len(held) > MAX_TOLD:
                     await self._peers.wait_quiet(peer)
 
     def left(self, peer: DeviceId, /) -> None:
         """Handle the end of the connection to a device."""
         self._told.discard(peer)
+        self._hashes.left(peer)
+        del self.piped_in[peer], self.piped_out[peer]
         self._agreed.discard(peer)
         giving = self._giving.pop(peer, None)
         if giving is not None:
@@ -340,6 +357,8 @@ class FileExchange(RunningPart, MeshListener):
     def _answer(self, peer: DeviceId, said: FileFrame) -> Iterable[FetchAction]:
         match said:
             case FilesHeld():
+                if said.gives_hashes:
+                    self._hashes.givers.add(peer)
                 self.copies.told_held(peer, said)
                 return self._fetching.told_held(peer, said, self._now())
             case FilesDropped():
@@ -347,16 +366,19 @@ class FileExchange(RunningPart, MeshListener):
                 return self._fetching.told_dropped(peer, said, self._now())
             case PiecesWanted():
                 self._giving[peer][0].ask(said)
-                return ()
+            case HashesWanted():
+                self._tasks.create_task(self._hashes.serve(peer, said))
+            case HashesGiven():
+                self._hashes.given(peer, said)
             case PieceGiven():
                 return self._fetching.receive(peer, said, self._now())
             case PipeOpened(name, key):
                 if (before := self._giving_pipes.pop(peer, None)) is not None:
                     before[1].close()
                 self._giving_pipes[peer] = name, GivingPipe(key)
-                return ()
             case _:
                 assert_never(said)
+        return ()
 
     def _perform(self, actions: Iterable[FetchAction]) -> None:
         for action in actions:
@@ -382,7 +404,7 @@ class FileExchange(RunningPart, MeshListener):
 
     async def _prepare(self, file: WantedFile) -> None:
         try:
-            kept = await self._local_files.run(lambda store: store.resume(file))
+            kept = await self._stored_pieces(file)
         except StoreError as error:
             logger.warning("could not download an attachment: %s", type(error).__name__)
             self._fetching.forget(file.hash)
@@ -391,6 +413,24 @@ class FileExchange(RunningPart, MeshListener):
             return
         self._perform(self._fetching.prepared(file.hash, kept, self._now()))
         await self._finish_whole(file)
+        self._wake_readers()
+
+    async def _stored_pieces(self, file: WantedFile) -> list[int]:
+        """Open a download, with the pieces that the file's former version has too."""
+        former = hashes = None
+        if self._former and self._hashes.givers and file.size > PIECE_BYTES:
+            former = await self._former(file.hash)
+        if former is not None:
+            holders = self.copies.holders(file.hash, self._hashes.givers)
+            hashes = await self._hashes.fetch(file, sorted(holders))
+        if not self._fetching.is_wanted(file.hash):
+            return []
+
+        def resume(store: FileStore) -> list[int]:
+            kept = store.resume(file)
+            return store.reuse(file.hash, hashes, former) if hashes and former else kept
+
+        return await self._local_files.run(resume)
 
     async def _store(self, action: Store) -> None:
         peer, file, piece = action.peer, action.file, action.piece
@@ -474,6 +514,7 @@ class FileExchange(RunningPart, MeshListener):
         frames = await open_pipe(self._peers.addresses(peer), name, key)
         if frames is not None:
             async for frame in frames:
+                self.piped_in[peer] += len(frame)
                 self.hear(peer, FilePiece(frame))
             self._perform(self._fetching.pipe_ended(peer, self._now()))
         await asyncio.sleep(_PIPE_REST_SECONDS)
@@ -484,7 +525,8 @@ class FileExchange(RunningPart, MeshListener):
         if pipe is not None and pipe[1].is_quick:
             await self._peers.wait_quiet(peer)
             with suppress(LinkClosedError):
-                await pipe[1].send(encode(piece))
+                await pipe[1].send(frame := encode(piece))
+                self.piped_out[peer] += len(frame)
                 return
         await self._peers.give_piece(peer, FilePiece(encode(piece)))
 

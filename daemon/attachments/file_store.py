@@ -16,7 +16,7 @@ import errno
 import hashlib
 import os
 from collections import OrderedDict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from functools import partial
 from itertools import chain
@@ -44,6 +44,7 @@ from transport.file_sync.piece_tree import (
     PIECE_BYTES,
     PieceTree,
     check_piece,
+    piece_bytes,
     piece_count,
 )
 
@@ -246,6 +247,32 @@ class FileStore:
             raise NotFoundError(message)
         with disk_errors():
             return opened.read_piece(index), tree.proof(index)
+
+    def piece_hashes(self, file: FileHash) -> list[bytes]:
+        """Return the hash of each piece of a complete file."""
+        with closing(self._found(file)) as opened, disk_errors():
+            return opened.read_hashes()
+
+    def reuse(
+        self, file: FileHash, hashes: Sequence[bytes], former: FileHash
+    ) -> list[int]:
+        """Copy the pieces with these verified hashes from `former` to a partial file;
+        return the indexes of all its stored pieces.
+        """
+        partial = self._partial[file]
+        with (
+            suppress(NotFoundError, DamagedError),
+            closing(self._found(former)) as old,
+            disk_errors(),
+        ):
+            places = {each: at for at, each in enumerate(old.read_hashes())}
+            for index, hashed in enumerate(hashes):
+                if hashed in places and not partial.pieces[index]:
+                    content = old.read_piece(places[hashed])
+                    if len(content) == piece_bytes(partial.file.size, index):
+                        partial.file.write_piece(index, content)
+                        partial.note(index, content, hashed)
+        return [index for index, piece in enumerate(partial.pieces) if piece]
 
     def partial_piece(self, file: FileHash, index: int) -> bytes:
         """Return a piece of a file that is being fetched, or raise a `StoreError`."""

@@ -101,6 +101,10 @@ class GrantedFiles:
             await self.unscoped.follow_up()  # a granted node may be very recent
         return described if self._is_granted(file) else None
 
+    def is_gone(self, file: str | None) -> bool:
+        """Whether a former file of a node in the scope is not kept any more."""
+        return self.unscoped.is_gone(file)
+
     def _is_granted(self, file: FileHash) -> bool:
         reader = self._reader
         return any(

@@ -95,6 +95,18 @@ class References:
     def __iter__(self) -> Iterator[FileHash]:
         return iter(self._by_file)
 
+    def of_node(self, key: NodeKey) -> DescribedFile | None:
+        return self._by_node.get(key)
+
+    def replaced(self, changed: dict[NodeKey, DescribedFile | None]) -> list[NodeKey]:
+        """Return the changed nodes that described another file before."""
+        return [
+            key
+            for key, file in changed.items()
+            if file and (before := self.of_node(key)) and before.hash != file.hash
+            if not is_editor_key(key) and not key.endswith(_BASE)
+        ]
+
     def is_affected_by(self, changed: dict[NodeKey, DescribedFile | None]) -> bool:
         """Whether any of the changed nodes describes a file, or did so before."""
         return any(file or key in self._by_node for key, file in changed.items())

@@ -63,7 +63,9 @@ def test_the_vault_is_compared_only_with_syncthing(tmp_path, monkeypatch):
         programs.append(getattr(program, "func", program))
         ours = {"rename, written": 90, "replace, time": 1}
         steps = "first reading", "first sync", "replace", "rename", "save", "rest"
+        steps += ("append",)
         names = "CPU", "written", "time", "memory", "peak memory"
+        names += "sent for one", "kept in a home"
         values = ours if program is Fractality else {"rest, CPU": 0}
         for case in map(", ".join, product(steps, names)):
             yield Figure(case, 7, "s", values.get(case, 2))

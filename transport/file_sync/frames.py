@@ -34,7 +34,7 @@ class _Frame(msgspec.Struct, frozen=True, array_like=True):
     pass
 
 
-class FilesHeld(_Frame, frozen=True, tag=0):
+class FilesHeld(_Frame, frozen=True, tag=0, omit_defaults=True):
     """Files that the sender holds whole and durably."""
 
     files: _Files
@@ -42,6 +42,8 @@ class FilesHeld(_Frame, frozen=True, tag=0):
     """Whether this frame replaces the sender's earlier list of files."""
     keeps_all: bool
     """Whether the sender removes no file as long as the graph has it."""
+    gives_hashes: bool = False
+    """Whether the sender answers `HashesWanted`."""
 
 
 class FilesDropped(_Frame, frozen=True, tag=1):
@@ -75,7 +77,30 @@ class PipeOpened(Confidential, _Frame, frozen=True, tag=4):
     key: Bytes32
 
 
-FileFrame: TypeAlias = FilesHeld | FilesDropped | PiecesWanted | PieceGiven | PipeOpened
+class HashesWanted(_Frame, frozen=True, tag=5):
+    """The sender asks for the hashes of a file's pieces, from the piece `first` on."""
+
+    file: _File
+    first: _Index
+
+
+class HashesGiven(_Frame, frozen=True, tag=6):
+    """Up to `MAX_TOLD` hashes of pieces; none if the sender lacks the file."""
+
+    file: _File
+    first: _Index
+    hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_TOLD)]
+
+
+FileFrame: TypeAlias = (
+    FilesHeld
+    | FilesDropped
+    | PiecesWanted
+    | PieceGiven
+    | PipeOpened
+    | HashesWanted
+    | HashesGiven
+)
 
 
 def encode(frame: FileFrame) -> bytes:

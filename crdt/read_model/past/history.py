@@ -1,5 +1,6 @@
 """Queries a node's history and its earlier versions."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from typing import Final, Literal
 
@@ -37,6 +38,7 @@ _MAX_EXCERPT: Final = 80
 _MAX_PARTS: Final = 8
 _MAX_COMPARED: Final = 2_000_000
 """Maximum characters of earlier texts to diff for one page of a history."""
+_HASH: Final = re.compile("[0-9a-f]{64}")
 
 
 class TextExcerpt(msgspec.Struct, frozen=True):
@@ -61,6 +63,8 @@ class HistoryEntry(msgspec.Struct, frozen=True):
     """Whether it replaced an edit of this device that was made at the same time."""
     text: TextExcerpt | None = None
     """What it changed in the text, unless the texts are too long to compare."""
+    former_file: str | None = None
+    """The hash of the attachment that the node described before the change."""
 
 
 class NodeVersion(msgspec.Struct, frozen=True):
@@ -159,8 +163,17 @@ def _entries(
         after = change.before.fields or after
         device = devices.get(change.device)
         if changed:  # otherwise only reserved metadata changed
+            file = None if change.before.was_absent else _file_in(after)
             entries.append(
-                HistoryEntry(change.id, change.time_ms, device, changed, change.is_lost)
+                HistoryEntry(
+                    change.id,
+                    change.time_ms,
+                    device,
+                    changed,
+                    change.is_lost,
+                    None,
+                    file,
+                )
             )
     if node is not None and not (entries and "created" in entries[-1].changed):
         made = made_in(connection, number)
@@ -169,6 +182,12 @@ def _entries(
             HistoryEntry(CREATION, node.created_ms, device, ("created",), is_lost=False)
         )
     return entries
+
+
+def _file_in(fields: FieldsBefore | None) -> str | None:
+    file = fields.metadata.get("file") if fields and fields.type == "file" else None
+    digest = file.get("hash") if isinstance(file, dict) else None
+    return digest if isinstance(digest, str) and _HASH.fullmatch(digest) else None
 
 
 def _excerpts(

@@ -270,6 +270,7 @@ def _revoked_in(person: PersonSpaces, space: str, device: DeviceId) -> RevokedIn
 @route("GET /v1/peers", "List the links to other devices", {200: PeerList})
 async def list_peers(call: Call) -> web.Response:
     """Return the links to other devices and their addresses."""
+    files = call.service.files.exchange
     return json_response(
         PeerList(
             [
@@ -278,8 +279,8 @@ async def list_peers(call: Call) -> web.Response:
                     name=each.name,
                     link=each.link,
                     rtt_ms=each.rtt_ms,
-                    bytes_out=each.bytes_out,
-                    bytes_in=each.bytes_in,
+                    bytes_out=each.bytes_out + files.piped_out[each.device],
+                    bytes_in=each.bytes_in + files.piped_in[each.device],
                     addresses=list(each.addresses),
                 )
                 for each in call.service.devices.peers()

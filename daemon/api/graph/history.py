@@ -22,8 +22,9 @@ from daemon.api.graph.node_documents import document
 from daemon.api.graph.vaults import keeping_links
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route
+from daemon.attachments.described import file_in
+from daemon.formats.markdown.attachments import FILE_TYPE
 from daemon.formats.timestamps import format_time
-from daemon.sync.devices.space_view import SpaceView
 from fractality_client.messages import Message
 
 ChangeId = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
@@ -81,6 +82,8 @@ class ChangeDocument(msgspec.Struct, frozen=True):
     Null if the text is the same, or too long to compare."""
     member: str | None
     """In a shared space, whose device made it; null if that is not known."""
+    gone: bool = False
+    """Whether the version before it is an attachment that is not kept any more."""
 
 
 class HistoryList(msgspec.Struct, frozen=True):
@@ -243,7 +246,7 @@ async def get_node_history(call: ScopedCall, query: NodeHistoryQuery) -> web.Res
     )
     page = entries[: query.limit]
     following = str(page[-1].id) if len(entries) > len(page) else None
-    changes = [_change(each, call.service.mesh.view) for each in page]
+    changes = [_change(each, call) for each in page]
     return json_response(HistoryList(changes, following))
 
 
@@ -286,7 +289,18 @@ async def get_version(call: ScopedCall) -> web.Response:
 async def restore_version(call: Call) -> web.Response:
     """Make a node again what it was before a change; this is a new change."""
     change = _change_in(call)
-    command = RestoreVersion(key=call.path["key"], change=change)
+    key = call.path["key"]
+    version = await call.service.read(lambda reader: reader.version(key, change))
+    file = (
+        file_in(version.fields.metadata) if version.fields.type == FILE_TYPE else None
+    )
+    if file is not None and call.service.files.is_gone(file.hash):
+        raise NotFoundError(
+            Message(
+                "version.file_gone", "This version of the file is not kept any more."
+            )
+        )
+    command = RestoreVersion(key=key, change=change)
     outcome = await call.service.owner.write(command)
     return json_response(document(call, call.service.reader.node(outcome.key)))
 
@@ -379,15 +393,16 @@ async def _plan(call: Call, redo: int = 0, chosen: int | None = None) -> UndoDoc
     )
 
 
-def _change(entry: HistoryEntry, view: SpaceView) -> ChangeDocument:
-    device = entry.device
+def _change(entry: HistoryEntry, call: ScopedCall) -> ChangeDocument:
+    device, view = entry.device, call.service.mesh.view
     author = format_id(device) if isinstance(device, bytes) else device
     time = format_time(entry.time_ms)
     changed = [*entry.changed]
     known = view.identity.device if device == "local" else device
     member = None if known is None else view.member_name(known)
+    is_gone = call.service.files.is_gone(entry.former_file)
     return ChangeDocument(
-        entry.id, time, author, changed, entry.is_lost, entry.text, member
+        entry.id, time, author, changed, entry.is_lost, entry.text, member, is_gone
     )
 
 

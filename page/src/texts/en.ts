@@ -1120,6 +1120,7 @@ export const en = {
     firstVersion: "Oldest version",
     currentVersion: "Current version",
     aboutDiff: "What this version added is underlined, and what it removed is struck through.",
+    notKept: "no longer kept",
     newestOnly: (count: number) => `Only the newest ${count} versions are shown.`,
   },
   lifecycle: {

@@ -76,6 +76,8 @@ def _changes(client: Client, items: list[Document]) -> list[str]:
         lost = "  (overwrote your concurrent edit)"
         when = item["time"][:16].replace("T", " ")
         what = ", ".join(item["changed"])
+        if item.get("gone"):
+            what += "  (the file before it is not kept)"
         lines.append(
             f"{item['id']:>6}  {when}  {who}: {what}{lost if item['lost'] else ''}"
         )

@@ -1,0 +1,65 @@
+"""Selects the replaced versions of an attachment to delete before their week ends.
+
+Rule: the last version from each device stays. After a stale or concurrent save, it
+may be the only copy of that device's work.
+"""
+
+from collections.abc import Hashable, Mapping, Sequence
+from typing import Final
+
+import msgspec
+
+from crdt.read_model.past.history import HistoryEntry
+from daemon.attachments.described import hash_of
+from transport.file_sync.frames import FileHash
+
+MAX_VERSIONS: Final = 32
+_ROOM_IN_SIZES: Final = 2
+_LEAST_ROOM_BYTES: Final = 1_500_000
+_DAY_MS: Final = 24 * 3600 * 1000
+
+
+class FileVersion(msgspec.Struct, frozen=True):
+    """A file that a node has described, and the device and time of that change."""
+
+    hash: FileHash
+    device: Hashable
+    time_ms: int
+
+
+def file_versions(
+    current: FileHash, history: Sequence[HistoryEntry]
+) -> list[FileVersion]:
+    """Return the versions of a node's file, the current one first."""
+    versions: list[FileVersion] = []
+    after: FileHash | None = current
+    for entry in history:
+        before = None if entry.former_file is None else hash_of(entry.former_file)
+        if after is not None and before != after:
+            versions.append(FileVersion(after, entry.device, entry.time_ms))
+        after = before
+    return versions
+
+
+def thinned_versions(
+    versions: Sequence[FileVersion], sizes: Mapping[FileHash, int], size: int
+) -> set[FileHash]:
+    """Return the replaced versions to delete.
+
+    `sizes` has the stored ones that nothing else needs, and `size` is that of the
+    current one. The newest stays; then, while they fit, the
+    last of each day and others.
+    """
+    stored = [each for each in versions[1:] if each.hash in sizes]
+    of_devices = {each.device: each.hash for each in reversed(versions)}
+    of_days = {each.time_ms // _DAY_MS: each.hash for each in reversed(versions)}
+    kept = {*of_devices.values(), *(each.hash for each in stored[:1])} & sizes.keys()
+    room = max(_ROOM_IN_SIZES * size, _LEAST_ROOM_BYTES)
+    room -= sum(sizes[each] for each in kept)
+    last_of_day = {*of_days.values()}
+    for each in sorted(stored, key=lambda each: each.hash not in last_of_day):
+        fits = sizes[each.hash] <= room and len(kept) < MAX_VERSIONS
+        if fits and each.hash not in kept:
+            kept.add(each.hash)
+            room -= sizes[each.hash]
+    return {each.hash for each in stored} - kept

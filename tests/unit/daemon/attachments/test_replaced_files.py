@@ -1,0 +1,48 @@
+"""Replaced versions of an attachment are thinned by number and size."""
+
+import random
+
+from daemon.attachments.replaced_files import (
+    MAX_VERSIONS,
+    FileVersion,
+    thinned_versions,
+)
+
+DAY_MS = 24 * 3600 * 1000
+
+
+def kept_of(saves, size):
+    """Return the ages of the kept versions, given each save's device and time."""
+    versions = [FileVersion(bytes([n]) * 32, *each) for n, each in enumerate(saves)]
+    sizes = {each.hash: size for each in versions[1:]}
+    return sorted(
+        each[0] for each in sizes.keys() - thinned_versions(versions, sizes, size)
+    )
+
+
+def test_a_large_file_keeps_two_versions():
+    """A hundred saves of a book cost three times its size."""
+    assert kept_of([("laptop", -n) for n in range(100)], 30_000_000) == [1, 2]
+
+
+def test_a_small_file_keeps_a_bounded_number():
+    """The newest ones stay."""
+    assert kept_of([("laptop", -n - 1) for n in range(100)], 10) == [
+        *range(1, MAX_VERSIONS + 1)
+    ]
+
+
+def test_the_last_version_of_yesterday_outlasts_those_of_today():
+    """It is the one to which people want to go back."""
+    saves = [("laptop", DAY_MS + 9 - n) for n in range(20)]
+    assert kept_of(saves, 30_000_000) == [1, 10]
+
+
+def test_the_last_version_of_each_device_stays():
+    """However large it is, and however many came after it."""
+    for seed in range(50):
+        dice = random.Random(seed)
+        devices = dice.choices("abcde", weights=[40, 1, 1, 1, 1], k=120)
+        saves = [(each, -n * dice.randrange(DAY_MS)) for n, each in enumerate(devices)]
+        kept = kept_of(saves, dice.choice([10, 10**6, 10**9]))
+        assert {devices.index(each) for each in devices} <= {0, *kept}, seed
