@@ -92,11 +92,16 @@ def test_a_name_may_be_as_long_as_it_fits(replica: Replica) -> None:
         assert open_name(SPACE_KEYS, PHONE, member.sealed_name) == name
 
 
-def test_a_removed_device_tends_nothing(replica: Replica) -> None:
-    """Who was removed, or is no admin, states nothing on behalf of the others."""
-    statement = remove_device(replica, PHONE, RANDOMNESS, START_MS).statements
+def test_a_removed_device_rotates_no_key(replica: Replica) -> None:
+    """Not even after two concurrent removals, which need a new key."""
+    statement = [*remove_device(replica, PHONE, RANDOMNESS, START_MS).statements]
+    with scratch_folder() as folder, Device(folder / "home", 2).running() as desk:
+        statement += remove_device(
+            desk, identity(3).device, RANDOMNESS, START_MS
+        ).statements
     with scratch_folder() as folder, Device(folder / "home", 1).running() as phone:
         phone.receive_statements(statement, START_MS)
+        assert phone.roster.needs_rotation
         assert provide_keys(phone, RANDOMNESS, START_MS) == []
         with pytest.raises(ConflictError):
             remove_device(phone, replica.identity.device, RANDOMNESS, START_MS)
