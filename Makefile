@@ -34,9 +34,14 @@ PACKAGE ?= $(ROOM)
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
 
+DAILY := run demo quick changed test stress
+TARGETS = sed -n 's/^\([a-z-]*\):.*\#\# \(.*\)/\1 \2/p' Makefile | awk '{ name = $$1; $$1 = ""; printf "  %-14s%s\n", name, $$0 }'
 .PHONY: help
 help: ## List the targets.
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/\1\t\2/p' $(MAKEFILE_LIST) | expand -t 15
+	@echo "Every day:"
+	@for name in $(DAILY); do $(TARGETS) | grep "^  $$name "; done
+	@printf '\nOthers:\n'
+	@$(TARGETS) | grep -v $(DAILY:%=-e '^  % ')
 
 .PHONY: run
 run: install ## Start the daemon; pass options as ARGS="--port 0".

@@ -27,7 +27,7 @@ from bench.circles import measure_circle
 from bench.compare.__main__ import compare
 from bench.contributions import measure_contributions
 from bench.devices import first_sync_from, measure_devices
-from bench.folder_sync.tables import beside_syncthing, model_table, upgraded_table
+from bench.folder_sync.tables import beside_syncthing, model_table
 from bench.notes import NOTES, measure_notes
 from bench.page import measure_page
 from bench.relay_links import measure_relay
@@ -56,7 +56,7 @@ _HEADLINES: Final = (
 """Patterns of the README's rows. The best and worst ratios displace the last ones."""
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
 """The parts that are measured by default, in this order."""
-LONG_PARTS: Final = ("million", "model", "saves", "upgraded")
+LONG_PARTS: Final = ("million", "model", "saves")
 
 # Each group maps a row's title in the manual to a benchmark case. If a case has several
 # figures, the first is used.
@@ -189,10 +189,8 @@ def _arguments() -> argparse.Namespace:
 
 
 def _lacking(part: str, arguments: argparse.Namespace) -> str | None:
-    if part in ("vault", "model", "upgraded") and arguments.vault is None:
+    if part in ("vault", "model") and arguments.vault is None:
         return "--vault FOLDER"
-    if part == "upgraded" and arguments.release is None:
-        return "--release PROGRAM"
     if part == "vault" and not all(map(shutil.which, arguments.syncthing)):
         return "syncthing on the PATH"
     return None
@@ -213,8 +211,6 @@ def _table(part: str, arguments: argparse.Namespace) -> str:
             return saves_table(
                 arguments.release, SAVES // (50 if arguments.quick else 1)
             )
-        case "upgraded":
-            return upgraded_table(arguments.vault, arguments.word, arguments.release)
         case "model":
             return model_table(arguments.vault)
         case "Yjs":

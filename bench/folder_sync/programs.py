@@ -117,18 +117,6 @@ class Fractality:
         self.processes.append(daemon.pid)
 
 
-class UpgradedFractality(Fractality):
-    """Devices that run another `program` until their first sync has ended."""
-
-    def join(self, folder: Path) -> None:
-        """Do the first sync, and then start both homes with the current version."""
-        super().join(folder)
-        wait_until(self.is_done, every=1)
-        for daemon in self.daemons:
-            daemon.restart(PROGRAM)
-        self.processes = [each.pid for each in self.daemons]
-
-
 class Syncthing:
     """Devices of Syncthing, which wait 1 s after a change; see `SyncProgram`."""
 

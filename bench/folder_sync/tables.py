@@ -10,7 +10,6 @@ from bench.folder_sync.model import measure_model
 from bench.folder_sync.programs import (
     Fractality,
     Syncthing,
-    UpgradedFractality,
     fractality_version,
     syncthing_version,
 )
@@ -78,23 +77,6 @@ def beside_syncthing(
                 ]
             if one.nodes or step == "rest":  # a folder may have nothing to rename
                 lines.append(f"| {' | '.join(cells)} |")
-    return "\n".join(lines)
-
-
-def upgraded_table(folder: Path, word: str | None, release: str) -> str:
-    """Return a table of the costs of changes in homes that `release` created and
-    filled.
-    """
-    upgraded = partial(UpgradedFractality, program=[release])
-    found = _logged(
-        measure_folder(folder, upgraded, Pace(rest_seconds=5, appends=1), word)
-    )
-    lines = [f"| Homes of {fractality_version(release)} | CPU | written |"]
-    lines.append("|---|---|---|")
-    for step in ("replace", "rename", "save"):
-        cpu, written = found[f"{step}, CPU"], found[f"{step}, written"]
-        cells = _STEPS[step].format(cpu.nodes), _cell(cpu), _cell(written)
-        lines.append(f"| {' | '.join(cells)} |")
     return "\n".join(lines)
 
 

@@ -1,6 +1,6 @@
 """Lets a released program make its fixture: python -m tests.compat.make_fixture COMMIT.
 
-Run it once for a new release, as docs/reference/compatibility.md says. It needs
+Run it once for a new release, as docs/testing.md says. It needs
 `faketime`.
 
 Ada has a laptop and a phone, and is in a circle with Ben. Her devices were in step,
