@@ -102,7 +102,7 @@ class Fractality:
         return is_read and (len(self.daemons) == 1 or in_step(self.daemons))
 
     def scan(self) -> None:
-        self.daemons[0].ask("POST", "/v1/sync", {})
+        self.daemons[0].ask("POST", "/v1/sync", {"wait": True})
 
     def received_megabytes(self) -> float:
         peers = self.daemons[-1].ask("GET", "/v1/peers")["items"]
