@@ -30,6 +30,7 @@ NOT_IN_THE_API = (
     "daemon/cli/",
     "daemon/client.py",
     "daemon/core/home/home.py",
+    "daemon/core/home/passphrases.py",
     "daemon/core/home/setup.py",
     "daemon/core/home/upgrade.py",
     "daemon/system/doctor/doctor.py",

@@ -290,11 +290,7 @@ async def restore_version(call: Call) -> web.Response:
     """Make a node again what it was before a change; this is a new change."""
     change = _change_in(call)
     key = call.path["key"]
-    version = await call.service.read(lambda reader: reader.version(key, change))
-    file = (
-        file_in(version.fields.metadata) if version.fields.type == FILE_TYPE else None
-    )
-    if file is not None and call.service.files.is_gone(file.hash):
+    if await _is_file_gone(call, key, change):
         raise NotFoundError(
             Message(
                 "version.file_gone", "This version of the file is not kept any more."
@@ -390,6 +386,17 @@ async def _plan(call: Call, redo: int = 0, chosen: int | None = None) -> UndoDoc
             )
             for number, node in nodes.items()
         ],
+    )
+
+
+async def _is_file_gone(call: Call, key: str, change: int) -> bool:
+    try:
+        version = await call.service.read(lambda reader: reader.version(key, change))
+    except NotFoundError:
+        return False  # the command reports that, after it has checked the role
+    file = file_in(version.fields.metadata)
+    return version.fields.type == FILE_TYPE and call.service.files.is_gone(
+        file.hash if file else None
     )
 
 

@@ -39,7 +39,11 @@ export function Past({
       <ul class="past">
         {changes.map((change, index) => (
           <li key={change.id}>
-            <button type="button" disabled={changes[index - 1]?.gone === true} onClick={() => setChosen(change.id)}>
+            <button
+              type="button"
+              disabled={changes[index - 1]?.gone === true}
+              onClick={() => setChosen(change.id)}
+            >
               <span>
                 {isFirst(change) ? words.firstVersion : texts.past.changed(change.changed)}
               </span>
@@ -50,7 +54,11 @@ export function Past({
                 </small>
               )}
               <small>
-                {[ago(change.time), change.member ?? whereOf(space, change.device, devices), changes[index - 1]?.gone && words.notKept]
+                {[
+                  ago(change.time),
+                  change.member ?? whereOf(space, change.device, devices),
+                  changes[index - 1]?.gone && words.notKept,
+                ]
                   .filter(Boolean)
                   .join(", ")}
               </small>
