@@ -30,7 +30,7 @@ from consensus.records.contribution import (
     sign_contribution,
 )
 from consensus.records.excerpt import sign_excerpt, write_excerpt
-from consensus.records.reply import Reply, sign_reply
+from consensus.records.reply import ReplyRecord, sign_reply
 from consensus.records.whole_note import (
     MAX_WHOLE_NOTE_BYTES,
     sign_whole_note,
@@ -153,7 +153,7 @@ async def _fill(
 async def _reply(records: CircleRecords, key: SigningKey, count: int) -> None:
     """Store a member's replies, so that the first posts get one of each member."""
     replies = (
-        Reply(
+        ReplyRecord(
             circle=records.circle,
             author=key.public_key,
             slot=number.to_bytes(16),

@@ -30,7 +30,7 @@ from consensus.records.moderation import (
 from consensus.records.reply import (
     MAX_REPLY_RECORD_BYTES,
     REPLIES_OF_AN_AUTHOR,
-    Reply,
+    ReplyRecord,
     decode_reply,
     verify_reply,
 )
@@ -60,9 +60,11 @@ from crdt.ids import AuthorKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 
 TextRecord: TypeAlias = Excerpt | WholeNote
-Value: TypeAlias = Card | Contribution | Vote | ModerationRecord | TextRecord | Reply
+Value: TypeAlias = (
+    Card | Contribution | Vote | ModerationRecord | TextRecord | ReplyRecord
+)
 _Signed = TypeVar(
-    "_Signed", Contribution, Vote, ModerationRecord, Excerpt, WholeNote, Reply
+    "_Signed", Contribution, Vote, ModerationRecord, Excerpt, WholeNote, ReplyRecord
 )
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
@@ -126,7 +128,7 @@ def place_of_decision(record: ModerationRecord) -> LwwEntry:
     return LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name)
 
 
-def place_of_reply(reply: Reply) -> LwwEntry:
+def place_of_reply(reply: ReplyRecord) -> LwwEntry:
     """Return a reply's entry in the last-writer-wins map."""
     name = ItemName(0, reply.id)
     return LwwEntry(AuthorKey(reply.author), reply.slot, reply.sequence, name)

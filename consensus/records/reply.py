@@ -26,7 +26,7 @@ _TimeMs: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**47)]
 """Its bound keeps a time within the years that a date can have."""
 
 
-class Reply(
+class ReplyRecord(
     msgspec.Struct,
     frozen=True,
     kw_only=True,
@@ -92,7 +92,7 @@ def check_reply_text(text: str) -> None:
     refuse_direction_controls(text, "text")
 
 
-def decode_reply(encoded: bytes) -> Reply:
+def decode_reply(encoded: bytes) -> ReplyRecord:
     """Decode and check a reply.
 
     Raises `InvalidRecordError`, also if `encoded` is not the canonical encoding.
@@ -102,14 +102,14 @@ def decode_reply(encoded: bytes) -> Reply:
     )
 
 
-def sign_reply(author: SigningKey, reply: Reply) -> bytes:
+def sign_reply(author: SigningKey, reply: ReplyRecord) -> bytes:
     """Return the author's signature (64 bytes) of a record."""
     return author.sign(Domain.REPLY, reply.encoded)
 
 
-def verify_reply(reply: Reply, signature: bytes) -> None:
+def verify_reply(reply: ReplyRecord, signature: bytes) -> None:
     """Raise `ForgedError` unless the author signed the record."""
     verify_signature(Domain.REPLY, reply.author, signature, reply.encoded)
 
 
-_DECODER: Final = msgspec.msgpack.Decoder(Reply)
+_DECODER: Final = msgspec.msgpack.Decoder(ReplyRecord)

@@ -52,6 +52,7 @@ from transport.file_sync.frames import (
     FilesDropped,
     FilesHeld,
     HashesGiven,
+    HashesOffered,
     HashesWanted,
     PieceGiven,
     PiecesWanted,
@@ -315,12 +316,10 @@ class FileExchange(RunningPart, MeshListener):
         """Send a device the list of local files, in batches to avoid congestion."""
         held = tuple(self._local_files.held)
         with suppress(LinkClosedError):
+            self._tell(peer, HashesOffered())
             for start in range(0, max(1, len(held)), MAX_TOLD):
                 some = held[start : start + MAX_TOLD]
-                self._tell(
-                    peer,
-                    FilesHeld(some, start == 0, self._keeps_all, gives_hashes=True),
-                )
+                self._tell(peer, FilesHeld(some, start == 0, self._keeps_all))
                 if len(held) > MAX_TOLD:
                     await self._peers.wait_quiet(peer)
 
@@ -357,8 +356,6 @@ class FileExchange(RunningPart, MeshListener):
     def _answer(self, peer: DeviceId, said: FileFrame) -> Iterable[FetchAction]:
         match said:
             case FilesHeld():
-                if said.gives_hashes:
-                    self._hashes.givers.add(peer)
                 self.copies.told_held(peer, said)
                 return self._fetching.told_held(peer, said, self._now())
             case FilesDropped():
@@ -366,6 +363,8 @@ class FileExchange(RunningPart, MeshListener):
                 return self._fetching.told_dropped(peer, said, self._now())
             case PiecesWanted():
                 self._giving[peer][0].ask(said)
+            case HashesOffered():
+                self._hashes.givers.add(peer)
             case HashesWanted():
                 self._tasks.create_task(self._hashes.serve(peer, said))
             case HashesGiven():

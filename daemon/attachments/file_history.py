@@ -13,7 +13,7 @@ from daemon.attachments.described import hash_of
 from daemon.attachments.local_files import LocalFiles
 from daemon.attachments.references import References
 from daemon.attachments.replaced_files import (
-    FileVersion,
+    PastFile,
     file_versions,
     thinned_versions,
 )
@@ -69,7 +69,7 @@ class FileHistory:
                 found |= thinned_versions(versions, sizes, current.size)
         return found - await read_needed() if found else found
 
-    async def _versions(self, node: NodeKey, file: FileHash) -> list[FileVersion]:
+    async def _versions(self, node: NodeKey, file: FileHash) -> list[PastFile]:
         with suppress(NotFoundError):
             history = await self._files.run(
                 lambda _: self._reader.history(node, limit=sys.maxsize)

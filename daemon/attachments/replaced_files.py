@@ -19,7 +19,7 @@ _LEAST_ROOM_BYTES: Final = 1_500_000
 _DAY_MS: Final = 24 * 3600 * 1000
 
 
-class FileVersion(msgspec.Struct, frozen=True):
+class PastFile(msgspec.Struct, frozen=True):
     """A file that a node has described, and the device and time of that change."""
 
     hash: FileHash
@@ -27,22 +27,20 @@ class FileVersion(msgspec.Struct, frozen=True):
     time_ms: int
 
 
-def file_versions(
-    current: FileHash, history: Sequence[HistoryEntry]
-) -> list[FileVersion]:
+def file_versions(current: FileHash, history: Sequence[HistoryEntry]) -> list[PastFile]:
     """Return the versions of a node's file, the current one first."""
-    versions: list[FileVersion] = []
+    versions: list[PastFile] = []
     after: FileHash | None = current
     for entry in history:
         before = None if entry.former_file is None else hash_of(entry.former_file)
         if after is not None and before != after:
-            versions.append(FileVersion(after, entry.device, entry.time_ms))
+            versions.append(PastFile(after, entry.device, entry.time_ms))
         after = before
     return versions
 
 
 def thinned_versions(
-    versions: Sequence[FileVersion], sizes: Mapping[FileHash, int], size: int
+    versions: Sequence[PastFile], sizes: Mapping[FileHash, int], size: int
 ) -> set[FileHash]:
     """Return the replaced versions to delete.
 

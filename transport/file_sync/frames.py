@@ -11,7 +11,7 @@ import msgspec
 from crdt.confidential import Confidential
 from crdt.decoding import Bytes16, Bytes32
 from transport.file_sync.piece_tree import HASH_BYTES, PIECE_BYTES
-from transport.frame_codec import decode_frame, encode_message
+from transport.frame_codec import FIRST_IGNORABLE_KIND, decode_frame, encode_message
 
 VERSION: Final = 1
 MAX_FILE_BYTES: Final = 64 * 1024 * 1024 * 1024
@@ -34,7 +34,7 @@ class _Frame(msgspec.Struct, frozen=True, array_like=True):
     pass
 
 
-class FilesHeld(_Frame, frozen=True, tag=0, omit_defaults=True):
+class FilesHeld(_Frame, frozen=True, tag=0):
     """Files that the sender holds whole and durably."""
 
     files: _Files
@@ -42,8 +42,6 @@ class FilesHeld(_Frame, frozen=True, tag=0, omit_defaults=True):
     """Whether this frame replaces the sender's earlier list of files."""
     keeps_all: bool
     """Whether the sender removes no file as long as the graph has it."""
-    gives_hashes: bool = False
-    """Whether the sender answers `HashesWanted`."""
 
 
 class FilesDropped(_Frame, frozen=True, tag=1):
@@ -92,6 +90,10 @@ class HashesGiven(_Frame, frozen=True, tag=6):
     hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_TOLD)]
 
 
+class HashesOffered(_Frame, frozen=True, tag=FIRST_IGNORABLE_KIND):
+    """The sender answers `HashesWanted`. It says so before it lists its files."""
+
+
 FileFrame: TypeAlias = (
     FilesHeld
     | FilesDropped
@@ -100,6 +102,7 @@ FileFrame: TypeAlias = (
     | PipeOpened
     | HashesWanted
     | HashesGiven
+    | HashesOffered
 )
 
 
@@ -112,7 +115,13 @@ def decode(encoded: bytes) -> FileFrame | None:
 
     Raises `UnknownVersionError` or `MalformedError`.
     """
-    return decode_frame(VERSION, _DECODER, encoded, max_bytes=MAX_FRAME_BYTES)
+    return decode_frame(
+        VERSION,
+        _DECODER,
+        encoded,
+        max_bytes=MAX_FRAME_BYTES,
+        known=[FIRST_IGNORABLE_KIND],
+    )
 
 
 _DECODER: Final[msgspec.msgpack.Decoder[FileFrame]] = msgspec.msgpack.Decoder(FileFrame)

@@ -51,7 +51,7 @@ from consensus.records.contribution import (
 )
 from consensus.records.excerpt import Excerpt
 from consensus.records.moderation import Decision
-from consensus.records.reply import Reply, sign_reply
+from consensus.records.reply import ReplyRecord, sign_reply
 from consensus.records.vote import Choice, cast_vote, next_vote_sequence, sign_vote
 from consensus.rule.parameters import PRESETS, Preset
 from crdt.circle_records.items import Item, ItemKind, ItemName, SetSum
@@ -389,7 +389,7 @@ class CircleRecords:
         await self._add(ItemKind.VOTE, [vote.encoded + signature])
 
     @serial
-    async def reply(self, write: Callable[[OwnReplies], Reply]) -> bytes:
+    async def reply(self, write: Callable[[OwnReplies], ReplyRecord]) -> bytes:
         """Sign, store and announce the record that `write` makes; return its key.
 
         Raises the errors of `write`, or `ConflictError` if the user is not a member.
@@ -504,7 +504,7 @@ class CircleRecords:
         signed = (each.encoded + sign_contribution(key, each) for each in contributions)
         await self._add(ItemKind.CONTRIBUTION, signed, published)
 
-    async def _add_replies(self, replies: Iterable[Reply]) -> None:
+    async def _add_replies(self, replies: Iterable[ReplyRecord]) -> None:
         key = self.identity.author.signing_key()
         await self._add(
             ItemKind.REPLY, (e.encoded + sign_reply(key, e) for e in replies)

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from consensus.circle_sets.sets import RecordSets
 from consensus.circle_sets.validation import ValidRecord
-from consensus.records.reply import Reply, decode_reply
+from consensus.records.reply import ReplyRecord, decode_reply
 from crdt.circle_records.items import ItemKind
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.ids import AuthorKey
@@ -33,7 +33,7 @@ class IndexedReply(msgspec.Struct, frozen=True):
 
     place: LwwEntry
     key: bytes
-    header: Reply
+    header: ReplyRecord
     """Its record without the text."""
     arrival: RecordArrival
 
@@ -113,7 +113,7 @@ class StoredReplies:
                 RecordArrival(now_ms, e.placed.author != self._reader),
             )
             for e in records
-            if isinstance(e.value, Reply) and e.value.text
+            if isinstance(e.value, ReplyRecord) and e.value.text
         ]
 
     def put(self, replies: Iterable[IndexedReply]) -> None:
@@ -154,11 +154,13 @@ def _post_slot(reply: IndexedReply) -> tuple[AuthorKey, bytes]:
     return AuthorKey(reply.header.post_author), reply.header.post_reference
 
 
-def _decoded(content: bytes) -> Reply:
+def _decoded(content: bytes) -> ReplyRecord:
     return decode_reply(content[:-SIGNATURE_BYTES])
 
 
-def _indexed(place: LwwEntry, reply: Reply, arrival: RecordArrival) -> IndexedReply:
+def _indexed(
+    place: LwwEntry, reply: ReplyRecord, arrival: RecordArrival
+) -> IndexedReply:
     return IndexedReply(place, reply.key, replace(reply, text=""), arrival)
 
 

@@ -13,7 +13,7 @@ from consensus.circle_sets.sets import RecordSets
 from consensus.records.reply import (
     REPLIES_OF_AN_AUTHOR,
     SLOT_BYTES,
-    Reply,
+    ReplyRecord,
     check_reply_text,
 )
 from consensus.records.vote import next_vote_sequence
@@ -44,7 +44,7 @@ class OwnReplies(msgspec.Struct, frozen=True):
     replies: StoredReplies
     clocks: Clocks
 
-    def new(self, post: LwwEntry, text: str) -> Reply:
+    def new(self, post: LwwEntry, text: str) -> ReplyRecord:
         """Return a reply to a post. Raises `InvalidError`, or `ConflictError` if this
         person has too many.
         """
@@ -60,15 +60,15 @@ class OwnReplies(msgspec.Struct, frozen=True):
             text=_checked(text),
         )
 
-    def edit(self, key: bytes, text: str) -> Reply:
+    def edit(self, key: bytes, text: str) -> ReplyRecord:
         """Return a reply with another text. Raises `InvalidError`, `NotFoundError`."""
         return replace(self._own(key), sequence=self._sequence(), text=_checked(text))
 
-    def withdrawal(self, key: bytes) -> Reply:
+    def withdrawal(self, key: bytes) -> ReplyRecord:
         """Return the record that withdraws a reply, or raise `NotFoundError`."""
         return self._empty(self._own(key).slot)
 
-    def due(self) -> list[Reply]:
+    def due(self) -> list[ReplyRecord]:
         """Return the withdrawals of replies whose posts are gone, since they may quote
         these. An author of posts who has no record yet gets an empty one, by which
         members know that replies reach them.
@@ -81,7 +81,7 @@ class OwnReplies(msgspec.Struct, frozen=True):
         own = (each.header for each in self.replies.of_author(me))
         return [self._empty(each.slot) for each in own if self._is_orphaned(each)]
 
-    def _is_orphaned(self, reply: Reply) -> bool:
+    def _is_orphaned(self, reply: ReplyRecord) -> bool:
         """Whether a reply's post is known to be gone, and not just still to arrive."""
         author = AuthorKey(reply.post_author)
         post = self.sets.maps[ItemKind.CONTRIBUTION].get(author, reply.post_reference)
@@ -91,7 +91,7 @@ class OwnReplies(msgspec.Struct, frozen=True):
         is_later = post.sequence >= reply.post_sequence
         return is_later and not self.posts.is_live(post.name.id)
 
-    def _own(self, key: bytes) -> Reply:
+    def _own(self, key: bytes) -> ReplyRecord:
         for each in self.replies.of_author(self.identity.author_key):
             if each.key == key:
                 return each.header
@@ -112,9 +112,11 @@ class OwnReplies(msgspec.Struct, frozen=True):
         )
         raise ConflictError(message)
 
-    def _empty(self, slot: bytes) -> Reply:
+    def _empty(self, slot: bytes) -> ReplyRecord:
         circle, me = self.identity.circle, self.identity.author_key
-        return Reply(circle=circle, author=me, slot=slot, sequence=self._sequence())
+        return ReplyRecord(
+            circle=circle, author=me, slot=slot, sequence=self._sequence()
+        )
 
     def _sequence(self) -> int:
         held = self.sets.maps[ItemKind.REPLY]

@@ -141,7 +141,7 @@ def test_a_founding_has_no_parents_and_nothing_else_has_none() -> None:
     [
         FoundCircle("", 0, "Ada", bytes(32), Epoch(bytes(16), (), ())),
         FoundCircle("mill", 0, "\n", bytes(32), Epoch(bytes(16), (), ())),
-        FoundCircle("mill", 3, "Ada", bytes(32), Epoch(bytes(16), (), ())),
+        FoundCircle("mill", 4, "Ada", bytes(32), Epoch(bytes(16), (), ())),
         FoundCircle("mill", 0, "Ada", bytes(31), Epoch(bytes(16), (), ())),
         FoundCircle("mill", 0, "Ada", bytes(32), Epoch(bytes(15), (), ())),
         FoundCircle(

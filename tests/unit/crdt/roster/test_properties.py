@@ -153,15 +153,26 @@ def test_removal_is_final(history: list[Step], later: list[Step]) -> None:
     assert {each for each in removed if after.members[each].is_removed} == removed
 
 
+def is_senior(roster, device):
+    """Whether a device outranks the author of any removal."""
+    history = roster._history  # noqa: SLF001 - removed devices have no public rank
+    authors = {each.author for each in history.pick(history.removals)}
+    rank = history.seniority(device, history.everything)
+    return any(history.seniority(each, history.everything) > rank for each in authors)
+
+
 @given(histories)
 def test_a_junior_removed_device_has_no_say(history: list[Step]) -> None:
-    """What it stated unheard changes no member, whatever it may have removed."""
+    """What it stated unheard changes no member, whatever it may have removed.
+
+    A senior one is only kept out by not being heard: see `test_stolen_devices.py`.
+    """
     world = play(history)
     everything = world.everything()
     for player in world.players.values():
         before = roster_of(list(player.heard.values()))
         for silenced in before.members:
-            if before.may_still_state(silenced):
+            if before.may_still_state(silenced) or is_senior(before, silenced):
                 continue
             own = [each for each in everything if each.author == silenced]
             after = roster_of([*before.statements, *own])

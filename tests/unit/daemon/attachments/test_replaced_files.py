@@ -4,7 +4,7 @@ import random
 
 from daemon.attachments.replaced_files import (
     MAX_VERSIONS,
-    FileVersion,
+    PastFile,
     thinned_versions,
 )
 
@@ -13,7 +13,7 @@ DAY_MS = 24 * 3600 * 1000
 
 def kept_of(saves, size):
     """Return the ages of the kept versions, given each save's device and time."""
-    versions = [FileVersion(bytes([n]) * 32, *each) for n, each in enumerate(saves)]
+    versions = [PastFile(bytes([n]) * 32, *each) for n, each in enumerate(saves)]
     sizes = {each.hash: size for each in versions[1:]}
     return sorted(
         each[0] for each in sizes.keys() - thinned_versions(versions, sizes, size)

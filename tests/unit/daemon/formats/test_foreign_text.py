@@ -9,7 +9,12 @@ from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
 from daemon.circles.publishing.kept_nodes import ConsensusSummary, add_command
-from daemon.circles.publishing.saved_notes import QuotedPost, SavedTopic, new_text
+from daemon.circles.publishing.saved_notes import (
+    PostIdentity,
+    QuotedPost,
+    SavedTopic,
+    new_text,
+)
 from daemon.formats.escaping import WORD_JOINER, escaped_foreign
 from daemon.notes.folders.status_note import ListedConflict, ListedProblem, status_text
 
@@ -37,7 +42,7 @@ def commands(note):
 
 
 def saved_map(text):
-    post = QuotedPost("0" * 10, text, text, text)
+    post = QuotedPost(PostIdentity("0" * 10, "0" * 8, "0" * 8), text, text, text)
     topic = SavedTopic(text, [post], linked=[text, text])
     return new_text(CIRCLE, text, [topic], "map")
 

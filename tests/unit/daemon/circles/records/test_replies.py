@@ -7,7 +7,12 @@ import pytest
 from msgspec.structs import replace
 
 from consensus.circle_sets.validation import RecordFault
-from consensus.records.reply import REPLIES_OF_AN_AUTHOR, Reply, post_key, sign_reply
+from consensus.records.reply import (
+    REPLIES_OF_AN_AUTHOR,
+    ReplyRecord,
+    post_key,
+    sign_reply,
+)
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError
 from crdt.keys.crypto import SigningKey
@@ -20,7 +25,7 @@ VECTORS = Path(__file__).parents[4] / "vectors" / "reply.json"
 def golden():
     key = SigningKey(b"\x11" * 32)
     post = {"post_author": b"\x44" * 32, "post_reference": b"\x55" * 16}
-    reply = Reply(
+    reply = ReplyRecord(
         circle=b"\x22" * 32,
         author=key.public_key,
         slot=b"\x33" * 16,
@@ -42,7 +47,7 @@ def golden():
 
 
 def signed(who, number=0, **fields):
-    reply = Reply(
+    reply = ReplyRecord(
         circle=who.circle,
         author=who.author_key,
         slot=number.to_bytes(16),

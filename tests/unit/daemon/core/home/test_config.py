@@ -107,7 +107,7 @@ def test_what_is_accepted_is_valid(flags: dict[str, Any]) -> None:
         except ConfigError:
             return
     assert 0 <= (config.port or 0) <= 65535
-    assert 0 <= config.peer_port <= 65535
+    assert 0 <= (config.peer_port or 0) <= 65535
     assert isinstance(config.discovery, bool)
     assert config.log_level in {"debug", "info", "warning", "error"}
     assert all(getattr(config, name) == value for name, value in flags.items())

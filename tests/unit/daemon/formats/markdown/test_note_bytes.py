@@ -15,6 +15,7 @@ from crdt.properties.property_lines import fields_of, with_fields
 from daemon.formats.markdown.note_bytes import written_note
 from daemon.formats.markdown.note_names import NoteNames
 from daemon.formats.markdown.note_text import NoteForm, content_of, form_of, part
+from daemon.formats.markdown.parse_cache import clear_parse_caches
 from daemon.formats.records import ExportedNode
 from tests.support.replicas.exported_graphs import metadatas
 
@@ -214,6 +215,7 @@ def test_front_matter_is_parsed_once(front, monkeypatch):
     parts = part(f"{front}# Oak\n".encode())
     origin = Origin("vault", "Tree.md", parts.form.front or None)
     metadata = {} if parts.fault else parts.fields
+    clear_parse_caches()
     decode = Mock(wraps=front_matter.decode)
     monkeypatch.setattr(front_matter, "decode", decode)
 

@@ -31,13 +31,13 @@ def sent(daemon: FakeDaemon) -> Any:
 
 
 def test_founding(daemon: FakeDaemon, command_line: CommandLine) -> None:
-    """A circle is founded with a name, a preset and, if wanted, an alias."""
+    """A circle is founded with a name and an alias; the daemon chooses the preset."""
     daemon.answers["POST", "/v1/circles"] = ok(CIRCLE, 201)
 
     shown = command_line.run("circle", "found", "Mill town", "--as", "ada")
 
     assert shown.stdout == "Created Mill town. You are member-a1a1 in it.\n"
-    wanted = {"name": "Mill town", "preset": "strict", "alias": "ada", "open_at": None}
+    wanted = {"name": "Mill town", "alias": "ada", "open_at": None}
     assert sent(daemon) == ("POST", "/v1/circles", wanted)
 
 
