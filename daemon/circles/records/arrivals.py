@@ -147,7 +147,9 @@ class PostArrivals:
             after = replace(before, whole_hash=words[:_HASH_BYTES])
             had_text = before.whole_hash is not None
         # The texts of a new post follow its title, and leave it at its place.
-        if after == before or (before.is_unseen and not had_text):
+        # So do the whole notes that 0.8.0 could not store.
+        is_awaited = before.is_unseen or before.time_ms is None
+        if after == before or (is_awaited and not had_text):
             return after
         is_updated = before.is_updated or had_text
         return replace(after, time_ms=time_ms, is_unseen=True, is_updated=is_updated)

@@ -47,7 +47,7 @@ def delete_text(space: HostileSpace) -> None:
     known = {client: (0, clock) for client, clock in clocks.items() if clock}
     if known:
         number = space.hostile.replica.index.keys.number(key)
-        text = insides(space)._bodies.load(number).text()  # noqa: SLF001 # a patch
+        text = insides(space).bodies.load(number).text()
         space.excused |= set(MARKS.findall(text))
         change_text(space, key, deletions(known))
 
