@@ -4,7 +4,9 @@
 `python -m tests.fuzz.hostile_device --first 1234 --count 1` says which steps it needs.
 """
 
-from tests.support.hostile.trial import run, trial
+import pytest
+
+from tests.support.hostile.trial import Step, Trial, broken_law, run, trial
 from tests.support.simulation.swarm import seeded
 
 
@@ -15,3 +17,18 @@ def test_a_hostile_device_ruins_nothing(seed: int) -> None:
     Devices that took their first state from it join anew, with what they wrote.
     """
     run(trial(seed))
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="known-faults.md")
+def test_a_device_that_heard_a_thief_first_learns_of_its_removal():
+    """The thief has removed the owner's device, which it then no longer hears."""
+    names = (
+        "removal",
+        "deceive_newcomer",
+        "deceive_newcomer",
+        "split_honest",
+        "exchange",
+    )
+    steps = tuple(map(Step, (18, 20, 21, 29, 30), names))
+
+    assert broken_law(Trial(525, 3, steps)) is None
