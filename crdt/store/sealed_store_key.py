@@ -51,7 +51,7 @@ def open_sealed_key(home: Path, words: str) -> bytes:
 
 
 def _with_check(sealed: bytes, key: bytes, recovery_key: bytes) -> bytes:
-    """Append a check value, as this device cannot open what it has sealed."""
+    """Append a MAC to the sealed store key, to detect damage without the phrase."""
     return sealed + derive(key, "sealed store key", context=recovery_key + sealed)
 
 

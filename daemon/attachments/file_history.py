@@ -20,7 +20,7 @@ from daemon.attachments.replaced_files import (
 from transport.file_sync.frames import FileHash
 
 _GATHER_SECONDS: Final = 2.0
-"""Replacements within this time are thinned together."""
+"""Attachments that are replaced within this time are thinned together."""
 
 
 class FileHistory:
@@ -37,7 +37,7 @@ class FileHistory:
         self._is_due = asyncio.Event()
 
     def note_replaced(self, nodes: Iterable[NodeKey]) -> None:
-        """Queue nodes that got another file."""
+        """Queue nodes whose attachment was replaced, to thin its versions."""
         self._replaced.update(nodes)
         if self._replaced:
             self._is_due.set()

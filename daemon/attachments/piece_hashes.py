@@ -22,7 +22,7 @@ from transport.file_sync.frames import (
 from transport.file_sync.piece_tree import PieceTree, piece_count
 
 _ANSWER_SECONDS: Final = 10.0
-"""After this time without an answer, the whole file is fetched."""
+"""The timeout of a request for hashes. After it, the whole file is fetched."""
 
 
 class PieceHashes:
@@ -34,7 +34,7 @@ class PieceHashes:
         self._files = local_files
         self._tell = tell
         self.givers: Final[set[DeviceId]] = set()
-        """The connected devices that answer."""
+        """The connected devices that answer requests for hashes."""
         self._awaited: dict[
             tuple[DeviceId, HashesWanted], asyncio.Future[tuple[bytes, ...]]
         ] = {}
@@ -67,7 +67,7 @@ class PieceHashes:
             self.given(peer, HashesGiven(asked.file, asked.first, ()))
 
     async def serve(self, peer: DeviceId, asked: HashesWanted) -> None:
-        """Answer a request, unless the device has more than it can have files open."""
+        """Send the requested hashes, unless `MAX_OPEN` requests of the peer wait."""
         if self._serving[peer] >= MAX_OPEN:
             return
         self._serving[peer] += 1

@@ -29,7 +29,7 @@ _DATA_URL: Final = re.compile(
 _FIELDS: Final = ParseCache[dict[str, Any]](
     100_000, lambda fields: 100 + len(repr(fields))
 )
-"""A change mostly leaves the front matter as it was, and reads both versions."""
+"""Parsed front matter by its text, which most edits of a note leave as it was."""
 
 
 class NoteForm(msgspec.Struct, frozen=True):

@@ -18,7 +18,7 @@ EMPTIED_MS: Final = 1_000
 _LARGE_BYTES: Final = 1_000_000
 _FIRST_REST_MS: Final = 2_000
 MAX_REST_MS: Final = 30_000
-"""A large file that keeps changing is read after twice the time, up to this."""
+"""The limit of the backoff between readings of a large file that keeps changing."""
 
 
 class SeenFile(msgspec.Struct, frozen=True):
