@@ -3,10 +3,10 @@
 import os
 import secrets
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from crdt.errors import NotFoundError
+from crdt.errors import NotFoundError, StoreInUseError
 from crdt.store.database import Database, is_outdated
 from crdt.store.key_sources import KeySource, StoreKey, move_to_keyring, set_passphrase
 from crdt.store.sealed_store_key import open_sealed_key
@@ -63,5 +63,9 @@ def lock_anew(home: Path, words: str, ask_new: AskPassphrase | None) -> StoreKey
 def _locked_device(home: Path) -> Iterator[None]:
     if not has_store(home):
         raise NotFoundError(f"There is no device in {home}; nothing was changed.")
-    with locked(home):
+    with ExitStack() as held:
+        try:
+            held.enter_context(locked(home))
+        except StoreInUseError as error:
+            raise StoreInUseError(f"{error} Stop it first: fractality quit") from None
         yield

@@ -8,15 +8,23 @@ from contextlib import closing
 from pathlib import Path
 from typing import Final
 
-from crdt.errors import DamagedError, DiskFullError, NotAskableError, StoreError
+from crdt.errors import (
+    DamagedError,
+    DiskFullError,
+    KeyGoneError,
+    NotAskableError,
+    StoreError,
+)
 from crdt.read_model.stream_archive import archive_files, read_streams
 from crdt.read_model.text_search.file_texts import file_problems
 from crdt.store.database import Connection, connect
 from crdt.store.key_sources import KEY_FILE_NAME, KeySource, StoreKey
 from crdt.store.schema_versions import is_legacy, newest_schema
+from crdt.store.sealed_store_key import has_sealed_key
 from crdt.store.settings import read_carried
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.store_files import (
+    CHECK_NAME,
     DATABASE_NAME,
     commit_number,
     integrity_faults,
@@ -37,6 +45,9 @@ RESTORE: Final = (
 _KEY: Final = (
     "Put the key back in its original location. If it is lost, restore a backup into"
     " a new home: fractality --home NEW restore FILE"
+)
+_BY_PHRASE: Final = (
+    "open the home with your recovery phrase: fractality passphrase --reset"
 )
 _UPGRADE: Final = "Install the newest version of this program."
 _ARCHIVE: Final = (
@@ -71,13 +82,23 @@ def examine_store(home: Path, find_key: Callable[[], StoreKey]) -> Iterator[Find
         key = find_key()
         verify_store(home, key.key)
     except StoreError as error:
-        fix = RESTORE if isinstance(error, DamagedError) else _KEY
-        if isinstance(error, NotAskableError):
-            fix = "Run it in a terminal: fractality doctor"
+        fix = _key_fix(home, error)
         yield Finding(ok=False, title="store key", detail=str(error), fix=fix)
         return
     yield Finding(ok=True, title="store key", detail=_KEPT[key.source])
     yield from examine_file(home, key.key)
+
+
+def _key_fix(home: Path, error: StoreError) -> str:
+    if isinstance(error, DamagedError):
+        return RESTORE
+    if isinstance(error, NotAskableError):
+        return "Run it in a terminal: fractality doctor"
+    if not (has_sealed_key(home) and (home / CHECK_NAME).exists()):
+        return _KEY
+    if isinstance(error, KeyGoneError):
+        return f"Quit Fractality, and {_BY_PHRASE} --keyring"
+    return f"Put the key back in its original location. If it is lost, {_BY_PHRASE}"
 
 
 def examine_file(home: Path, key: bytes) -> Iterator[Finding]:

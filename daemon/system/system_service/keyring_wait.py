@@ -19,7 +19,9 @@ from daemon.system.system_service.notify import notify, patience, ready, status
 
 WAITING: Final = (
     "Waiting for the keyring, which has the key of this home. Log in to your desktop"
-    " or unlock the keyring; the daemon then starts automatically."
+    " or unlock the keyring; the daemon then starts automatically. If the keyring is"
+    " gone for good, your recovery phrase opens the home: run 'fractality quit', then"
+    " 'fractality passphrase --reset'."
 )
 _LOOK_SECONDS: Final = 2.0
 _LONGEST_SECONDS: Final = 600.0

@@ -5,12 +5,13 @@ from itertools import count
 
 import pytest
 
-from crdt.errors import InvalidError, KeyGoneError, KeyUnavailableError
+from crdt.errors import InvalidError, KeyGoneError, KeyUnavailableError, StoreInUseError
 from crdt.keys.crypto import hpke_public_key, person_keys
 from crdt.keys.phrase import parse_phrase
 from crdt.store import key_sources
 from crdt.store.os_keyring import OsKeyring
 from crdt.store.sealed_store_key import SEALED_KEY_NAME, open_sealed_key, seal_store_key
+from daemon.core.home.home import locked
 from daemon.core.home.passphrases import reset_passphrase
 from daemon.core.home.setup import initialise, new_words, open_key
 from tests.unit.crdt.store.test_key_sources import MemoryKeyring
@@ -103,3 +104,9 @@ def test_the_key_is_sealed_again_only_if_needed(tmp_path, words):
     file.unlink()
     with pytest.raises(KeyUnavailableError, match="never unlocked"):
         open_sealed_key(tmp_path, other)
+
+
+def test_a_daemon_that_holds_the_home_has_to_be_quit(tmp_path, words):
+    """It does so on the lock screen, too, and while it waits for the keyring."""
+    with locked(tmp_path), pytest.raises(StoreInUseError, match="fractality quit"):
+        reset_passphrase(tmp_path, lambda: words, lambda: NEW)

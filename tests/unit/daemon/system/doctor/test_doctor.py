@@ -10,17 +10,20 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from crdt.errors import KeyGoneError
 from crdt.graph.commands import Pulse, PutNode
 from crdt.ids import DeviceId, format_id
 from crdt.read_model.rows import NODE_COLUMNS
 from crdt.read_model.stream_archive import archive_path
 from crdt.read_model.streams import DAY_MS
 from crdt.store.database import Database
+from crdt.store.key_sources import StoreKey
 from crdt.store.settings import ALL_CARRIED, write_carried
 from daemon.core.home.home import api_token, locked
 from daemon.core.home.setup import initialise, open_key
 from daemon.system.backups.backups import note_backup
 from daemon.system.doctor.doctor import LEAST_FREE_BYTES, examine, free_space
+from daemon.system.doctor.store_examination import examine_store
 from daemon.system.finding import CheckFailedError, Finding
 from daemon.system.system_service.systemd import Systemd
 from daemon.system.system_service.unit_file import fill as fill_unit
@@ -402,3 +405,22 @@ def test_room_is_enough_for_a_gibibyte_and_a_copy(free: int, store: int) -> None
     else:
         with pytest.raises(CheckFailedError, match="MiB free"):
             free_space(free, store)
+
+
+def test_a_lost_key_leads_to_the_recovery_phrase(home: Path) -> None:
+    """A backup is advised only if the phrase cannot open the home."""
+    lose_the_key(home)
+    assert str(found(home)["store key"].fix).endswith("fractality passphrase --reset")
+    (home / "store-key.sealed").unlink()
+    assert "restore FILE" in str(found(home)["store key"].fix)
+
+
+def test_a_reset_keyring_leads_to_the_recovery_phrase(home: Path) -> None:
+    """The advice puts the key back there, and sets no passphrase."""
+
+    def find_key() -> StoreKey:
+        raise KeyGoneError
+
+    (finding,) = examine_store(home, find_key)
+
+    assert str(finding.fix).endswith("fractality passphrase --reset --keyring")

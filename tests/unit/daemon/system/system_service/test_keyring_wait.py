@@ -25,3 +25,18 @@ def test_it_asks_again_only_when_the_keyring_is_open(monkeypatch) -> None:
     assert keyring_wait.wait_for_key(open_key) == key
     with pytest.raises(KeyUnavailableError, match="gone"):
         keyring_wait.wait_for_key(open_key)
+
+
+def test_the_wait_names_a_way_on_without_the_keyring(monkeypatch, caplog) -> None:
+    """A keyring that was deleted, or whose password is forgotten, never opens."""
+    monkeypatch.setattr(keyring_wait, "_LOOK_SECONDS", 0.001)
+
+    def open_key() -> StoreKey:
+        if not caplog.text:
+            raise KeyringClosedError
+        return StoreKey(bytes(32), "keyring")
+
+    monkeypatch.setattr(keyring_wait, "is_keyring_closed", lambda: not caplog.text)
+    keyring_wait.wait_for_key(open_key)
+
+    assert "'fractality quit', then 'fractality passphrase --reset'" in caplog.text
