@@ -16,7 +16,7 @@ from transport.waiting import wait_at_most
 
 LOCKED: Final = Message(
     "setup.locked",
-    "Fractality is locked. To enter your passphrase, run 'fractality open'.",
+    "Fractality is locked. To unlock it, run 'fractality open'.",
 )
 _UNLOCKED: Final = Message("setup.unlocked", "Opening your notes.")
 _WRONG: Final = Message("setup.wrong_passphrase", "This passphrase is wrong.")
