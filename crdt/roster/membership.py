@@ -30,6 +30,7 @@ from crdt.roster.statement import (
     statement_hash,
     verify_statement,
 )
+from crdt.roster.statement_kinds import Remove
 from crdt.vectors import ChainHead
 
 MAX_WAITING: Final = 512
@@ -250,6 +251,30 @@ def heard_from(
             if read_statement(each).author not in silenced:
                 heard.append(each)
     return heard
+
+
+def ignored_removals(
+    roster: Roster, encoded: Iterable[bytes]
+) -> set[tuple[DeviceId, DeviceId]]:
+    """Return author and target of the unknown removals of members by removed devices.
+
+    They change nothing here, but show that their author has another roster. A forged
+    signature ends the check.
+    """
+    found = set()
+    with suppress(PeerError):
+        for each in encoded:
+            if statement_hash(each) in roster.hashes:
+                continue
+            statement = read_statement(each)
+            if (
+                isinstance(statement.body, Remove)
+                and statement.body.device in roster.ranked
+                and roster.removers(statement.author)
+            ):
+                verify_statement(statement)
+                found.add((statement.author, statement.body.device))
+    return found
 
 
 def newly_received(

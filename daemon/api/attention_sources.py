@@ -10,7 +10,11 @@ from daemon.core.home.paused_parts import paused_part
 from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
 from daemon.sync.devices.file_status import explain_files
 from daemon.sync.devices.status import Removed, SyncPaused
-from daemon.sync.devices.status_messages import explain, explain_removal
+from daemon.sync.devices.status_messages import (
+    explain,
+    explain_ignored_removal,
+    explain_removal,
+)
 from daemon.sync.transfer_folders.report import ABSENT
 from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from daemon.system.backups.backups import OLD_DAYS, backup_age
@@ -138,6 +142,9 @@ def _devices(service: ScopedService) -> Iterator[Attention]:
             yield Attention("waiting", kind, each.name, cause, fix)
         elif each.files.unconfirmed:
             yield Attention("notice", kind, each.name, files, _FILES_UNCONFIRMED)
+    for removed, member in view.ignored_removals():
+        told = explain_ignored_removal(removed, member)
+        yield Attention("notice", "device", removed, *told)
 
 
 def _unavailable_files(service: ScopedService) -> Iterator[Attention]:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.compat.programs import TODAY
 from tests.support.daemons.circle import found_circle
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import serving, wait_until
@@ -63,6 +64,40 @@ def test_the_owner_is_told_if_the_thief_was_heard_first(tmp_path, is_senior):
         assert ("recovery phrase" if is_senior else "remove second there") in attention(
             desk
         )
+
+
+@pytest.mark.parametrize("route", ["direct", "folder"])
+def test_a_device_that_heard_the_thief_first_says_so(tmp_path, route):
+    """Its advice shuts the thief out, and brings the owner's later note along."""
+    with devices(tmp_path, "laptop", "second", "nas") as (desk, thief, nas):
+        wait_in_step(desk, thief, nas)
+        (stick := tmp_path / "stick").mkdir()
+        for each in (desk, nas) if route == "folder" else ():
+            CommandLine(each.home).run("relay", "add", str(stick))
+        desk.stop()
+        remove(thief, desk)
+        wait_until(lambda: standing(nas, desk)["is_removed"])
+        thief.stop()
+        nas.stop()
+        unplugged = stick.rename(tmp_path / "unplugged")
+        remove(start(desk), thief)
+        desk.api.put_node("later")
+        unplugged.rename(stick)
+        if route == "folder":
+            CommandLine(desk.home).run("sync")
+            desk.stop()
+        start(nas)
+
+        wait_until(lambda: "has itself removed second" in attention(nas))
+
+        remove(nas, thief)
+        assert "has itself removed" not in attention(nas)
+        if route == "direct":
+            desk.stop()
+        TODAY.join(nas, desk.home, "--again")
+        start(desk)
+        wait_until(lambda: nas.api.request("GET", "/v1/nodes/later").status == 200)
+        assert standing(desk, thief)["is_removed"]
 
 
 def test_a_removal_names_the_circles_and_stops_them(tmp_path):

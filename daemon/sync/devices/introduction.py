@@ -106,14 +106,20 @@ class Introductions:
         roster: Callable[[], Roster],
         changed: Callable[[RosterChange], None],
         clocks: Clocks,
+        *,
+        ignored: Callable[[Sequence[bytes]], None] = lambda statements: None,
     ) -> None:
-        """Call `changed` with each change; `roster` returns the newest known one."""
+        """Call `changed` with each change, and `ignored` with the statements of a
+        removed device. `roster` returns the newest known roster.
+        """
+        self._ignored = ignored
         self._identity = identity
         self._owner = owner
         self._roster = roster
         self._changed = changed
         self._clocks = clocks
         self._rates: TokenBuckets[str] = TokenBuckets(BURST, PER_SECOND)
+        self._ignored_rates: TokenBuckets[DeviceId] = TokenBuckets(BURST, PER_SECOND)
 
     async def question(self, peer: DeviceId) -> bytes | None:
         """Return the introduction request for a silent peer; None if it is unknown."""
@@ -164,10 +170,12 @@ class Introductions:
     async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:
         """Store the requester's own new statements, within its address's rate limit."""
         roster, now_ms = self._roster(), self._clocks.steady_ms()
-        new = new_statements(roster, asked)
+        device, new = DeviceId(asked.device), new_statements(roster, asked)
         if new and self._rates.take(network_of(source), now_ms):
-            person, device = self._identity.person_public_key, DeviceId(asked.device)
+            person = self._identity.person_public_key
             await self._receive(own_statements(roster, person, device, new))
+        elif roster.removers(device) and self._ignored_rates.take(device, now_ms):
+            self._ignored(asked.statements)
 
     async def _receive(self, statements: tuple[bytes, ...]) -> None:
         known = self._roster().hashes

@@ -141,6 +141,7 @@ class Mesh(RunningPart):
             lambda: self.view.holding.roster,
             self.roster_changed,
             deps.clocks,
+            ignored=self.view.note_ignored,
         )
         self._connector = Connector(
             deps.identity,

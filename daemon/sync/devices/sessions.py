@@ -8,7 +8,7 @@ connection but is not part of graph sync, such as a presence or a piece of a fil
 """
 
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Final, TypeAlias
 
@@ -204,6 +204,10 @@ class Sessions:
         """Whether no removal in effect names a peer."""
         roster = self._view.holding.roster
         return roster.member(peer) is None or roster.may_still_state(peer)
+
+    def note_ignored(self, statements: Sequence[bytes]) -> None:
+        """Record that a removed device has sent these roster statements."""
+        self._view.note_ignored(statements)
 
     def roster_state(self, peer: DeviceId) -> RosterState:
         """Return the roster's hashes, and this device's and the peer's membership."""

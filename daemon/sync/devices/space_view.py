@@ -4,7 +4,7 @@ Rule: after each commit the replica sends a new immutable state, which replaces 
 one as a whole. Nothing here reads the replica itself.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import msgspec
@@ -17,6 +17,7 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import ReplicaState
 from crdt.roster.member_devices import MemberDevices
 from crdt.roster.member_names import member_of
+from crdt.roster.membership import ignored_removals
 from crdt.roster.roster import Member
 from crdt.store.newcomers import read_awaits_member
 from crdt.store.settings import (
@@ -123,6 +124,7 @@ class SpaceView(msgspec.Struct, eq=False):
     files: FileInventory | None = None
     """Set when the attachments of the space are opened."""
     _member_devices: MemberDevices | None = None
+    _ignored_removals: set[tuple[DeviceId, DeviceId]] = set()
 
     @property
     def this_device(self) -> ThisDevice:
@@ -147,6 +149,21 @@ class SpaceView(msgspec.Struct, eq=False):
         roster = self.holding.roster
         found = roster.removers(self.identity.device, are_void=are_void)
         return ", ".join(self.name(roster.members[each]) for each in found)
+
+    def note_ignored(self, statements: Sequence[bytes]) -> None:
+        """Remember which members a removed device has removed in its statements."""
+        self._ignored_removals |= ignored_removals(self.holding.roster, statements)
+
+    def ignored_removals(self) -> list[tuple[str, str]]:
+        """Return the names of each removed device that has itself removed another
+        member, and of that member.
+        """
+        members = self.holding.roster.members
+        return sorted(
+            (self.name(members[author]), self.name(members[target]))
+            for author, target in self._ignored_removals
+            if target in self.others and members[author].is_removed
+        )
 
     @property
     def others(self) -> frozenset[DeviceId]:

@@ -326,6 +326,25 @@ def explain_removal(removers: str) -> tuple[str, str]:
     )
 
 
+def explain_ignored_removal(removed: str, member: str) -> tuple[str, str]:
+    """Return that a removed device has itself removed a member, and what to do."""
+    return (
+        Message(
+            "sync.removal_ignored",
+            "it was removed, but has itself removed {member}. This device keeps syncing"
+            " with {member}",
+            member=member,
+        ),
+        Message(
+            "sync.removal_ignored.fix",
+            "If {removed} is the stolen one, all is well. If {member} is, remove it"
+            " here. Then pair {removed} again: fractality join CODE --again",
+            removed=removed,
+            member=member,
+        ),
+    )
+
+
 def explain_dispute(removers: str) -> tuple[str, str]:
     """Return why a peer may ignore this device, after a removal that is void here."""
     return (

@@ -62,7 +62,10 @@ class ReplicaOfPeerDeps(Protocol):
     """What a session needs from the device that runs it."""
 
     def may_hand_in(self, peer: DeviceId) -> bool:
-        """Whether a peer is not removed, or may still get its removal reversed."""
+        """Whether no removal in effect names a peer."""
+
+    def note_ignored(self, statements: Sequence[bytes]) -> None:
+        """Record that a removed device has sent these roster statements."""
 
     def holdings(self, peer: DeviceId) -> Holdings:
         """Return the version vector and digest of what is durable here."""
@@ -169,6 +172,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         must be able to remove them. Nothing of a removed device reaches the store.
         """
         if not self.deps.may_hand_in(self.peer):
+            self.deps.note_ignored(statements)
             return self.deps.roster_state(self.peer)
 
         def receive(some: Sequence[bytes], replica: Replica) -> RosterChange:

@@ -3219,6 +3219,8 @@ export const messages: MessageTable = {
   "sync.relay_unknown_there.fix": "Es erfährt bei der nächsten Verbindung davon. Wenn es unterwegs ist, ruf dort auf: fractality relay add {relay}",
   "sync.removal_disputed": "{names} hat auch dieses Gerät entfernt, und die Gegenseite hat davon vielleicht zuerst erfahren",
   "sync.removal_disputed.fix": "Wenn dieses Gerät dort als entfernt gilt, entferne dort {names}. Kopple dieses Gerät dann neu: fractality join CODE --again",
+  "sync.removal_ignored": "es wurde entfernt, hat aber selbst {member} entfernt. Dieses Gerät synchronisiert weiter mit {member}",
+  "sync.removal_ignored.fix": "Wenn {removed} das gestohlene Gerät ist, ist alles in Ordnung. Wenn es {member} ist, entferne es hier. Kopple {removed} dann neu: fractality join CODE --again",
   "sync.removed_by": "{names} hat dieses Gerät entfernt",
   "sync.removed_by.fix": "Seine Notizen sind noch hier. Wenn du das warst, kopple es neu: fractality join CODE --again. War es ein Dieb, komm mit deiner Wiederherstellungsphrase zurück und entferne jenes Gerät. Die Schritte stehen im Handbuch unter „If a thief removes your devices“.",
   "sync.removed_here": "dieses Gerät wurde von deinen Geräten entfernt",

@@ -30,6 +30,7 @@ from crdt.keys.identity import Identity
 from crdt.replica.carrying_over import FormerDevice
 from crdt.replica.replica import Replica
 from crdt.roster.authoring import add
+from crdt.roster.membership import ignored_removals
 from crdt.roster.statement import apply_for
 from crdt.roster.statement_kinds import Role
 from crdt.vectors import ChainHead, advances
@@ -87,6 +88,10 @@ class HostileSpace:
     deceived: set[int] = field(default_factory=set)
     """Numbers of honest devices with a checkpoint of the hostile one, also by others.
     They trusted it, and have to join anew."""
+    warned: set[int] = field(default_factory=set)
+    """Numbers of devices that report a removed device's removal of a member."""
+    given_up: set[int] = field(default_factory=set)
+    """Numbers of devices that a person has switched off, to pair them again."""
     twin: Device | None = None
     """The hostile device once more, with a history of its own."""
     puppets: dict[Identity, ChainHead] = field(default_factory=dict)
@@ -101,8 +106,12 @@ class HostileSpace:
 
     @property
     def members(self) -> list[Device]:
-        """The honest devices that do not know of their removal."""
-        return [each for each in self.honest if is_member(each, each)]
+        """The honest devices in use that do not know of their removal."""
+        return [each for each in self._in_use if is_member(each, each)]
+
+    @property
+    def _in_use(self) -> list[Device]:
+        return [each for each in self.honest if each.number not in self.given_up]
 
     @property
     def trusted(self) -> set[DeviceId]:
@@ -243,9 +252,11 @@ class HostileSpace:
 
     def _tell(self, giver: Device, taker: Device) -> None:
         """Bring statements from one device to another, if they can have an effect."""
-        if not taker.replica.roster.may_still_state(giver.identity.device):
-            return
         said = self._statements(giver, taker)
+        if not taker.replica.roster.may_still_state(giver.identity.device):
+            if self.ask(taker, lambda replica: ignored_removals(replica.roster, said)):
+                self.warned.add(taker.number)
+            return
         self.ask(taker, lambda replica: replica.receive_statements(said, taker.now_ms))
 
     def use_twin(self) -> None:
@@ -266,8 +277,8 @@ class HostileSpace:
         """Let the honest devices exchange everything until nothing changes."""
         for _ in range(MAX_ROUNDS):
             before = [_state(each) for each in self.honest]
-            for giver in self.honest:
-                for taker in self.honest:
+            for giver in self._in_use:
+                for taker in self._in_use:
                     if giver is not taker:
                         self.give(giver, taker)
             for each in self.members:

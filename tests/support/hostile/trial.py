@@ -5,6 +5,7 @@ the shortest one that still breaks a law tells what is wrong.
 """
 
 from collections.abc import Collection
+from itertools import permutations
 from random import Random
 from typing import Final, NamedTuple
 
@@ -164,6 +165,7 @@ def remove_all(space: HostileSpace) -> None:
     trusted = space.trusted
     for _ in range(MAX_REMOVALS):
         space.settle()
+        give_up_shut_out(space)
         sound = [each for each in space.members if each.identity.device in trusted]
         found = [
             (each, device)
@@ -176,6 +178,27 @@ def remove_all(space: HostileSpace) -> None:
         for remover, device in found:
             space.expel(remover, device)
     raise BrokenLawError("a hostile device cannot be removed", MAX_REMOVALS)
+
+
+def give_up_shut_out(space: HostileSpace) -> None:
+    """Follow the advice for a device that another one ignores: it will join anew.
+
+    That happens where the hostile device's removal of it was heard first. Both devices
+    must say that they disagree, unless a person has removed the one on the other.
+    """
+
+    def says_so(device: Device) -> bool:
+        void = device.replica.roster.removers(device.identity.device, are_void=True)
+        return bool(void) or device.number in space.warned
+
+    honest = {each.identity.device for each in space.honest}
+    for owner, other in permutations(space.members, 2):
+        removers = other.replica.roster.removers(owner.identity.device)
+        if removers and {owner.number, other.number}.isdisjoint(space.given_up):
+            if not (says_so(owner) and (says_so(other) or honest & {*removers})):
+                numbers = owner.number, other.number
+                raise BrokenLawError("rosters differ silently", numbers)
+            space.given_up.add(owner.number)
 
 
 def check_marks(space: HostileSpace) -> None:

@@ -4,8 +4,6 @@
 `python -m tests.fuzz.hostile_device --first 1234 --count 1` says which steps it needs.
 """
 
-import pytest
-
 from tests.support.hostile.trial import Step, Trial, broken_law, run, trial
 from tests.support.simulation.swarm import seeded
 
@@ -19,9 +17,8 @@ def test_a_hostile_device_ruins_nothing(seed: int) -> None:
     run(trial(seed))
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="known-faults.md")
-def test_a_device_that_heard_a_thief_first_learns_of_its_removal():
-    """The thief has removed the owner's device, which it then no longer hears."""
+def test_a_device_that_heard_a_thief_first_says_so():
+    """It no longer hears the owner's device. The advice of both reunites them."""
     names = (
         "removal",
         "deceive_newcomer",

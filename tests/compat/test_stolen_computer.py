@@ -1,0 +1,111 @@
+"""A stolen first computer strikes back at a relay, in a shared space, and at 0.9.0."""
+
+import pytest
+
+from tests.compat.programs import RELEASE_0_9, TODAY, ask, released
+from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.device_groups import standing, start, wait_in_step
+from tests.support.daemons.households import attention, household, role_in, wait_node
+from tests.support.daemons.spaces import in_space, join_space, listed, new_space
+
+
+def remove(daemon, other):
+    ask(daemon, "DELETE", f"/v1/devices/{standing(daemon, other)['id']}")
+
+
+def causes(daemon):
+    ask(daemon, "POST", "/v1/sync", {})
+    return " ".join(each["cause"] for each in attention(daemon))
+
+
+def has(api, key):
+    return api.request("GET", f"/v1/nodes/{key}").status == 200
+
+
+def is_at_relay(daemon):
+    listed = daemon.api.get("/v1/devices")["items"]
+    return any(e["role"] == "relay" and e["safe"] and e["link"] for e in listed)
+
+
+def test_a_removal_holds_at_a_relay(ending):
+    """The thief reaches only the relay, and reads no later note there."""
+    house = ending.enter_context(household())
+    relay = TODAY.relay(ending, house.folder / "relay")
+    laptop = house.first("laptop")
+    desk, nas = house.further(laptop, "desk"), house.further(laptop, "nas")
+    TODAY.run(laptop.home, "relay", "add", relay.invitation)
+    wait_until(lambda: all(is_at_relay(each) for each in (laptop, desk, nas)))
+    laptop.stop()
+    nas.stop()
+    remove(desk, laptop)
+    desk.api.put_node("later")
+    wait_until(lambda: is_at_relay(desk))
+    desk.stop()
+    relay.stop()
+    remove(start(laptop), desk)
+    relay.start()
+
+    wait_until(lambda: "removed" in causes(laptop))
+
+    assert not has(laptop.api, "later")
+    laptop.stop()
+    start(nas)
+    wait_until(lambda: has(nas.api, "later"))
+    assert standing(nas, laptop)["is_removed"]
+    assert not standing(nas, desk)["is_removed"]
+
+
+def test_a_removal_holds_for_a_member(ending):
+    """The thief reaches only a member of a shared space."""
+    house = ending.enter_context(household())
+    laptop, bob = house.first("laptop"), house.first("bob")
+    space, desk = new_space(laptop), house.further(laptop, "desk")
+    bobs = join_space(laptop, space, bob, "Bob")
+    bobs.put_node("plan")
+    wait_node(desk, space, "plan")
+    wait_until(lambda: len(devices_in(bob, space)) == 3)
+    laptop.stop()
+    remove(desk, laptop)
+    wait_until(lambda: len(devices_in(bob, space)) == 2)
+    bobs.put_node("later")
+    wait_node(desk, space, "later")
+    desk.stop()
+    with bob.standing_still():
+        remove(start(laptop), desk)
+        wait_until(lambda: len(devices_in(laptop, space)) == 2)
+
+    wait_until(lambda: "removed this device too" in causes(laptop))
+
+    assert not has(in_space(laptop, space), "later")
+    bobs.put_node("last")
+    wait_node(start(desk), space, "last")
+    assert role_in(desk, space) == "admin"
+
+
+def devices_in(daemon, space):
+    return [e for each in listed(daemon, space)["members"] for e in each["devices"]]
+
+
+@pytest.mark.parametrize("is_upgraded", [False, True], ids=["old", "upgraded"])
+def test_a_device_of_0_9_0_still_listens_to_the_thief(ending, is_upgraded):
+    """It passes his removal on, and the owner's computer says so."""
+    house, old = ending.enter_context(household()), released(RELEASE_0_9)
+    laptop = house.first("laptop")
+    desk = house.further(laptop, "desk")
+    old.join(laptop, house.folder / "nas")
+    nas = old.serve(ending, house.folder / "nas")
+    wait_in_step(laptop, desk, nas)
+    laptop.stop()
+    remove(desk, laptop)
+    wait_until(lambda: standing(nas, laptop)["is_removed"])
+    if is_upgraded:
+        nas.stop()
+        nas = TODAY.serve(ending, nas.home)
+    with desk.standing_still(), nas.standing_still():
+        remove(start(laptop), desk)
+
+    if is_upgraded:
+        wait_until(lambda: causes(laptop) and "has itself removed desk" in causes(nas))
+        assert standing(nas, laptop)["is_removed"]
+    else:
+        wait_until(lambda: causes(laptop) and "laptop removed this" in causes(desk))
