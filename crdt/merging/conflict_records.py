@@ -13,7 +13,7 @@ import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -68,6 +68,10 @@ class ConflictRecord(msgspec.Struct, frozen=True):
         conflicts.
         """
         return CONFLICT + _hash(f"{self.part} {self.hash} {salt}")
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the record as it stands in a node's metadata."""
+        return msgspec.json.decode(msgspec.json.encode(self), type=dict[str, Any])
 
 
 class ConflictText:
@@ -171,9 +175,47 @@ def as_stale(merged: MergedText, saved: str) -> MergedText:
         return merged
     found = [*differences(merged.text, saved)]
     if len(found) <= MAX_RECORDS:
-        others = [e for e in found if not any(_meet(e, c) for c in merged.conflicts)]
-        found = [*merged.conflicts, *others]
+        found = [*_with_differences(merged, found)]
     return merged._replace(conflicts=tuple(sorted(found)))
+
+
+def _with_differences(
+    merged: MergedText, found: Sequence[TextConflict]
+) -> Iterator[TextConflict]:
+    """Yield a merge's conflicts and `found` differences. Conflicts that overlap a
+    difference, and do not offer all of it, become one conflict with it.
+    """
+    text, own = with_line_end(merged.text), {*merged.conflicts}
+    for group in _overlapping([*merged.conflicts, *found]):
+        start, end = group[0].start, max(each.end for each in group)
+        passage = text[start:end]
+        conflicts = [each for each in dict.fromkeys(group) if each in own]
+        others = [each for each in group if each not in own]
+        first, second = (_side_at(passage, start, conflicts, e) for e in (0, 1))
+        saved = _side_at(passage, start, others, 1)
+        if conflicts and others and saved.split() != second.split():
+            yield TextConflict(start, passage, (first, saved), conflicts[0].authors)
+        else:
+            yield from conflicts or others
+
+
+def _side_at(
+    passage: str, start: int, conflicts: Iterable[TextConflict], side: int
+) -> str:
+    """Return the passage at the offset `start` with one side of each conflict in it."""
+    inner = [each._replace(start=each.start - start) for each in conflicts]
+    return with_side(passage, inner, side)
+
+
+def _overlapping(conflicts: Iterable[TextConflict]) -> list[list[TextConflict]]:
+    """Group conflicts whose passages overlap, in the order of the text."""
+    groups, end = list[list[TextConflict]](), 0
+    for each in sorted(conflicts):
+        if each.start >= end:
+            groups.append([])
+        groups[-1].append(each)
+        end = max(end, each.end)
+    return groups
 
 
 def with_alternative(merged: MergedText, other: MergedText) -> MergedText:
@@ -188,10 +230,14 @@ def with_alternative(merged: MergedText, other: MergedText) -> MergedText:
     else:
         choices = (with_side(other.text, other.conflicts, side) for side in (0, 1))
         found = [e for each in choices for e in differences(merged.text, each)]
-    conflicts = [*merged.conflicts]
+    conflicts, shown = [*merged.conflicts], {*merged.text.splitlines()}
+    shown.update(*(side.splitlines() for each in conflicts for side in each.sides))
     for each in dict.fromkeys(found):
-        if len(found) > MAX_RECORDS or not any(_meet(each, e) for e in conflicts):
+        lines = {line for side in each.sides for line in side.splitlines()}
+        is_due = len(found) > MAX_RECORDS or not lines <= shown
+        if is_due or not any(_meet(each, e) for e in conflicts):
             conflicts.append(each)
+            shown |= lines
     return merged._replace(conflicts=tuple(sorted(conflicts)))
 
 

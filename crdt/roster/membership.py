@@ -273,7 +273,7 @@ def ignored_removals(
                 and roster.removers(statement.author)
             ):
                 verify_statement(statement)
-                found.add((statement.author, statement.body.device))
+                found.add((statement.author, DeviceId(statement.body.device)))
     return found
 
 

@@ -52,7 +52,7 @@ def record_conflicts(
     found = (text.record(each, kind, part) for each in merged.conflicts[:MAX_RECORDS])
     known = written_metadata(batch.node_entries(node.key))
     new = {
-        name: msgspec.json.decode(msgspec.json.encode(replace(record, late=late)))
+        name: replace(record, late=late).as_json()
         for record in filter(None, found)
         if (name := record.name(node.version if salt is None else salt)) not in known
     }

@@ -60,6 +60,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Of a restored folder: whether the person had paused it before the backup."""
     is_removed: bool = False
     """Whether only its baseline is kept, in case the person adds it again."""
+    backup_ms: int = 0
+    """If it is the very folder of a restored backup: the newest time of a file then."""
 
 
 YOUNG: Final = -1

@@ -45,6 +45,7 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
         added,
         mark=former.mark,
         is_joining=former.is_joining,
+        backup_ms=former.backup_ms,
         added_ms=former.added_ms,
         shared_paths=former.shared_paths,
         inner_mounts=former.inner_mounts,

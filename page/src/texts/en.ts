@@ -793,7 +793,7 @@ export const en = {
     persons: (count: number) => (count === 1 ? "one person" : `${count} people`),
     makeTicket: "Create invitation",
     ticket: "Invitation",
-    ticketIsGood: (persons: string) => `It admits ${persons}, while this computer is on.`,
+    ticketIsGood: (persons: string) => `It admits ${persons}. Without a relay, this computer must be on for that.`,
     anotherTicket: "New invitation",
     leave: "Leave",
     leaveMeans: "Leaving is permanent, and your posts disappear from the circle.",
@@ -1716,7 +1716,7 @@ export const en = {
       member: "Your name in the space",
       action: "Create",
       relays: (names: string) => `Sync it through my relay, ${names}. The members learn that address.`,
-      noRelay: (names: string) => `The relay ${names} was not added. Add it with its access code, under Advanced in its space settings.`,
+      noRelay: (names: string) => `The relay ${names} was not added. Add it with its access code, under Away from home in its space settings.`,
     },
     share: {
       title: (folder: string) => `Share “${folder}”`,

@@ -19,6 +19,8 @@ from itertools import combinations
 
 from tests.support.household.notes import File, dose_of, own_lines
 
+LOSSES = ("text: a line is lost", "identity: no file")
+
 
 class BrokenLawError(AssertionError):
     """`symptom` is the name of a law, a colon, and the way in which it is broken."""

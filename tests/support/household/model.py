@@ -254,10 +254,15 @@ class Model:
             for path, text in sorted(view.files.items()):
                 files[self.note_in(path, text)].append(File(person, path, text))
         self._find_contested_names()
-        assigned = {}
+        assigned, errors = {}, []
         for note in sorted({*files, *(each.note for each in self._histories)}):
-            if not is_secret(note):
-                assigned |= self._check_note(note, files[note], views)
+            try:
+                if not is_secret(note):
+                    assigned |= self._check_note(note, files[note], views)
+            except BrokenLawError as error:
+                errors.append(error)
+        if errors:  # a lesser fault of another note must not hide a loss
+            raise min(errors, key=lambda each: each.symptom not in laws.LOSSES)
         for folder in sorted(self._shared_folders):
             ada, bob = (_below(each.files, folder) for each in views.values())
             differing = sorted(ada.items() ^ bob.items())

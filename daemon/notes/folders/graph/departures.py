@@ -21,7 +21,7 @@ from crdt.graph.origin import (
     item_in,
     origin_of,
 )
-from crdt.graph.records import Node
+from crdt.graph.records import Metadata, Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_key
@@ -148,9 +148,9 @@ class Successors:
         self._linker, self._replica, self._now_ms = linker, linker.replica, now_ms
         self._notes: dict[str, SourceNotes] = {}
 
-    def merge(self, key: NodeKey, edit: Edit) -> bool:
+    def merge(self, key: NodeKey, edit: Edit, own: Metadata | None = None) -> bool:
         """Merge an edit into a note, as if its file had got it; return whether that
-        was possible. Repeating it changes nothing.
+        was possible. Repeating it changes nothing. `own` is internal metadata.
         """
         node = visible_node(self._replica, key)
         origin = None if node is None else origin_of(node)
@@ -158,7 +158,9 @@ class Successors:
             return False
         notes = self._notes_of(origin.source)
         try:
-            taken = notes.take(ArchivedFile(origin.item, edit.content))
+            taken = notes.take(
+                ArchivedFile(origin.item, edit.content), lambda _: own or {}
+            )
             said = notes.said(ArchivedFile(origin.item, edit.base), taken)
         except RefusedError:
             return False

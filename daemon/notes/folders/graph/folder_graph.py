@@ -13,6 +13,7 @@ from typing import Final, TypeVar
 from msgspec.structs import replace
 
 from crdt.graph.commands import (
+    CompareSave,
     DeleteNode,
     Executable,
     KeepSubtopics,
@@ -28,6 +29,7 @@ from crdt.graph.origin import (
     is_mixture,
     moved_to,
 )
+from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import item_keys
@@ -47,7 +49,7 @@ from crdt.store.sources.notes_folders import (
     update_notes_folder,
 )
 from daemon.attachments.editor_files import is_editor_key
-from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note, text_of
 from daemon.formats.records import ExportedNode
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.ignored_files import IgnoredFiles
@@ -141,7 +143,7 @@ class FolderGraph:
             adopt_exported(self._in_owner, self._source, disk)
         self.pair_old_copies(disk, disk.scan(is_synced))
         restored.complete(self._source.folder)
-        self._update(is_joining=False, inode=disk.check())
+        self._update(is_joining=False, inode=disk.check(), backup_ms=restored.backup_ms)
 
     def pair_old_copies(
         self,
@@ -191,10 +193,12 @@ class FolderGraph:
 
         self._in_owner(delete)
 
-    def merge(self, key: NodeKey, edit: Edit) -> bool:
-        """Merge an edit into a note; return whether that was possible."""
+    def merge(self, key: NodeKey, edit: Edit, own: Metadata | None = None) -> bool:
+        """Merge an edit and `own` metadata into a note; return whether that worked."""
         linker, now_ms = self._source.linker, self.wall_ms()
-        return self._in_owner(lambda e: Successors(linker(e), now_ms).merge(key, edit))
+        return self._in_owner(
+            lambda e: Successors(linker(e), now_ms).merge(key, edit, own)
+        )
 
     def read(self, question: Callable[[Replica], Answer]) -> Answer:
         return self._in_owner(question)
@@ -362,6 +366,7 @@ class FolderGraph:
             for key in writable:
                 if key in agreed and (note := current(key)):
                     self._names(replica).relabel(note, agreed[key], self._source.folder)
+                    self._compare_save(replica, agreed[key])
             files = adopted(replica, self._source.name, writable)
             if files:
                 replica.apply(files, self.wall_ms())
@@ -376,6 +381,23 @@ class FolderGraph:
             return notes
 
         return self._in_owner(write)
+
+    def _compare_save(self, replica: Replica, entry: BaselineEntry) -> None:
+        """List the changes that a file lacks, if it was saved between a backup and
+        its restore.
+        """
+        since_ms, saved_ms = self._settings.backup_ms, entry.file.time_ns // 1_000_000
+        is_between = 0 < since_ms < saved_ms <= self._settings.added_ms
+        if is_between and (saved := self._source.content(replica, entry)):
+            note = text_of(saved)
+            command = CompareSave(
+                key=entry.node,
+                front=note.front,
+                text=note.body,
+                since_ms=since_ms,
+                saved_ms=saved_ms,
+            )
+            replica.apply([command], self.wall_ms(), UNDO_REQUEST)
 
     def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
         """Return the entries whose nodes match their files, with `state` filled in."""

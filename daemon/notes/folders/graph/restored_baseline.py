@@ -8,12 +8,13 @@ The files may have synced on after the backup, so any entry may be outdated. Rul
    restores a backup to get files back.
 3. A later version of a note is the base of its file only if the file has each of its
    changes since the backup. Else a merge could delete lines that the file never had.
+4. A change that arrives later is compared with the file by `CompareSave`.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import takewhile
-from typing import Protocol, TypeVar
+from typing import Final, Protocol, TypeVar
 
 from crdt.graph.origin import item_in
 from crdt.ids import NodeKey
@@ -68,6 +69,9 @@ class RestoredBaseline:
         marks = {each.node: disk.mark(each.path) for each in entries}
         has_same_file = any(each.file.is_renamed(marks[each.node]) for each in entries)
         self._is_original = has_same_file and inode == disk.check() != 0
+        times = (each.file.time_ns // 1_000_000 for each in entries)
+        self.backup_ms: Final = max(times, default=0) if self._is_original else 0
+        """The newest time of a file in the backup; 0 for a copy of the folder."""
         self._saved_ms = {
             each: mark.time_ns // 1_000_000
             for each in entries

@@ -17,6 +17,7 @@ Rules of this file:
 4. A save reverts a change if, at that place, it is nearer to the former text. It may
    revert blank lines and a typo, and overwrite a few words together with the older
    words that they replaced or extended.
+5. A save that only a single line excuses wins, but what it lacks is listed.
 """
 
 import re
@@ -100,6 +101,26 @@ def is_blind_edit(saved: bytes, held: bytes, base: bytes) -> bool:
         or _has_removed_line(note)
         or any(each.saved == each.old for each in _passages(note))
     )
+
+
+def is_in_doubt(
+    saved: bytes, held: bytes, base: bytes, is_elsewhere: Callable[[str], bool]
+) -> bool:
+    """Whether a save lacks a line that the change from `base` to `held` added, and has
+    just one trace of that change. Two people may have typed that one.
+    """
+    note = _Versions(_text(base), _text(held), _text(saved))
+    missing = _lines(note.new) - _lines(note.old) - _lines(note.saved)
+    return (
+        _traces(note, is_elsewhere) == 1
+        and not any(map(is_elsewhere, missing))
+        and any(_is_nearer_to_old(e) and _lacks_lines(e) for e in _passages(note))
+    )
+
+
+def _lacks_lines(passage: "_Versions") -> bool:
+    new, saved = (len(e.strip().splitlines()) for e in (passage.new, passage.saved))
+    return new > saved
 
 
 def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:

@@ -38,6 +38,7 @@ from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.save_base import (
     added_lines,
     is_blind_edit,
+    is_in_doubt,
     text_before,
 )
 from daemon.notes.folders.in_owner import InOwner
@@ -87,11 +88,15 @@ class StaleSaves:
         agreed, saved = read.agreed, read.content
         if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
             return SaveOrigin(held)
+
+        def is_elsewhere(line: str) -> bool:
+            return self._added_ms.get(hash(line), 0) > last_ms
+
         base_among = partial(
             text_before,
             saved,
             held,
-            is_elsewhere=lambda line: self._added_ms.get(hash(line), 0) > last_ms,
+            is_elsewhere=is_elsewhere,
             is_usual=partial(_is_usual, replica),
         )
         recent = self._former(replica, read, OPEN_MS)
@@ -105,6 +110,9 @@ class StaleSaves:
             if self._count_repeat(agreed.node, read) <= MAX_REPEATS:
                 return SaveOrigin(saved)
             return SaveOrigin(held, _dropped(saved, saved, held, ()) or ())
+        is_new = bool(recent) and saved not in recent
+        if is_new and is_in_doubt(saved, held, recent[0], is_elsewhere):
+            return SaveOrigin(held, _dropped(recent[0], saved, held, listed) or ())
         base = held if former == recent else base_among(former)
         if base == held or not is_blind_edit(saved, held, base):
             return SaveOrigin(held)
@@ -221,7 +229,7 @@ def _dropped(
     size = len(msgspec.json.encode((*records, *listed)))
     if len(records) > MAX_RECORDS or size > MAX_RECORD_BYTES:
         return None
-    return [msgspec.json.decode(msgspec.json.encode(each)) for each in records]
+    return [each.as_json() for each in records]
 
 
 def _records(

@@ -1,23 +1,23 @@
-"""Keeps the baseline of each file when its folder is unshared, or shared again.
+"""Keeps the baseline of each file when its folder is unshared.
 
 Rules of this file:
 
 1. The vault gets the text that was last synced with the space, as a note with an
    `Ancestry`. Any later change of the file is an ordinary change.
 2. A note that another computer has made is found by its ancestry, wherever it is now.
-   The base of the merge is the newest version that both computers had.
+   It gets the changes since the newest version that both computers had.
 3. A file without such a version has no base. Its differences become conflicts.
 4. Every step can be repeated after a crash.
 """
 
-from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import dropwhile, islice
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.graph.ancestry import (
     MAX_VERSIONS,
@@ -27,9 +27,10 @@ from crdt.graph.ancestry import (
     with_ancestry,
 )
 from crdt.graph.commands import PutBody, text_tag
-from crdt.graph.origin import became, is_erased, item_tag, origin_of
+from crdt.graph.origin import became, is_erased, item_tag
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import read_items
 from crdt.replica.replica import Replica
@@ -43,6 +44,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note, text_of
 from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
@@ -123,7 +125,10 @@ def take_over(
     inherited = [path for path, each in notes.items() if each.node in heirs]
     written = {each.node: each for each in vault.load()}
     for paths in in_groups(inherited):
-        based = [_based(e, *heirs[notes[e].node], versions(notes[e])) for e in paths]
+        based = [
+            _caught_up(vault, path, *heirs[notes[path].node], versions(notes[path]))
+            for path in paths
+        ]
         vault.save_bases(based)
         # A note that has left the folder has got a second file here meanwhile.
         for second in filter(None, (written.get(each.node) for each, _ in based)):
@@ -204,12 +209,40 @@ def _versions(folder: UnsharedFolder, entry: BaselineEntry) -> list[bytes]:
     return folder.in_owner(find)
 
 
-def _based(
+def based_on_ancestor(
     path: str, node: Node, ancestry: Ancestry, contents: Sequence[bytes]
 ) -> BasedFile:
+    """Pair a file with a node. Its base is the ancestor's newest of `contents`."""
     known = {_tag_of(each): each for each in contents}
     base = next((known[tag] for tag in ancestry.versions if tag in known), None)
     return based_file(node, path, base)
+
+
+def _caught_up(
+    vault: FolderGraph,
+    path: str,
+    node: Node,
+    ancestry: Ancestry,
+    contents: Sequence[bytes],
+) -> BasedFile:
+    """Give a personal note the changes that only this computer had from the space, and
+    pair it with its file. `contents` are the `_versions` of that file.
+
+    The ancestry records them. Else, when the folder is shared again, they would count
+    as the members' edits, and win over a later edit that takes them back.
+    """
+    entry, base = based_on_ancestor(path, node, ancestry, contents)
+    if base is None or base == contents[0]:
+        return entry, base
+    present = vault.read(lambda replica: next(past_contents(replica, node.key)))
+    common = [contents[0]] * _is_version(base, ancestry.versions[0])
+    if not common and _is_version(present, ancestry.versions[0]):
+        texts = (each.decode(errors="replace") for each in (base, present, contents[0]))
+        common = [merge_texts(*texts).text.encode()]  # as the space has merged them
+    tags = [*map(_tag_of, common), *ancestry.versions][:MAX_VERSIONS]
+    own = with_ancestry(replace(ancestry, versions=tags))
+    is_merged = vault.merge(node.key, Edit(base, contents[0]), own)
+    return based_file(node, path, contents[0] if is_merged else base)
 
 
 def _add_notes(
@@ -236,36 +269,3 @@ def _add_notes(
             vault.intake.take([*read_notes(paths)], paired=())
     finally:
         vault.expect((), entries)
-
-
-def personal_ancestries(
-    replica: Replica, vault: int, path: str, space: str
-) -> dict[str, Ancestry]:
-    """Return, by relative path, the `Ancestry` of each note below `path` that was
-    unshared from `space`. `vault` is the notes folder's row id.
-    """
-    return {
-        entry.path.removeprefix(f"{path}/"): found
-        for entry in replica.read_store(partial(read_agreed, folder=vault))
-        if entry.path.startswith(f"{path}/") and entry.file != IGNORED
-        if (node := any_node(replica, entry.node)) and (found := ancestry_of(node))
-        if found.space == space
-    }
-
-
-def sources_of(replica: Replica, ancestries: Iterable[Ancestry]) -> Counter[str]:
-    """Count the ancestor notes in the shared space by their source."""
-    nodes = filter(None, (any_node(replica, each.key) for each in ancestries))
-    return Counter(each.source for each in map(origin_of, nodes) if each)
-
-
-def shared_bases(
-    replica: Replica, source: str, ancestries: Mapping[str, Ancestry]
-) -> list[BasedFile]:
-    """Pair files that are shared again with their former nodes and merge bases."""
-    return [
-        _based(path, node, each, [*past_contents(replica, each.key)])
-        for path, each in ancestries.items()
-        if (node := any_node(replica, each.key)) and not is_erased(node)
-        if (origin := origin_of(node)) and origin.source == source
-    ]

@@ -17,6 +17,7 @@ from crdt.store.sources.notes_folders import NotesFolder, write_notes_folder
 from daemon.notes.folders.graph import save_base
 from daemon.notes.folders.graph.save_base import text_before
 from daemon.notes.folders.graph.stale_saves import LATE_MS, MAX_REPEATS, OPEN_MS
+from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
 from tests.support.replicas.remains import in_device
 
@@ -606,3 +607,32 @@ def test_a_late_save_does_not_win_over_more_than_a_conflict_can_hold(two):
     save_late(two, "Today\nTea\n", "Tea\n", text)
 
     assert two[0].read()["tea.md"] == f"Today\n{text}" == two[1].read()["tea.md"]
+
+
+def test_a_line_that_both_may_have_typed_deletes_no_other_one_unseen(two):
+    """The save may also be a deletion. So it wins, with a conflict."""
+    arrive(two, "- tea\n", "- tea\n- oat milk\n- insulin\n")
+
+    two[0].write("tea.md", "- tea\n- oat milk\n")
+    exchange(*two)
+
+    assert two[1].read() == {"tea.md": "- tea\n- oat milk\n"}
+    two[1].keep("first")
+    exchange(*two)
+    assert two[0].read() == {"tea.md": "- tea\n- oat milk\n- insulin\n"}
+
+
+def test_a_conflict_beside_a_lacking_change_hides_nothing_of_the_save(two):
+    """The save deletes a line that is edited just then, and has an old value below."""
+    text = "{}Give {} ml.\n\nCall the vet.\n".format
+    arrive(two, text("Bring 1 towel.\n", 2), text("Bring 1 towel.\n", 3))
+    two[1].write("tea.md", text("Bring 4 towel.\n", 3))
+    two[1].settle()
+
+    two[0].write("tea.md", text("", 2))
+    give(two[1].device, two[0].device)
+    exchange(*two)
+
+    two[1].keep("second")
+    exchange(*two)
+    assert two[0].read() == {"tea.md": text("", 2)}
