@@ -12,7 +12,7 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from itertools import islice
+from itertools import count, islice
 from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
@@ -135,6 +135,17 @@ class ConflictText:
             (min(top, at), max(bottom, at + 1)) for at in nearest if at is not None
         ]
         return min(spans, key=lambda e: e[1] - e[0], default=(0, len(self._lines)))
+
+
+def by_name(records: Iterable[ConflictRecord], salt: int) -> dict[str, ConflictRecord]:
+    """Return records by their names. Two conflicts can have one passage, such as a
+    changed line and a line that is missing above it; the second gets the next salt.
+    """
+    named: dict[str, ConflictRecord] = {}
+    for record in dict.fromkeys(records):
+        names = map(record.name, count(salt))
+        named[next(each for each in names if each not in named)] = record
+    return named
 
 
 def records_in(metadata: Metadata) -> dict[str, ConflictRecord]:

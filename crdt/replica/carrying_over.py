@@ -315,6 +315,19 @@ class UpgradedDevice(FormerDevice):
         return _Versions(before, written, present)
 
 
+def former_device(
+    connection: Connection, identity: Identity, keys: SpaceKeys
+) -> FormerDevice:
+    """Return the reader of a store that belonged to a member of the same space.
+
+    If a thief has split the device, its changes have got other client ids. Then all its
+    content counts as its own.
+    """
+    query = "SELECT 1 FROM renamed WHERE device = ?"
+    was_split = connection.execute(query, (OWN_DEVICE,)).get is not None
+    return (UpgradedDevice if was_split else FormerDevice)(connection, identity, keys)
+
+
 def _units(text: str) -> int:
     """Return the length of a text in the clocks of Yjs."""
     return len(text.encode("utf-16-le")) // 2

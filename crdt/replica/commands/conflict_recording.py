@@ -14,6 +14,7 @@ from crdt.merging.conflict_records import (
     ConflictKind,
     ConflictText,
     NotePart,
+    by_name,
     open_conflicts,
     records_in,
     with_side,
@@ -50,11 +51,12 @@ def record_conflicts(
         return
     text = ConflictText(batch.text(number) if part == "text" else front_of(node))
     found = (text.record(each, kind, part) for each in merged.conflicts[:MAX_RECORDS])
+    named = by_name(filter(None, found), node.version if salt is None else salt)
     known = written_metadata(batch.node_entries(node.key))
     new = {
         name: replace(record, late=late).as_json()
-        for record in filter(None, found)
-        if (name := record.name(node.version if salt is None else salt)) not in known
+        for name, record in named.items()
+        if name not in known
     }
     metadata = _without_settled(batch, number, node.metadata) | new
     size = len(msgspec.json.encode(records_in(metadata)))

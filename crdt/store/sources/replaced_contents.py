@@ -8,6 +8,8 @@ So they are deleted with their agreement or folder.
 """
 
 from collections.abc import Iterable
+from itertools import groupby
+from operator import itemgetter
 from typing import Final
 
 import apsw
@@ -25,6 +27,7 @@ _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
 _CHECKS: Final = 32
 """Average number of size checks before a note's contents reach `_MOST_BYTES`."""
+_LAST_KEPT: Final = 4
 _IS_REPLACED: Final = f"length(digest) > {DIGEST_BYTES}"
 _TIME: Final = f"substr(digest, {DIGEST_BYTES + 1})"
 _OF_NOTE: Final = f"FROM agreed_content WHERE note = {NOTE_ID} AND {_IS_REPLACED}"
@@ -97,20 +100,32 @@ def forget_replaced(
 
 
 def expired_replaced(
-    connection: apsw.Connection, folder: int, until_ms: int, ends_until_ms: int
+    connection: apsw.Connection,
+    folder: int,
+    until_ms: int,
+    likely_until_ms: int,
+    lasting_ms: int,
 ) -> list[int]:
-    """Return the rows of the contents that were replaced until a time. For the first
-    and the last content of each note, that time is `ends_until_ms`.
+    """Return the rows of the contents that were replaced until a time.
+
+    That time is `likely_until_ms` for those that an editor is likely to have: a note's
+    first one, its last few, and each that stayed in the file for `lasting_ms`.
     """
     rows = connection.execute(
-        f"SELECT row FROM (SELECT rowid AS row, {_TIME} AS time,"
-        " rowid IN (min(rowid) OVER own, max(rowid) OVER own) AS is_end"
-        f" FROM agreed_content WHERE {_IS_REPLACED}"
+        f"SELECT note, rowid, {_TIME} FROM agreed_content WHERE {_IS_REPLACED}"
         " AND (SELECT folder FROM agreed_note WHERE id = note) = ?"
-        " WINDOW own AS (PARTITION BY note)) WHERE time <= iif(is_end, ?, ?)",
-        (folder, _time(ends_until_ms), _time(until_ms)),
+        " ORDER BY note, rowid",
+        (folder,),
     )
-    return [row for (row,) in rows]
+    expired = []
+    for _, group in groupby(rows, itemgetter(0)):
+        times = [(row, int.from_bytes(time)) for _, row, time in group]
+        for at, (row, time_ms) in enumerate(times):
+            has_lasted = at == 0 or time_ms - times[at - 1][1] >= lasting_ms
+            is_likely = has_lasted or at >= len(times) - _LAST_KEPT
+            if time_ms <= (likely_until_ms if is_likely else until_ms):
+                expired.append(row)
+    return expired
 
 
 def delete_replaced(connection: apsw.Connection, rows: Iterable[int]) -> None:

@@ -18,7 +18,7 @@ import msgspec
 
 from crdt.errors import StoreError
 from crdt.ids import DeviceId, parse_id
-from crdt.replica.carrying_over import FormerDevice, UpgradedDevice
+from crdt.replica.carrying_over import FormerDevice, UpgradedDevice, former_device
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
@@ -128,5 +128,5 @@ class CarryingOver(msgspec.Struct, frozen=True):
         database = stack.enter_context(Database(folder, self.key.key))
         held = load_secrets(database.writer)
         is_member = held.keys.space == self.owner.replica.keys.space
-        kind = FormerDevice if is_member else UpgradedDevice
+        kind = former_device if is_member else UpgradedDevice
         return kind(database.writer, held.identity, held.keys)

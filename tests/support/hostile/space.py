@@ -27,7 +27,7 @@ from crdt.errors import ConflictError
 from crdt.graph.commands import Executable
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
-from crdt.replica.carrying_over import FormerDevice
+from crdt.replica.carrying_over import former_device
 from crdt.replica.replica import Replica
 from crdt.roster.authoring import add
 from crdt.roster.membership import ignored_removals
@@ -183,7 +183,7 @@ class HostileSpace:
         self.ask(device, lambda replica: replica.seal())
         self.ask(device, lambda replica: replica.freeze())
         with closing(device.database.reader()) as store:
-            former = FormerDevice(store, device.identity, device.replica.keys)
+            former = former_device(store, device.identity, device.replica.keys)
             steps = 1
             while self.ask(
                 newcomer,

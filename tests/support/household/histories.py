@@ -166,8 +166,10 @@ class History:
         last, result = writers[-1], writers[-1].writes(line)
 
         def is_undone(computer):
-            own = [each.writes(line) for each in writers if each.computer == computer]
-            return own[0] != own[-1]
+            own = [each for each in writers if each.computer == computer]
+            # To leave a line of a conflict as it is, is no change that could be undone.
+            first = next((e for e in own if line in e.added | e.removed), own[-1])
+            return first.writes(line) != own[-1].writes(line)
 
         opposed = [
             each

@@ -16,9 +16,9 @@ from functools import partial
 from itertools import takewhile
 from typing import Final, Protocol, TypeVar
 
-from crdt.graph.origin import item_in
+from crdt.graph.origin import became, is_erased, item_in
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import visible_node
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import IGNORED, UNMARKED, BaselineEntry
@@ -98,6 +98,16 @@ class RestoredBaseline:
             files = self._disk.contents([each.path for each in group], MAX_NOTE_BYTES)
             graph.save_bases(graph.read(partial(self._later_bases, group, files)))
 
+    def saved_later(self) -> set[str]:
+        """Return the files that were saved after the last edit of their notes, which
+        have left or were deleted since. Such a file is no old copy, whatever its text.
+        """
+        found = set[str]()
+        for group in in_groups([*self._saved_ms] if self._is_original else []):
+            files = self._disk.contents([each.path for each in group], MAX_NOTE_BYTES)
+            found |= self._graph.read(partial(self._saved_later, group, files))
+        return found
+
     def complete(self, folder: int) -> None:
         """Store the entries of deleted files, and the texts that edited ones had.
 
@@ -122,6 +132,21 @@ class RestoredBaseline:
                     add_replaced(store, folder, each.node, content, time_ms)
 
         graph.read(lambda replica: replica.write_store(keep_texts))
+
+    def _saved_later(
+        self,
+        entries: Sequence[BaselineEntry],
+        files: Mapping[str, bytes],
+        replica: Replica,
+    ) -> set[str]:
+        return {
+            entry.path
+            for entry in entries
+            if (node := any_node(replica, entry.node)) and node.deleted_ms is not None
+            if not (became(node) or is_erased(node))
+            if self._saved_ms[entry] > node.updated_ms
+            if files.get(entry.path) != next(past_contents(replica, node.key))
+        }
 
     def _later_bases(
         self,

@@ -174,15 +174,15 @@ class StaleSaves:
 
     def expire(self) -> None:
         """Drop replaced texts and added lines older than `OPEN_MS`, at most once in
-        that interval. Two texts of each note stay for `LATE_MS`. Call only when no file
-        awaits reading.
+        that interval. The texts that an editor is likely to have stay for `LATE_MS`.
+        Call only when no file awaits reading.
         """
         until_ms = self._wall_ms() - OPEN_MS
         if abs(until_ms - self._expired_ms) < OPEN_MS:
             return
         self._expired_ms = until_ms
         self._added_ms = {e: ms for e, ms in self._added_ms.items() if ms > until_ms}
-        place = self._source.folder, until_ms, until_ms + OPEN_MS - LATE_MS
+        place = self._source.folder, until_ms, until_ms + OPEN_MS - LATE_MS, OPEN_MS
 
         def expire(replica: Replica) -> None:
             if rows := replica.read_store(lambda e: expired_replaced(e, *place)):

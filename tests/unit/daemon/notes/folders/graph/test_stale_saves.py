@@ -636,3 +636,29 @@ def test_a_conflict_beside_a_lacking_change_hides_nothing_of_the_save(two):
     two[1].keep("second")
     exchange(*two)
     assert two[0].read() == {"tea.md": text("", 2)}
+
+
+def test_a_late_save_lists_a_line_that_arrived_at_an_open_conflict(two):
+    """Both conflicts are found by the same line."""
+    save_late(two, "Give 2 ml.\nRest.\n", "Give 2 ml.\n", "Give 3 ml.\n")
+    assert len(two[0].conflicts()) == 1
+
+    arrival = "Shake the bottle.\nGive 2 ml.\nRest.\n"
+    save_late(two, "Give 2 ml.\nRest.\nDrink.\n", arrival)
+
+    assert len(two[0].conflicts()) == 2
+
+
+def test_a_late_save_lists_all_lines_since_a_text_that_lasted(two):
+    """The editor has loaded neither the first of the week's texts nor a last one."""
+    lines = "Tea\nMilk\nRice\nPlums\nSalt\nBread\nSoap\nOil\n".splitlines(keepends=True)
+    for count in range(1, len(lines) + 1):
+        two[1].write("tea.md", "".join(lines[:count]))
+        exchange(*two)
+        two[0].device.now_ms += 2 * OPEN_MS * (count == 2)
+
+    save_late(two, "Today\nTea\nMilk\n")
+    two[0].keep("first")
+    exchange(*two)
+
+    assert two[1].read() == {"tea.md": "Today\n" + "".join(lines)}
