@@ -52,7 +52,13 @@ from daemon.notes.folders.moved_files import (
 )
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import FileAction, MoveFile, TakeFile
+from daemon.notes.folders.reconcile.actions import (
+    FileAction,
+    MoveFile,
+    RemoveFile,
+    RemoveNode,
+    TakeFile,
+)
 from daemon.notes.folders.reconcile.guard import (
     DeletionGuard,
     GoneFiles,
@@ -470,7 +476,8 @@ class FolderCycle:
         )
         new = (e for at, e in files.items() if e and at not in self._baseline.paths)
         self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
-        self.saves.note_renamed(e.node for e in actions if isinstance(e, MoveFile))
+        leaving = MoveFile, RemoveFile, RemoveNode
+        self.saves.note_leaving(e.node for e in actions if isinstance(e, leaving))
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
         self._queue(then, files)
         held = (path for path, why in then.left_out.items() if why == ERASED)

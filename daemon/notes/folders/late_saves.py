@@ -18,6 +18,7 @@ from crdt.graph.ancestry import MAX_VERSIONS
 from crdt.graph.origin import item_in, moved_to
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
@@ -59,7 +60,7 @@ class LateSaves:
     def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
         self._disk, self._graph, self._baseline = disk, graph, baseline
         self._renamed: dict[str, tuple[NodeKey, int]] = {}
-        """The paths that notes have left because of other devices, with the times."""
+        """The paths that notes have left, with the times."""
         self._paired: set[NodeKey] = set()
         self._forwarded: dict[str, tuple[str, int]] = {}
 
@@ -69,8 +70,8 @@ class LateSaves:
         since_ms, found = self._graph.wall_ms() - DAY_MS, [*self._forwarded.items()]
         return {path: to for path, (to, time_ms) in found if time_ms > since_ms}
 
-    def note_renamed(self, keys: Iterable[NodeKey]) -> None:
-        """Record that the daemon is about to move the files of some notes."""
+    def note_leaving(self, keys: Iterable[NodeKey]) -> None:
+        """Record that some notes are about to leave the paths of their files."""
         now_ms, entries = self._graph.wall_ms(), self._baseline.entries
         if new := {
             entries[e].path: (e, now_ms) for e in keys if is_note(entries[e].path)
@@ -136,12 +137,11 @@ class LateSaves:
     ) -> set[NodeKey]:
         """Take the new files at the `paths`, by item, of notes in other spaces."""
         graph, keys = self._graph, set[NodeKey]()
-        find = partial(trashed_at, source=graph.source, items=[*paths])
-        for node in graph.read(lambda replica: replica.read_store(find)):
+        for path, node in graph.read(partial(self._former_nodes, paths)).items():
             is_recent = node.updated_ms > graph.wall_ms() - LATE_MS
             if moved_to(node) is None or not is_recent:
                 continue
-            saved = self._content(path := paths[item_in(node.metadata) or ""])
+            saved = self._content(path)
             versions = graph.read(partial(last_contents, key=node.key))
             if node.key in self._baseline.entries or not _is_save_of(saved, versions):
                 continue
@@ -158,6 +158,16 @@ class LateSaves:
                 self._paired.add(node.key)
                 keys.add(node.key)
         return keys
+
+    def _former_nodes(
+        self, paths: Mapping[str, str], replica: Replica
+    ) -> dict[str, Node]:
+        """Return the nodes that last had some `paths`, also under a later name."""
+        left = ((e, self._renamed[e][0]) for e in paths.values() if e in self._renamed)
+        found = {path: node for path, key in left if (node := any_node(replica, key))}
+        find = partial(trashed_at, source=self._graph.source, items=[*paths])
+        trashed = (e for e in replica.read_store(find) if moved_to(e) is not None)
+        return found | {paths[item_in(e.metadata) or ""]: e for e in trashed}
 
     def _content(self, path: str) -> bytes:
         return self._disk.contents([path], MAX_NOTE_BYTES).get(path, b"")

@@ -39,6 +39,7 @@ class Computer:
         self.returns = 0
         """How often it has come back from being off or apart."""
         self.backup_knows_other = self.backup_knows_sharing = self.has_ignored = False
+        self.backup_is_paused = False
         self.loaded, self.committed = {}, {}
         """The texts that its editor has, and those of its last commit in git."""
         self.left_out = set()

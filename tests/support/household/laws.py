@@ -62,12 +62,12 @@ class Found:
         return any(len(self.of(each.person)) > 1 for each in self.files)
 
 
-def check_nothing_lost(history, found):
+def check_nothing_lost(history, found, symptom="text: a line is lost"):
     """Each line is in some file or conflict, unless a person deleted it."""
     deleted = (each.before.lines for each in history.edits if each.is_deletion)
     needed = {*filter(history.has_line, history.lines)}.difference(*deleted)
     lost = needed.difference(found.disputed, *(each.lines for each in found.files))
-    require(not lost, "text: a line is lost", f"{own_lines(sorted(lost))} of {found}")
+    require(not lost, symptom, f"{own_lines(sorted(lost))} of {found}")
 
 
 def check_text(history, found):
@@ -109,7 +109,7 @@ def _check_merged(history, found, file):
         if line in file.lines:
             require(wanted is not False, "text: a line is back", detail)
         elif not is_erased:
-            require(wanted is not True, "text: a line is lost", detail)
+            require(wanted is not True, "text: a file lacks a line", detail)
     seen = [{*each.lines} for each in history.versions]
     seen += (found.disputed, *(each.undecided for each in history.edits))
     for pair in combinations({*file.lines}, 2):

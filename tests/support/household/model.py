@@ -327,13 +327,13 @@ class Model:
         return "\n  ".join([f"{detail}, after:", *map(str, edits)])
 
     def _check_history(self, history, files, views):
-        if history.is_name_contested or self._is_excused(history):
-            # Two notes that get one name become one, or one gets another name.
-            files = [File(e, *file) for e in views for file in views[e].files.items()]
-            files = [e for e in files if {*DOSE.findall(e.text)} & history.lines]
-            laws.check_nothing_lost(history, self._found(files, views))
-        else:
-            laws.check_nothing_lost(history, found := self._found(files, views))
+        every = [File(e, *file) for e in views for file in views[e].files.items()]
+        alike = [e for e in every if {*DOSE.findall(e.text)} & history.lines]
+        laws.check_nothing_lost(history, self._found([*files, *alike], views))
+        # Two notes that get one name become one, or one gets another name.
+        if not (history.is_name_contested or self._is_excused(history)):
+            found = self._found(files, views)
+            laws.check_nothing_lost(history, found, "identity: a line is elsewhere")
             laws.check_identity(history, found)
             laws.check_text(history, found)
 

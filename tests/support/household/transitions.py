@@ -125,6 +125,7 @@ def back_up(house, one):
     path.unlink(missing_ok=True)
     one.run("backup", path)
     one.backup_knows_other = one.backup_knows_sharing = True
+    one.backup_is_paused = one.is_apart
 
 
 def restore(house, one):
@@ -143,7 +144,8 @@ def restore(house, one):
     one.turn_on()
     other = house.other(one)
     other.make_usable()
-    if one.is_old or one.name.endswith("0") or not _resume_all(one, other):
+    is_by_commands = one.is_old or one.name.endswith("0") or one.backup_is_paused
+    if is_by_commands or not _resume_all(one, other):
         for flags in ((), *(("--space", each) for each in one.spaces())):
             one.run("sync", "--resume", *flags)
             if house.has_stick:

@@ -60,7 +60,7 @@ def possible_nodes(
     names.
 
     The node that has the name now comes first. A node is left out if another file has
-    its current name.
+    its current name, unless the two nodes have swapped their names.
     """
     if not paths:
         return {}
@@ -69,12 +69,17 @@ def possible_nodes(
     for group in in_groups([*keys.values()], 500):
         for tag, found in in_owner(partial(former_owners, keys=group)).items():
             owners[tag] += found
-    present = {keys.get(item_at(path)) for path in paths}
+    present = {keys.get(item_at(path)): item_tag(item_at(path)) for path in paths}
     possible: dict[str, list[NodeKey]] = {}
     for path in paths:
         own, found = keys.get(item_at(path)), owners[item_tag(item_at(path))]
         nodes = [own] if own and (is_note(path) or own in found) else []
-        if nodes := nodes + [each for each in found if each not in present]:
+        nodes += (
+            each
+            for each in found
+            if each not in present or (each != own and own in owners[present[each]])
+        )
+        if nodes:
             possible[path] = nodes
     return possible
 
