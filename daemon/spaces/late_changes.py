@@ -92,6 +92,10 @@ class LateChanges:
         """The last position read in each space's feed, by this device's id there."""
         self._due = defaultdict[str, set[NodeKey]](set)
         """The moved notes that are not settled, by space."""
+        self._stayed = set[NoteRef]()
+        """The moved notes that stay in their former space because of an edit. Undoing
+        it must not take the file away from under its editor.
+        """
 
     @property
     def spaces(self) -> dict[str, RunningSpace]:
@@ -214,12 +218,16 @@ class LateChanges:
         for each, end in pairs:
             if (path := _new_path(each)) is None:
                 continue
-            edit = each.edit
-            if not each.is_edited or (
-                edit
-                and self._may_follow(replica, each.move.source, end, edit)
-                and successors.merge(end.key, edit)
-            ):
+            source, edit = each.move.source, each.edit
+            if not each.is_edited:
+                follows = source not in self._stayed
+            elif edit and self._may_follow(replica, source, end, edit):
+                follows = successors.merge(end.key, edit)
+            else:
+                follows = False
+                self._stayed.add(source)
+            if follows:
+                self._stayed.discard(source)
                 taken.append((each, end))
                 paths[end.key] = path
         successors.rename(paths)
