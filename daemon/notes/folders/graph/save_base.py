@@ -110,17 +110,14 @@ def is_in_doubt(
     just one trace of that change. Two people may have typed that one.
     """
     note = _Versions(_text(base), _text(held), _text(saved))
-    missing = _lines(note.new) - _lines(note.old) - _lines(note.saved)
+    arrived = _lines(note.new) - _lines(note.old)
+    missing = {*filter(_WORD.search, arrived - _lines(note.saved))}
     return (
-        _traces(note, is_elsewhere) == 1
+        bool(missing)
         and not any(map(is_elsewhere, missing))
-        and any(_is_nearer_to_old(e) and _lacks_lines(e) for e in _passages(note))
+        and _traces(note, is_elsewhere) == 1
+        and any(_lacks_lines(each, missing) for each in _passages(note))
     )
-
-
-def _lacks_lines(passage: "_Versions") -> bool:
-    new, saved = (len(e.strip().splitlines()) for e in (passage.new, passage.saved))
-    return new > saved
 
 
 def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:
@@ -239,6 +236,13 @@ def _is_nearer_to_old(passage: _Versions) -> bool:
     kept = _KEPT_WEIGHT * _size(added - lost) + _size(removed - restored)
     is_overwritten = new_lines <= old_lines and _size(old - saved) > _size(old & saved)
     return _size(lost + restored) - kept > (_FEW_LETTERS if is_overwritten else 0)
+
+
+def _lacks_lines(passage: _Versions, missing: Set[str]) -> bool:
+    """Whether a passage has lost one of the `missing` lines without a replacement."""
+    new, saved = (len(e.strip().splitlines()) for e in (passage.new, passage.saved))
+    is_shorter = new > saved and not missing.isdisjoint(_lines(passage.new))
+    return is_shorter and _is_nearer_to_old(passage)
 
 
 def _has_removed_words(passage: _Versions) -> bool:

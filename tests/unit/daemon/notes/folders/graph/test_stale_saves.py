@@ -662,3 +662,13 @@ def test_a_late_save_lists_all_lines_since_a_text_that_lasted(two):
     exchange(*two)
 
     assert two[1].read() == {"tea.md": "Today\n" + "".join(lines)}
+
+
+def test_to_move_a_line_that_arrived_raises_no_conflict(two):
+    """The save lacks it only at its former place."""
+    arrive(two, "- tea\n- rice\n", "- tea\n- rice\n- oat milk\n")
+
+    two[0].write("tea.md", "- oat milk\n- tea\n- rice\n")
+    exchange(*two)
+
+    assert not two[1].conflicts()
