@@ -107,10 +107,7 @@ def adoption(
     return AdoptConflicts(
         key=key,
         moved_ms=old.node.deleted_ms or 0,
-        records=[
-            msgspec.json.decode(msgspec.json.encode(each))
-            for each in _records(old, text, is_shared=is_shared)
-        ],
+        records=[each.as_json() for each in _records(old, text, is_shared=is_shared)],
         disputed=disputed_names(old.node) if is_copy else None,
     )
 
