@@ -273,7 +273,8 @@ class FormerDevice:
 class UpgradedDevice(FormerDevice):
     """A device whose legacy store was upgraded separately from the device it joined.
 
-    No envelope of its space can arrive here, so all its content counts as its own.
+    No envelope of its space can arrive here, so all its content counts as its own. So
+    does that of a device that was split; see `former_device`.
     """
 
     _author = None

@@ -143,8 +143,11 @@ def _devices(service: ScopedService) -> Iterator[Attention]:
         elif each.files.unconfirmed:
             yield Attention("notice", kind, each.name, files, _FILES_UNCONFIRMED)
     for removed, member in view.ignored_removals():
-        told = explain_ignored_removal(removed, member)
-        yield Attention("notice", "device", removed, *told)
+        cause, fix = explain_ignored_removal(removed, member)
+        # Only one's own devices are paired again.
+        yield Attention(
+            "notice", "device", removed, cause, None if view.is_shared else fix
+        )
 
 
 def _unavailable_files(service: ScopedService) -> Iterator[Attention]:

@@ -3,6 +3,8 @@
 import pytest
 
 from crdt.ids import NodeKey
+from crdt.merging.conflict_records import with_alternative
+from crdt.merging.results import MergedText, TextConflict
 from crdt.merging.version_history import TextHistory
 from crdt.yjs.document import BodyDocument
 from crdt.yjs.merges import merge_update
@@ -62,3 +64,15 @@ def test_separately_created_copies_conflict_where_one_was_edited(one, two, is_co
     lines = merged.text.splitlines()
     assert len(lines) == len({*lines})
     assert len(merged.conflicts) == is_conflict
+
+
+def test_an_alternative_beside_a_conflict_is_offered_whole():
+    """The other base gives a line that no side of the overlapping conflict has."""
+    text = "Give 2 ml.\nGive 3 ml.\nWait a day.\n"
+    both = TextConflict(0, text[:22], ("Give 2 ml.\n", "Give 3 ml.\n"))
+
+    merged = with_alternative(
+        MergedText(text, conflicts=(both,)), MergedText("Give 2 ml.\nWait a week.\n")
+    )
+
+    assert any("Wait a week." in each.sides[1] for each in merged.conflicts)
