@@ -22,7 +22,8 @@ _UNMATCHED: Final = Message(
 )
 WAITS_FOR_ADMIN: Final = Message(
     "attention.waits_for_admin.fix",
-    "This waits until an admin's device with Fractality 0.7.0 or later has synced.",
+    "This waits until an admin's device with Fractality 0.7.0 or later has synced."
+    " In different networks, both need “Connect over the internet” or a relay.",
 )
 _WAITS_FOR_DEVICE: Final = Message(
     "attention.waits_for_device.fix",

@@ -51,6 +51,7 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
                 page.get_by_role("button", name="family Shared")
             )
             expect(page.locator(".space-paths")).to_have_text("Idea.md")
+            expect(page.get_by_role("dialog")).not_to_contain_text("trash")
             press(page, "Move")
             expect(page.get_by_role("dialog")).to_have_count(0)
             wait_calm(ada, bob)
@@ -72,6 +73,25 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
                 "not there now"
             )
             check(page, "attention")
+
+
+def test_dragging_a_note_out_says_that_members_keep_the_original(browser):
+    """The dialog says so before the move."""
+    with household() as house:
+        ada = house.first("ada")
+        save(ada, {"family/Roof.md": "roof\n", "own/Diary.md": "d\n"})
+        house.keep_vaults(ada)
+        share(ada)
+        wait_calm(ada)
+        with signed_in(browser, ada.api) as page:
+            page.get_by_role("button", name="family Shared").click()
+            page.get_by_role("banner").get_by_role("link", name="Roof").drag_to(
+                page.locator('[data-path="notes/own"]')
+            )
+
+            expect(page.get_by_role("dialog")).to_contain_text(
+                "trash of “family”. Its members can still read it"
+            )
 
 
 def test_a_folder_is_unshared_after_a_question(browser):

@@ -137,6 +137,7 @@ def move_and_erase(one: Page) -> None:
     check(one, "move")
     press(one, "Move")
     expect(one.get_by_role("dialog", name="Moved to “family”.")).to_be_visible()
+    expect(one.get_by_role("dialog")).to_contain_text("only you can read them")
     check(one, "moved")
     press(one, "Erase the original…")
     one.get_by_role("dialog").get_by_role("button", name="Erase").click()

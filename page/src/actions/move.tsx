@@ -14,7 +14,7 @@ import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { goIn, leaveNote } from "../shell/route.ts";
 import { allStored } from "../shell/saving.tsx";
-import { nameOfSpace, readersOf, words } from "../shell/space_names.ts";
+import { nameOfSpace, readersOf, spaceName, words } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
 import { erasing } from "./erasing.ts";
 import { Paths } from "./share.tsx";
@@ -104,13 +104,18 @@ function Original({ space, originals, to, key }: MovedNote) {
     const afterwards = () => tell(done, { name: words.move.open, run: open });
     erasing.value = { space, what: "thoughts", keys: originals, afterwards };
   };
+  const isShared = space !== null;
   return (
     <Dialog title={done} onClose={close}>
-      <p class="soft">{words.move.original}</p>
+      <p class="soft">
+        {isShared ? words.move.original(spaceName(space)) : words.move.ownOriginal}
+      </p>
       <div class="dialog-ways">
         <Button onClick={close}>{texts.common.close}</Button>
-        <Button onClick={open}>{words.move.open}</Button>
-        <Button kind="main" onClick={erase}>
+        <Button kind={isShared ? "quiet" : "main"} onClick={open}>
+          {words.move.open}
+        </Button>
+        <Button kind={isShared ? "main" : "quiet"} onClick={erase}>
           {words.move.erase}
         </Button>
       </div>

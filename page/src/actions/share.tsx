@@ -65,7 +65,7 @@ export function MoveFiles(props: {
   onClose: () => void;
 }) {
   const { items, folder, onClose } = props;
-  const to = spaceWith(folder.space);
+  const [from, to] = [spaceOfRows(items), spaceWith(folder.space)];
   const [withEmbedded, setWithEmbedded] = useState(false);
   const send = async (more: { dry_run?: boolean; with_embedded?: boolean }) => {
     const [paths, [to = ""]] = await Promise.all([onDisk(items), onDisk([folder])]);
@@ -86,6 +86,7 @@ export function MoveFiles(props: {
       onClose={onClose}
     >
       <p class="soft">{to && readersOf(to)}.</p>
+      {from !== null && <p>{words.move.original(spaceName(from))}</p>}
       <Crossing plan={plan} withEmbedded={withEmbedded} onChange={setWithEmbedded} />
     </Form>
   );
