@@ -17,7 +17,7 @@ from http import HTTPStatus
 from http.client import HTTPException, HTTPResponse
 from pathlib import Path
 from typing import Final, TypeAlias
-from urllib.error import HTTPError
+from urllib.error import HTTPError, URLError
 
 from consensus.embedding import model_folder
 from consensus.embedding.model_folder import is_whole, published_folder
@@ -90,11 +90,17 @@ def download_model(
             " --download {name}",
             name=model.name,
             hub=hub,
-            reason=message_of(error),
+            reason=_reason(error),
             advice=_advice(error, folder),
         )
         raise DownloadError(message) from error
     return folder
+
+
+def _reason(error: Exception) -> str:
+    if isinstance(error, URLError) and isinstance(error.reason, OSError):
+        error = error.reason
+    return getattr(error, "strerror", None) or message_of(error)
 
 
 def _advice(error: Exception, folder: Path) -> str:

@@ -102,5 +102,6 @@ async def download_model(call: Call, query: DownloadQuery) -> web.Response:
     wanted = _wanted(call)
     if select is not None and (wanted is None or wanted.state != "installed"):
         await asyncio.to_thread(select)
+        await service.use_present_model()  # else the status names the former model
     begun = service.downloads.begin(name, select)
     return json_response(begun, HTTPStatus.ACCEPTED)

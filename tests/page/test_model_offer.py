@@ -235,3 +235,13 @@ def test_a_working_model_stays_until_the_better_one_is_there(browser, tmp_path, 
         (models / "granite").symlink_to(find_model("granite"))
         daemon.api.request("POST", "/v1/models/granite/download?use=true")
         wait_until(lambda: daemon.api.get("/v1/models")["items"][2]["is_wanted"])
+
+
+def test_after_a_failed_download_the_status_names_the_chosen_model(tmp_path, hub):
+    """It does not ask for the model that the person has just turned down."""
+    hub.is_busy = True
+    with serving_without_model(tmp_path / "home", hub) as daemon:
+        daemon.api.request("POST", "/v1/models/granite/download?use=true")
+        wait_until(lambda: daemon.api.get("/v1/models")["items"][2]["cause"])
+
+        assert "'granite'" in daemon.api.get("/v1/status")["embeddings"]["cause"]

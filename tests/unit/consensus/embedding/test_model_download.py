@@ -2,6 +2,7 @@
 
 import asyncio
 import hashlib
+import socket
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -132,6 +133,17 @@ def test_a_broken_download_goes_on(hub: Hub, tmp_path: Path) -> None:
 
     assert (f"/someone/small/resolve/c0ffee/{WEIGHTS}", "bytes=1000-") in hub.asked
     assert model_folder.folder_tag(tmp_path / "small") == MODEL.tag
+
+
+def test_a_hub_out_of_reach_is_explained_in_words(hub):
+    """The message has the system's reason, without Python's wrapping of it."""
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        address = f"http://127.0.0.1:{closed.getsockname()[1]}"
+        with pytest.raises(DownloadError, match="computer is online") as raised:
+            download_model(MODEL, {"HF_ENDPOINT": address}, lambda _: None)
+
+    assert not {*"<["} & {*str(raised.value)}
 
 
 def test_other_content_is_refused(hub: Hub, tmp_path: Path) -> None:
