@@ -79,6 +79,13 @@ class MemberDevices:
         keys = (e for e in self.requests[device] if e.kind is RequestKind.NEXT_KEY)
         return next((each.subject for each in keys), None)
 
+    def is_replaced(self, device: DeviceId) -> bool:
+        """Whether a role change has removed a device, and added its next key."""
+        if self.roster.member(device) is None or self.is_present(device):
+            return False
+        key = self.next_key(device)
+        return key is not None and self.is_present(device_of_key(key))
+
     def brought_in(self, device: DeviceId, kept: Container[DeviceId]) -> set[DeviceId]:
         """Return a device and all that it sponsored transitively, except via `kept`."""
         found, waiting = {device}, [device]

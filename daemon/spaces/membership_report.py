@@ -7,7 +7,8 @@ from daemon.spaces.following import expelled_devices, wants_to_follow
 from daemon.spaces.open_space import RunningSpace, is_admitted
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.recovering import refusing_relays
-from daemon.spaces.revoking import WAITS_FOR_ADMIN, pending_revocations
+from daemon.spaces.revoking import pending_revocations
+from daemon.sync.devices.status_messages import NOT_YET_ADDED, WAITS_FOR_ADMIN
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
@@ -24,7 +25,6 @@ _REFUSED: Final = Message(
     "attention.relay_says_removed",
     "the relay says that this device was removed; its changes reach nobody",
 )
-_JOINING: Final = Message("attention.joining", "this device is not in the space yet")
 _JOINING_FIX: Final = Message(
     "attention.joining.fix",
     "This waits until one of your devices in the space, and an admin's device with"
@@ -50,7 +50,9 @@ def membership_attention(
     yield from pending_revocations(person, space_id, space)
     if wants_to_follow(person, space_id):
         is_restored = person.personal.mesh.view.is_paused_by_restore
-        yield Attention("waiting", "space", "", _JOINING, _JOINING_FIX, is_restored)
+        yield Attention(
+            "waiting", "space", "", NOT_YET_ADDED, _JOINING_FIX, is_restored
+        )
     elif space is not None:
         yield from _of_open(person, space)
     elif space_id not in person.spaces and person.state.of(space_id).choice is None:
@@ -79,7 +81,9 @@ def is_on_own_devices(person: PersonSpaces, space: RunningSpace) -> bool:
 def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
     if space.mesh.view.member(space.identity.device) is None:
         is_restored = space.mesh.view.is_paused_by_restore
-        yield Attention("waiting", "space", "", _JOINING, WAITS_FOR_ADMIN, is_restored)
+        yield Attention(
+            "waiting", "space", "", NOT_YET_ADDED, WAITS_FOR_ADMIN, is_restored
+        )
         return
     if not is_admitted(space):
         yield Attention("problem", "space", "", _REMOVED, _REMOVED_FIX)

@@ -44,6 +44,10 @@ from transport.waiting import wait_at_most
 _FIRST_SECONDS: Final = 1.0
 _IDLE_SECONDS: Final = 5.0
 _LONGEST_SECONDS: Final = 120.0
+_NTFY_PAUSES: Final = (0.0, 2.0, 10.0)
+"""The seconds before each question through ntfy; an admin adds the device meanwhile."""
+_ASKED_BLINDLY: Final = 4
+"""How many devices are asked through ntfy without a sign that they are online."""
 
 
 async def recover_space(person: PersonSpaces, space: str, seed: bytes) -> None:
@@ -98,9 +102,25 @@ class StatementExchange(MeshListener):
         self._admitted = admitted
         self._sponsor: Identity | None = None
         self._hurry = asyncio.Event()
+        self._due_at_ntfy: set[DeviceId] = set()
 
     def sync_now(self) -> None:
         """Exchange statements now, without waiting for the backoff."""
+        self.came_online()
+
+    def came_online(self) -> None:
+        """Let a recovered device ask a few others through ntfy, by their rank."""
+        if self._sponsor is not None:
+            view = self._space.mesh.view
+            own = {self._sponsor.device, self._space.identity.device}
+            ranked = (e for e in view.holding.roster.ranked if not view.is_relay(e))
+            others = [each for each in ranked if each not in own]
+            self._due_at_ntfy.update(others[:_ASKED_BLINDLY])
+        self._hurry.set()
+
+    def cannot_call(self, peer: DeviceId, /) -> None:
+        """Ask a device through ntfy, for it may not know this one's present key."""
+        self._due_at_ntfy.add(peer)
         self._hurry.set()
 
     async def begin(self) -> None:
@@ -113,13 +133,16 @@ class StatementExchange(MeshListener):
         if self._sponsor is not None:
             with suppress(ConflictError):  # the space is full; `run` tries again
                 await self._act_as(self._sponsor)
+        self._space.mesh.ntfy.watcher = self
+        self.came_online()
 
     async def run(self) -> None:
         """Exchange statements with exponential backoff, as long as needed."""
         seconds = _FIRST_SECONDS
         while True:
             self._hurry.clear()
-            is_needed = self._sponsor is not None or refusing_relays(self._space)
+            is_refused = self._due_at_ntfy or refusing_relays(self._space)
+            is_needed = self._sponsor is not None or is_refused
             if is_needed and not self._space.mesh.view.is_paused:
                 with suppress(ConflictError, StoreError):
                     await self._step()
@@ -167,7 +190,9 @@ class StatementExchange(MeshListener):
             (self._ask_relay if is_relay(each) else self._ask_device)(identity, each)
             for each in peers
         )
-        await asyncio.gather(*asks)
+        due = self._due_at_ntfy - {identity.device}
+        self._due_at_ntfy.clear()
+        await asyncio.gather(*asks, *(self._ask_at_ntfy(identity, e) for e in due))
 
     async def _ask_relay(self, identity: Identity, relay: DeviceId) -> None:
         mesh = self._space.mesh
@@ -179,16 +204,36 @@ class StatementExchange(MeshListener):
                 mesh.roster_changed(change)
 
     async def _ask_device(self, identity: Identity, device: DeviceId) -> None:
+        introductions = self._introductions(identity)
+        question = await introductions.question(device) or b""
+        for address in self._space.mesh.addresses(device):
+            with suppress(PostError, PeerError):
+                await introductions.take(await post(address, ENROL, question))
+                return
+
+    async def _ask_at_ntfy(self, identity: Identity, device: DeviceId) -> None:
+        """Exchange statements with a device, and announce this one once it is added."""
+        mesh, introductions = self._space.mesh, self._introductions(identity)
+        for seconds in _NTFY_PAUSES:
+            await asyncio.sleep(seconds)
+            question = await introductions.question(device)
+            if question is None or device in mesh.connections.linked:
+                return
+            answer = await mesh.ntfy.introduce(identity, device, question)
+            if answer is None:
+                return
+            with suppress(PeerError):
+                await introductions.take(answer)
+            if is_admitted(self._space):
+                mesh.ntfy.announce()
+                return
+
+    def _introductions(self, identity: Identity) -> Introductions:
         mesh = self._space.mesh
-        introductions = Introductions(
+        return Introductions(
             identity,
             self._space.owner,
             lambda: mesh.view.holding.roster,
             mesh.roster_changed,
             self._clocks,
         )
-        question = await introductions.question(device) or b""
-        for address in mesh.addresses(device):
-            with suppress(PostError, PeerError):
-                await introductions.take(await post(address, ENROL, question))
-                return

@@ -10,6 +10,7 @@ from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
 from daemon.spaces.roles import remove_present
 from daemon.sync.devices.relays import is_relay
+from daemon.sync.devices.status_messages import WAITS_FOR_ADMIN
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
@@ -19,11 +20,6 @@ _STILL_READS: Final = Message(
 _UNMATCHED: Final = Message(
     "attention.unmatched",
     "it may be a device that you have revoked; versions before 0.7.0 do not tell",
-)
-WAITS_FOR_ADMIN: Final = Message(
-    "attention.waits_for_admin.fix",
-    "This waits until an admin's device with Fractality 0.7.0 or later has synced."
-    " In different networks, both need “Connect over the internet” or a relay.",
 )
 _WAITS_FOR_DEVICE: Final = Message(
     "attention.waits_for_device.fix",

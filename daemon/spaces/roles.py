@@ -14,7 +14,6 @@ from crdt.roster.member_devices import MemberDevices, with_device
 from crdt.roster.member_requests import (
     MemberRequest,
     RequestKind,
-    device_of_key,
     member_key,
     next_identity,
 )
@@ -140,8 +139,6 @@ async def change_role(space: RunningSpace, name: str, role: Role) -> None:
 
 def successor_of(space: RunningSpace) -> NewDevice | None:
     """Return this device's next identity and keys, if an admin changed its role."""
-    devices = space.mesh.view.member_devices
-    key = devices.next_key(space.identity.device)
-    if key is None or is_admitted(space) or not devices.is_present(device_of_key(key)):
+    if not space.mesh.view.member_devices.is_replaced(space.identity.device):
         return None
     return device_with(access_to(space), next_identity(space.identity))

@@ -1,6 +1,7 @@
 """Homes connect by one switch and one invitation, through a real ntfy server."""
 
 import json
+import secrets
 import time
 
 import pytest
@@ -36,10 +37,11 @@ def told(device, other: str, cause: str) -> str:
     return device.attempt("why", other).text
 
 
-def invite_to_space(ada, member: str = "Ben") -> str:
+def invite_to_space(ada, member: str = "Ben", *flags: str) -> str:
     if len(ada.api.get("/v1/spaces")["items"]) == 1:
         ada.command("space", "new", "quokkas", "--as", "Ada")
-    said = ada.command("--json", "space", "invite", "quokkas", member, "--days", "7")
+    words = "space", "invite", "quokkas", member, "--days", "7", *flags
+    said = ada.command("--json", *words)
     return json.loads(said)["invitation"]
 
 
@@ -152,8 +154,8 @@ def test_a_request_waits_for_an_inviter_over_restarts(servers) -> None:
     wait_for_links(route, 1, ada, ben)
     log, listed = servers.log.read_text(), ada.api.get("/v1/spaces")["items"]
     ids = [each["id"] for each in listed] + [route.rpartition("/")[2]]
-    secrets = ["quokkas", "windmill", "wombats", "192.168.", invitation[20:50], *ids]
-    assert [each for each in secrets if each in log] == []
+    hidden = ["quokkas", "windmill", "wombats", "192.168.", invitation[20:50], *ids]
+    assert [each for each in hidden if each in log] == []
     assert log.count("Cache: no") >= len(servers.published()) > 0
     assert log.count("Firebase: no") == log.count("Cache: no")
     assert listed[1]["invitations"] == []
@@ -251,6 +253,70 @@ def test_a_restored_device_finds_the_others(servers) -> None:
     new.command("sync", "--resume")
 
     wait_for_edit(spare, new)
+
+
+def members_in_two_homes(servers, *flags: str):
+    """Return Ada and Ben, who share a space that has one note."""
+    ada = servers.person("ada", servers.lab.home)
+    ben = servers.person("ben", servers.lab.away)
+    ben.command("space", "join", invite_to_space(ada, "Ben", *flags), "--yes")
+    wait_for_shared_edit(ada, ben)
+    return ada, ben
+
+
+def wait_for_shared_edit(writer, reader) -> None:
+    word = secrets.token_hex(8)
+    writer.command("add", "--space", "quokkas", word)
+    wait_until(lambda: word in reader.attempt("list", "--space", "quokkas").text, 90)
+
+
+@pytest.mark.parametrize(
+    ("flags", "is_ada_on"), [((), True), ((), False), (("--admin",), True)]
+)
+def test_a_restored_member_returns_to_a_space(servers, flags, is_ada_on) -> None:
+    """The lost computer is removed from it, too."""
+    lab, (ada, ben) = servers.lab, members_in_two_homes(servers, *flags)
+    backup = str(lab.folder / "backup")
+    ben.command("backup", backup)
+    ben.stop()
+    if not is_ada_on:
+        ada.stop()
+    new = servers.device("new", lab.away)
+    new.command("restore", backup, "--name", "new", "--key-file", typed=lab.words)
+
+    new.start().command("internet", "on", "--ntfy", URL)
+    new.command("sync", "--resume")
+    new.command("sync", "--resume", "--space", "quokkas")
+    new.command("revoke", "ben", "--yes")
+    if not is_ada_on:
+        wait_until(lambda: sent_by(new) > 0)  # its question finds nobody
+        listed = new.command("--json", "devices", "--space", "quokkas")
+        assert "not in the space yet" in listed
+        assert "was removed" not in listed
+        ada.start()
+
+    wait_until(lambda: "not in the space" not in new.attempt("status").text, 90)
+    wait_for_shared_edit(ada, new)
+    wait_for_shared_edit(new, ada)
+    wait_until(lambda: "can still read" not in new.attempt("status").text, 60)
+    assert sent_by(new) < 20
+
+
+@pytest.mark.parametrize("is_ada_first", [True, False])
+def test_a_role_changed_in_its_absence_reaches_a_device(servers, is_ada_first) -> None:
+    """The space no longer listens to the key that the device still uses."""
+    ada, ben = members_in_two_homes(servers)
+    wait_for_shared_edit(ben, ada)  # Ada now has Ben's next key
+    ben.stop()
+    ada.command("space", "role", "quokkas", "Ben", "reader")
+    ada.stop()
+
+    for each in (ada, ben) if is_ada_first else (ben, ada):
+        before = len(servers.published())
+        each.start()
+        wait_until(lambda: len(servers.published()) > before)  # noqa: B023  # called at once
+
+    wait_for_shared_edit(ada, ben)
 
 
 def test_a_second_computer_follows_into_a_space_and_a_circle(servers) -> None:

@@ -141,6 +141,12 @@ class Connecting(RunningPart):
         """Store the card of an unknown device. Raises a `FractalityError`."""
         await self._introducing.take_card(shown)
 
+    async def answer_introduction(self, _: bytes, /) -> None:
+        """Ignore the call: in a circle, a device's card introduces it."""
+
+    def replaced_key(self, _: DeviceId, /) -> None:
+        """Return None: a circle's devices keep their keys."""
+
     def expect(self, device: DeviceId, /) -> None:
         """Allow a link to a device, even if it is no ring neighbour."""
         self._add_guest(device)

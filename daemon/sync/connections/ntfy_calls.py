@@ -13,6 +13,7 @@ import msgspec
 
 from crdt.errors import FractalityError, PeerError
 from crdt.ids import DeviceId
+from crdt.keys.identity import Identity
 from daemon.sync.connections.internet import Internet
 from transport.lifetime import RunningPart, run_with
 from transport.ntfy.client import NtfyClient, new_id
@@ -67,8 +68,8 @@ class TopicCalls(RunningPart):
     async def answer(self, sender: DeviceId, call: MeetingCall, /) -> bytes | None:
         """Hook: return the reply to a call, None to ignore it."""
 
-    def signed(self, message: TopicMessage) -> SignedMessage:
-        """Hook: encode a message of this device."""
+    def signed(self, message: TopicMessage, _: Identity | None, /) -> SignedMessage:
+        """Hook: encode a message of this device, or of another identity that it has."""
         return SignedMessage(msgspec.msgpack.encode(message), b"")
 
     async def check(self, message: TopicMessage, signed: SignedMessage, /) -> None:
@@ -84,22 +85,30 @@ class TopicCalls(RunningPart):
                 self._inbox.put_nowait((client, signed))
 
     async def send(
-        self, client: NtfyClient, frame: Arrival | MeetingCall | MeetingReply
+        self,
+        client: NtfyClient,
+        frame: Arrival | MeetingCall | MeetingReply,
+        signer: Identity | None = None,
     ) -> bool:
-        """Publish a frame; return whether the server took it."""
-        now_ms = self._internet.wall_ms()
-        message = TopicMessage(new_id(), self._me, now_ms, frame)
-        texts = self._topic.seal(message.id, self.signed(message))
+        """Publish a frame, by default as this device; return whether it was taken."""
+        sender = self._me if signer is None else signer.device
+        message = TopicMessage(new_id(), sender, self._internet.wall_ms(), frame)
+        texts = self._topic.seal(message.id, self.signed(message, signer))
         return self in client.served and await client.publish(self.name, texts)
 
     async def call(
-        self, client: NtfyClient, peer: DeviceId, name: str, body: bytes
+        self,
+        client: NtfyClient,
+        peer: DeviceId,
+        name: str,
+        body: bytes,
+        signer: Identity | None = None,
     ) -> bytes | None:
         """Send the request `name` to a device; return its reply, None without one."""
         call = MeetingCall(peer, new_id(), name, body)
         reply = self._calls[peer, call.id] = asyncio.get_running_loop().create_future()
         try:
-            is_sent = await self.send(client, call)
+            is_sent = await self.send(client, call, signer)
             return await asyncio.wait_for(reply, REPLY_SECONDS) if is_sent else None
         except TimeoutError:
             return None
@@ -128,11 +137,18 @@ class TopicCalls(RunningPart):
             client, signed = await self._inbox.get()
             with suppress(FractalityError):
                 message = signed.decoded()
-                is_for_me = getattr(message.frame, "peer", self._me) == self._me
-                if is_for_me and message.sender != self._me:
+                if self._is_for_me(message):
                     await self.check(message, signed)
                     if self._replays.admits(message, self._internet.wall_ms()):
                         self._handle(client, message)
+
+    def _is_for_me(self, message: TopicMessage) -> bool:
+        match message.frame:
+            case MeetingReply(id=call):
+                return (message.sender, call) in self._calls
+            case MeetingCall(peer=peer) if peer != self._me:
+                return False
+        return message.sender != self._me
 
     def _handle(self, client: NtfyClient, message: TopicMessage) -> None:
         sender, frame = DeviceId(message.sender), message.frame

@@ -7,7 +7,8 @@ Specification: docs/protocol/ntfy.md. Rules of this file:
 2. Of the devices that are linked with each other, one calls the newcomer. The others
    wait for their turn, by which time that one can forward their offers.
 3. The topic outlasts removals, so that a device that missed one finds the others. So
-   each message is signed, and counts only if its sender is a member.
+   each message is signed, and counts only if its sender is a member. A member may still
+   announce itself with the key that a change of its role has replaced.
 """
 
 import asyncio
@@ -21,7 +22,8 @@ import msgspec
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import Domain, verify_signature
-from daemon.sync.connections.calling import SIGNAL
+from crdt.keys.identity import Identity
+from daemon.sync.connections.calling import ENROL, SIGNAL
 from daemon.sync.connections.connections import Connections
 from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.ntfy_calls import TopicCalls
@@ -63,6 +65,12 @@ class MeetingGroup(Protocol):
     async def take_introduction(self, device: DeviceId, shown: bytes, /) -> None:
         """Store another device's proof. Raises a `FractalityError`."""
 
+    async def answer_introduction(self, question: bytes, /) -> bytes | None:
+        """Return the roster statements that a member lacks; None ignores the call."""
+
+    def replaced_key(self, device: DeviceId, /) -> bytes | None:
+        """Return a device's public key, if a change of its role has replaced it."""
+
     def outer_addresses(self) -> Sequence[str]:
         """Return where this device is reached from other networks."""
 
@@ -74,6 +82,16 @@ class MeetingGroup(Protocol):
 
     def expect(self, device: DeviceId, /) -> None:
         """Allow a link to a member's device, which this one is about to call."""
+
+
+class MeetingWatcher(Protocol):
+    """Is told when an introduction through ntfy may be needed."""
+
+    def came_online(self) -> None:
+        """Note that a server has begun to deliver the topic."""
+
+    def cannot_call(self, peer: DeviceId, /) -> None:
+        """Note that a device is online, but takes no offer from this one."""
 
 
 class _Permit(msgspec.Struct):
@@ -104,6 +122,7 @@ class NtfyMeeting(RunningPart):
         self.group: Final = group
         self.switchboard: Final = switchboard
         self.refused: Final = refused
+        self.watcher: MeetingWatcher | None = None
         self._connections = connections
         self._now_ms = steady_ms
         self._changed = changed
@@ -112,6 +131,8 @@ class NtfyMeeting(RunningPart):
         self._permits: dict[DeviceId, _Permit] = {}
         self._signalled_ms: dict[DeviceId, int] = {}
         self._arrivals = TokenBuckets[DeviceId](12, 1 / 300)
+        self._questions = TokenBucket(12, 1 / 1800, steady_ms())
+        self._answers = TokenBuckets[DeviceId](6, 1 / 1800)
         self._stun_until_ms = 0
         self._has_new_secrets = asyncio.Event()
         self._has_come_online = asyncio.Event()
@@ -168,7 +189,29 @@ class NtfyMeeting(RunningPart):
         answer = await permit.topic.call(permit.client, peer, SIGNAL, offer)
         if answer is not None:
             self.note_signalled(peer)
+        elif self.watcher is not None:
+            self.watcher.cannot_call(peer)
         return answer
+
+    async def introduce(
+        self, signer: Identity, peer: DeviceId, question: bytes
+    ) -> bytes | None:
+        """Send an introduction as `signer`, at a limited rate; return its answer."""
+        for topic in self._topics[:1]:
+            for client in topic.clients:
+                if not self._questions.take(self._now_ms()):
+                    return None
+                if answer := await topic.call(client, peer, ENROL, question, signer):
+                    return answer
+        return None
+
+    async def answer_introduction(
+        self, member: DeviceId, question: bytes
+    ) -> bytes | None:
+        """Return the answer to a member's introduction, within its rate limit."""
+        if not self._answers.take(member, self._now_ms()):
+            return None
+        return await self.group.answer_introduction(question)
 
     def note_signalled(self, peer: DeviceId) -> None:
         """Note that an offer to or from a device was answered."""
@@ -202,6 +245,12 @@ class NtfyMeeting(RunningPart):
     def opened(self) -> None:
         """Announce this device, for a server has begun to deliver its topics."""
         self._signalled_ms.clear()
+        self.announce()
+        if self.watcher is not None:
+            self.watcher.came_online()
+
+    def announce(self) -> None:
+        """Tell the other devices that this one is online, so that they call it."""
         self.expect_offers()
         self._has_come_online.set()
 
@@ -280,21 +329,25 @@ class _MemberTopic(TopicCalls):
     def opened(self, _: NtfyClient, /) -> None:
         self._meeting.opened()
 
-    def signed(self, message: TopicMessage) -> SignedMessage:
-        addresses = tuple(self._meeting.group.outer_addresses())
+    def signed(
+        self, message: TopicMessage, signer: Identity | None, /
+    ) -> SignedMessage:
+        addresses = () if signer else tuple(self._meeting.group.outer_addresses())
         content = msgspec.msgpack.encode(
             msgspec.structs.replace(message, addresses=addresses)
         )
-        key = self._meeting.switchboard.me.signing_key()
+        key = (signer or self._meeting.switchboard.me).signing_key()
         return SignedMessage(
             content, key.sign(Domain.NTFY, self.name.encode() + content)
         )
 
     async def check(self, message: TopicMessage, signed: SignedMessage, /) -> None:
         meeting, sender, frame = self._meeting, DeviceId(message.sender), message.frame
+        key = None
         if isinstance(frame, Arrival) and sender not in meeting.group.others():
             await meeting.group.take_introduction(sender, frame.introduction)
-        key = meeting.switchboard.member(sender).public_key
+            key = meeting.group.replaced_key(sender)
+        key = key or meeting.switchboard.member(sender).public_key
         content = self.name.encode() + signed.content
         verify_signature(Domain.NTFY, key, signed.signature, content)
         skew_ms = message.time_ms - meeting.internet.wall_ms()
@@ -307,11 +360,17 @@ class _MemberTopic(TopicCalls):
     def arrived(
         self, client: NtfyClient, sender: DeviceId, arrival: Arrival, /
     ) -> None:
-        self.in_background(
-            lambda: self._meeting.take_turn(self, client, sender, arrival)
-        )
+        meeting = self._meeting
+        if meeting.group.replaced_key(sender):
+            meeting.announce()  # its offer then fails, so it asks with its next key
+        elif sender in meeting.group.others():
+            self.in_background(lambda: meeting.take_turn(self, client, sender, arrival))
+        elif meeting.watcher is not None:  # this device is no member yet
+            meeting.watcher.cannot_call(sender)
 
     async def answer(self, sender: DeviceId, call: MeetingCall, /) -> bytes | None:
+        if call.name == ENROL:
+            return await self._meeting.answer_introduction(sender, call.body)
         if call.name != SIGNAL:
             return None
         answer = await self._meeting.switchboard.answer(call.body)

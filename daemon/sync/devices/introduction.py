@@ -196,7 +196,9 @@ class Introductions:
         # each answer would begin with the oldest statement.
         parents = (parent for each in reversed(own) for parent in each.parents)
         heads = tuple(dict.fromkeys((*roster.heads, *parents)))[:MAX_HASHES]
-        shown = fitting([each.encoded for each in own])
+        # The first may be the enrolment. Of the others, the peer lacks the newest.
+        chosen = fitting([each.encoded for each in (*own[:1], *own[:0:-1])])
+        shown = tuple(each.encoded for each in own if each.encoded in chosen)
         return msgspec.msgpack.encode(
             IntroductionRequest(1, self._identity.device, heads, shown)
         )

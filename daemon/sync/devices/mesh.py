@@ -445,7 +445,7 @@ class Mesh(RunningPart):
         self.device_addresses.follow_roster()
         self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()
-        if self.view.other_devices:
+        if self.view.other_devices or self.view.awaits_addition:
             self.ntfy.attend(self.view.keys.shard_secret)
             self.switchboard.prepare()
         else:

@@ -25,6 +25,15 @@ class SpaceGroup(msgspec.Struct, frozen=True):
     async def take_introduction(self, device: DeviceId, shown: bytes, /) -> None:
         await self.introductions.take_enrolment(device, shown)
 
+    async def answer_introduction(self, question: bytes, /) -> bytes | None:
+        return await self.introductions.answer(question, "ntfy")
+
+    def replaced_key(self, device: DeviceId, /) -> bytes | None:
+        view = self.view
+        member = view.member(device)
+        is_replaced = view.is_shared and view.member_devices.is_replaced(device)
+        return member.public_key if member and is_replaced else None
+
     def outer_addresses(self) -> Sequence[str]:
         return self.outer.announced()
 

@@ -83,6 +83,7 @@ class ThisDevice(msgspec.Struct, frozen=True):
     forked: frozenset[DeviceId]
     misbehaved: frozenset[DeviceId]
     held_deletions: Mapping[DeviceId, HeldDeletion] = {}
+    awaits_addition: bool = False
 
 
 class ByRelays(msgspec.Struct, frozen=True):
@@ -304,7 +305,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         relays: ByRelays,
     ) -> list[Trouble]:
         if here.is_removed or member.is_removed:
-            return [Removed(is_here=here.is_removed)]
+            return [Removed(here.is_removed, here.awaits_addition)]
         found = self._strange_changes(member, here)
         if self.differs_at == dict(here.vector):
             found.append(DigestsDiffer())

@@ -142,6 +142,7 @@ class SpaceView(msgspec.Struct, eq=False):
             forked=self.holding.forked | copied,
             misbehaved=self.holding.misbehaved,
             held_deletions=self.holding.held_deletions,
+            awaits_addition=self.awaits_addition,
         )
 
     def removers(self, *, are_void: bool = False) -> str:
@@ -178,6 +179,11 @@ class SpaceView(msgspec.Struct, eq=False):
     def other_devices(self) -> frozenset[DeviceId]:
         """The other members, without relays."""
         return frozenset(each for each in self.others if not self.is_relay(each))
+
+    @property
+    def awaits_addition(self) -> bool:
+        """Whether no admin has added this recovered device to a shared space yet."""
+        return self.is_shared and self.member(self.identity.device) is None
 
     def is_relay(self, device: DeviceId) -> bool:
         return is_relay(self.member(device))

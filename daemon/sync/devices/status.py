@@ -42,6 +42,8 @@ class Removed(msgspec.Struct, frozen=True):
 
     is_here: bool
     """Whether it is this device that was removed."""
+    awaits_addition: bool = False
+    """Whether this device was recovered instead, and no admin has added it yet."""
 
 
 class KeyMissing(msgspec.Struct, frozen=True):

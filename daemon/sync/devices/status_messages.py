@@ -31,6 +31,15 @@ from fractality_client.messages import Message
 from transport.dialing.reasons import explained
 from transport.space_sync.actions import StallCause
 
+NOT_YET_ADDED: Final = Message(
+    "attention.joining", "this device is not in the space yet"
+)
+WAITS_FOR_ADMIN: Final = Message(
+    "attention.waits_for_admin.fix",
+    "This waits until an admin's device with Fractality 0.7.0 or later has synced."
+    " In different networks, both need “Connect over the internet” or a relay.",
+)
+
 
 def explain(trouble: Trouble) -> tuple[str, str | None]:
     """Return the cause in plain words, and what a person can do about it."""
@@ -196,6 +205,8 @@ def _of_strange_changes(
 def _of_one_side(
     trouble: Removed | KeyMissing | SyncPaused | DiskFull | Forked,
 ) -> tuple[str, str]:
+    if isinstance(trouble, Removed) and trouble.awaits_addition:
+        return NOT_YET_ADDED, WAITS_FOR_ADMIN
     here, there = _SIDES[type(trouble)]
     return here if trouble.is_here else there
 

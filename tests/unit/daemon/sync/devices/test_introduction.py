@@ -335,3 +335,15 @@ async def test_a_removed_device_with_unsent_statements_learns_of_its_removal() -
         await introduce(phone, laptop)
 
         assert phone.replica.roster.members[phone.id].is_removed
+
+
+async def test_the_newest_of_many_statements_are_shown() -> None:
+    """Such as the one by which a lost device's key adds the restored device."""
+    async with parties((0, 1), (0, 1)) as (laptop, desk):
+        for number in range(MAX_SHOWN):
+            desk.say(renamed(laptop, f"laptop {number}"))
+        renamed(laptop, "unsent")
+
+        await introduce(laptop, desk)
+
+        assert desk.replica.roster.fingerprint == laptop.replica.roster.fingerprint
