@@ -9,6 +9,7 @@ Rules of this file:
    unchanged. So a crash in between loses nothing, and the step is repeated.
 4. If two of the person's devices moved a note to different places in one space, the
    earlier one merges its note into the other.
+5. If two notes were each moved into the other, the personal one returns.
 """
 
 import asyncio
@@ -20,7 +21,7 @@ from posixpath import basename
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.commands import DeleteNode
+from crdt.graph.commands import DeleteNode, RestoreNode
 from crdt.graph.moves import PERSONAL, Move, NoteRef
 from crdt.graph.origin import (
     device_tag,
@@ -135,6 +136,8 @@ class LateChanges:
         if known is not self.records.graph and known.moves:
             for each in self.records.graph.moves - known.moves:
                 self._due[each.source.space].add(each.source.key)
+                if not self.records.graph.successors(each.target):
+                    self._due[each.target.space].add(each.target.key)
 
     async def _follow(self, name: str, spaces: Mapping[str, RunningSpace]) -> None:
         space, due = spaces[name], self._due[name]
@@ -154,6 +157,8 @@ class LateChanges:
             unsettled = await self._forward(notes, spaces)
             for each in notes:
                 await self._join(each, spaces)
+                if not await self._break_cycle(each, spaces):
+                    unsettled.add(each.key)
             due.difference_update({*keys} - unsettled)
 
     def _read(
@@ -264,6 +269,27 @@ class LateChanges:
             partial(self._read, note.move.source.space, [note.key])
         ):
             await space.owner.run(partial(_merge_into, space, present, own, other))
+
+    async def _break_cycle(
+        self, note: _Moved, spaces: Mapping[str, RunningSpace]
+    ) -> bool:
+        """Restore a personal note whose moves lead back to it, once its successor has
+        left too. Return False while that is still to come.
+        """
+        source, target = note.move.source, note.move.target
+        if source.space != PERSONAL or self.records.graph.successors(target):
+            return True
+        if (space := spaces.get(target.space)) is None:
+            return True
+        node = await space.owner.run(partial(any_node, key=target.key))
+        if node is None or node.deleted_ms is None:
+            return node is None
+        if moved_to(node) is not None and target.is_same(NoteRef.of(target.space, node)):
+            restore, now_ms = [RestoreNode(note.key)], space.wall_ms()
+            await spaces[PERSONAL].owner.run(
+                lambda replica: replica.apply(restore, now_ms, UNDO_REQUEST)
+            )
+        return True
 
 
 def _is_ready(space: RunningSpace) -> bool:

@@ -16,8 +16,8 @@ UNDER_THE_GPL = re.compile(r"av(\.libs)?|ld|(lib)?(readline|gdbm|x26[45]|avcodec
 
 
 def test_the_checksums_match(packages):
-    """`sha256sum` accepts all three packages."""
-    assert run("sha256sum", "--check", "SHA256SUMS", cwd=DIST).count(": OK") == 3
+    """`sha256sum` accepts all five packages."""
+    assert run("sha256sum", "--check", "SHA256SUMS", cwd=DIST).count(": OK") == 5
 
 
 def test_the_packages_are_small(packages, unpacked):

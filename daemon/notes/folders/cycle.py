@@ -142,6 +142,7 @@ class FolderCycle:
         self.arrivals: Final = RecentFiles[str](deps.awake_ms)
         """The new files that were just read. The folder that had them may be slower."""
         self.new_inodes: Final = RecentFiles[int](deps.awake_ms)
+        self.removed: Final = RecentFiles[FileMark](deps.awake_ms)
         self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
@@ -476,6 +477,9 @@ class FolderCycle:
         )
         new = (e for at, e in files.items() if e and at not in self._baseline.paths)
         self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
+        entries = self._baseline.entries
+        gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
+        self.removed.add(filter(None, map(self._disk.mark, gone)))
         leaving = MoveFile, RemoveFile, RemoveNode
         self.saves.note_leaving(e.node for e in actions if isinstance(e, leaving))
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)

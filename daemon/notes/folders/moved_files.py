@@ -34,7 +34,7 @@ from daemon.notes.folders.reconcile.states import Absence, FolderNodes, Scanned
 from daemon.notes.folders.renamed_files import RenamedFiles
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
-_File = TypeVar("_File", bound=str | int)
+_File = TypeVar("_File", bound=str | int | FileMark)
 _RECENT_MS: Final = 60_000
 
 
@@ -48,10 +48,12 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the paths of its files, except those that are new or have just come."""
     new_inodes: Callable[[], Collection[int]]
     """Returns the inodes of the files that have just come."""
+    removed: Callable[[], Collection[FileMark]]
+    """Returns the marks of the files that it has just removed with their notes."""
 
 
 class RecentFiles(Generic[_File]):
-    """The paths or inodes that were added within the last minute."""
+    """The paths, inodes or marks that were added within the last minute."""
 
     def __init__(self, awake_ms: Callable[[], int]) -> None:
         self._awake_ms = awake_ms
@@ -62,7 +64,7 @@ class RecentFiles(Generic[_File]):
         self._batches = self._recent() + [(self._awake_ms(), new)] * bool(new)
 
     def all(self) -> set[_File]:
-        """Return the paths or inodes. Any thread may call it."""
+        """Return the paths, inodes or marks. Any thread may call it."""
         return {each for _, files in self._recent() for each in files}
 
     def _recent(self) -> list[tuple[int, list[_File]]]:
@@ -83,7 +85,10 @@ class MovedFiles:
     def with_moves(
         self, actions: list[FileAction], neighbours: Callable[[], Sequence[Neighbour]]
     ) -> list[FileAction]:
-        """Return `actions` with a `RemoveNode` for each file that another space has."""
+        """Return `actions` with a `RemoveNode` for each file that another space has.
+
+        A file that the other space has removed already is written again.
+        """
         entries = self._baseline.entries
         missing = [entries[each.node] for each in actions if _is_of_missing_file(each)]
         found: dict[NodeKey, Destination] = {}
@@ -102,10 +107,12 @@ class MovedFiles:
         for each, marks in scans:
             with suppress(FolderFaultError):
                 unread |= _unread(missing, found, each, marks)
+        instead: dict[NodeKey, FileAction] = {
+            key: Forget(key) for each, _ in scans for key in _removed_by(each, missing)
+        }
+        instead |= {e: RemoveNode(e, to, unread.get(e)) for e, to in found.items()}
         return [
-            RemoveNode(each.node, found[each.node], unread.get(each.node))
-            if _is_of_missing_file(each) and each.node in found
-            else each
+            instead.get(each.node, each) if _is_of_missing_file(each) else each
             for each in actions
         ]
 
@@ -184,6 +191,19 @@ def _by_identity(
         if at := next((paths[each] for each in known if each in paths), None):
             found[entry.node] = _destination(folder, at, marks[at])
     return found
+
+
+def _removed_by(folder: Neighbour, missing: Sequence[BaselineEntry]) -> list[NodeKey]:
+    """Return the notes whose files came to a folder, which took them for those of its
+    own notes, and removed them with these.
+    """
+    removed = {each.inode: each for each in folder.removed() if each.inode}
+    return [
+        each.node
+        for each in missing
+        if (mark := removed.get(each.file.inode)) and each.file.is_renamed(mark)
+        if each.file.touched_ns <= mark.touched_ns  # else the inode was used again
+    ]
 
 
 def _unread(

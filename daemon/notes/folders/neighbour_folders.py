@@ -55,6 +55,7 @@ class NeighbourFolders:
                 folder.source,
                 partial(_settled, space, folder.path, kept),
                 kept.cycle.new_inodes.all if kept else tuple,
+                kept.cycle.removed.all if kept else tuple,
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()

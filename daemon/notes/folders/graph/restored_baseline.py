@@ -79,6 +79,12 @@ class RestoredBaseline:
             if is_note(each.path) and (has_same_file or mark.inode == each.file.inode)
         }
         """When each note was saved that has changed in place since the backup."""
+        self._untouched = [
+            each
+            for each in (entries if self._is_original else ())
+            if is_note(each.path) and each.file.proves(marks[each.node])
+        ]
+        """The notes that keep their bases, for they may be saved at any moment."""
         self._missing = [
             each
             for each in (entries if self._is_original else ())
@@ -87,8 +93,8 @@ class RestoredBaseline:
         self._former = graph.contents([*self._saved_ms, *self._missing])
 
     def drop_outdated(self) -> None:
-        """Delete all entries but those of edited notes whose merge base is known."""
-        graph, groups = self._graph, in_groups([*self._saved_ms])
+        """Delete all entries but those of notes whose merge base is known."""
+        graph, groups = self._graph, in_groups([*self._saved_ms, *self._untouched])
         kept = {each.node for group in groups for each in graph.unchanged(group)}
         graph.save([], gone=[e.node for e in self._entries if e.node not in kept])
         changed = [
