@@ -284,7 +284,9 @@ class LateChanges:
         node = await space.owner.run(partial(any_node, key=target.key))
         if node is None or node.deleted_ms is None:
             return node is None
-        if moved_to(node) is not None and target.is_same(NoteRef.of(target.space, node)):
+        if moved_to(node) is not None and target.is_same(
+            NoteRef.of(target.space, node)
+        ):
             restore, now_ms = [RestoreNode(note.key)], space.wall_ms()
             await spaces[PERSONAL].owner.run(
                 lambda replica: replica.apply(restore, now_ms, UNDO_REQUEST)

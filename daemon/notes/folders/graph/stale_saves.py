@@ -111,7 +111,9 @@ class StaleSaves:
                 return SaveOrigin(saved)
             return SaveOrigin(held, _dropped(saved, saved, held, ()) or ())
         is_new = bool(recent) and saved not in recent
-        if is_new and is_in_doubt(saved, held, recent[0], is_elsewhere):
+        if is_new and is_in_doubt(
+            saved, _as_settled(held, saved, listed), recent[0], is_elsewhere
+        ):
             return SaveOrigin(held, _dropped(recent[0], saved, held, listed) or ())
         base = held if former == recent else base_among(former)
         if base == held or not is_blind_edit(saved, held, base):
@@ -212,6 +214,19 @@ def _is_of_own_save(replica: Replica, conflict: ConflictRecord) -> bool:
     # Conflicts in front matter name no authors.
     is_own = conflict.authors[1].device in ("", format_id(replica.identity.device))
     return is_own and conflict.kind == "stale_save" and bool(conflict.sides[1])
+
+
+def _as_settled(held: bytes, saved: bytes, listed: Sequence[ConflictRecord]) -> bytes:
+    """Return `held` with each conflict settled of which a save has just one side."""
+    text, lines = held.decode(errors="replace"), {*text_of(saved).body.splitlines()}
+    within = ConflictText(text_of(held).body)
+    for conflict in filter(None, (within.find(e) for e in listed if e.part == "text")):
+        kept = [
+            each for each in conflict.sides if each and {*each.splitlines()} <= lines
+        ]
+        if len(kept) == 1:
+            text = text.replace(conflict.passage, kept[0], 1)
+    return text.encode()
 
 
 def _dropped(
