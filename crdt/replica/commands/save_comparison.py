@@ -2,6 +2,9 @@
 
 After a restore, nothing says whether the file has undone such a change, or never got
 it. The change stays, and a conflict holds what the file had.
+
+A line that another device puts back to its text in the backup looks like no change, so
+the file replaces it. Then the conflict holds that line.
 """
 
 from crdt.graph.commands import CompareSave
@@ -27,7 +30,8 @@ def compare_save(batch: WriteBatch, command: CompareSave) -> Outcome:
 
     parts: dict[NotePart, MergedText] = {}
     text, front = batch.text(number), front_of(node)
-    if found := (*filter(is_earlier, differences(text, command.text)),):
+    found = (*filter(is_earlier, differences(text, command.text)),)
+    if found := found or _replaced_lines(batch, number, command):
         parts["text"] = MergedText(text, conflicts=found)
     is_all_earlier = command.since_ms < node.updated_ms <= command.saved_ms
     if is_all_earlier and (found := (*differences(front, command.front),)):
@@ -62,3 +66,28 @@ def _earlier_lines(
                 written.setdefault(line, line in after)  # the newest change comes first
         after = before
     return written
+
+
+def _replaced_lines(
+    batch: WriteBatch, number: int, command: CompareSave
+) -> tuple[TextConflict, ...]:
+    """Return the places where the file has just replaced a line that another device
+    wrote after the save.
+    """
+    text = batch.text(number)
+    changes = changes_of(batch.connection, number)
+    edits = [(e, e.before.text) for e in changes if e.before.text is not None]
+    if len(edits) < 2 or edits[0][0].device != OWN_DEVICE or text != command.text:
+        return ()
+    written, after = set[str](), {*edits[0][1].splitlines()}
+    for change, before_text in edits[1:]:
+        before = {*before_text.splitlines()}
+        if change.device != OWN_DEVICE and change.time_ms > command.saved_ms:
+            written |= after - before
+        after = before
+    written -= {*text.splitlines(), ""}
+    return tuple(
+        each
+        for each in differences(text, edits[0][1])
+        if not written.isdisjoint(each.sides[1].splitlines())
+    )

@@ -382,20 +382,32 @@ class FolderGraph:
 
         return self._in_owner(write)
 
+    def compare_saves(self, entries: Sequence[BaselineEntry]) -> None:
+        """List the changes that some files have just replaced after a restore."""
+
+        def compare(replica: Replica) -> None:
+            for each in due:
+                self._compare_save(replica, each)
+
+        if due := [*filter(self._is_before_restore, entries)]:
+            self._in_owner(compare)
+
+    def _is_before_restore(self, entry: BaselineEntry) -> bool:
+        """Whether a file was saved between a backup and its restore."""
+        saved_ms = entry.file.time_ns // 1_000_000
+        return 0 < self._settings.backup_ms < saved_ms <= self._settings.added_ms
+
     def _compare_save(self, replica: Replica, entry: BaselineEntry) -> None:
-        """List the changes that a file lacks, if it was saved between a backup and
-        its restore.
-        """
-        since_ms, saved_ms = self._settings.backup_ms, entry.file.time_ns // 1_000_000
-        is_between = 0 < since_ms < saved_ms <= self._settings.added_ms
-        if is_between and (saved := self._source.content(replica, entry)):
+        """List the changes that a file lacks, if it was saved before a restore."""
+        is_due = self._is_before_restore(entry)
+        if is_due and (saved := self._source.content(replica, entry)):
             note = text_of(saved)
             command = CompareSave(
                 key=entry.node,
                 front=note.front,
                 text=note.body,
-                since_ms=since_ms,
-                saved_ms=saved_ms,
+                since_ms=self._settings.backup_ms,
+                saved_ms=entry.file.time_ns // 1_000_000,
             )
             replica.apply([command], self.wall_ms(), UNDO_REQUEST)
 
