@@ -197,8 +197,8 @@ def test_names_are_swapped_before_an_edit_was_read(two, more) -> None:
     laptop.write("milk.md", "White.\n")
     exchange(*two)
 
-    (laptop.folder / "tea.md").write_text("Hot.\nGreen.\nBlack.\n")
-    (laptop.folder / "milk.md").write_text(f"White.\n{more}")
+    (laptop.folder / "tea.md").write_bytes(b"Hot.\nGreen.\nBlack.\n")
+    (laptop.folder / "milk.md").write_bytes(f"White.\n{more}".encode())
     for old, new in (("tea", "cup"), ("milk", "tea"), ("cup", "milk")):
         rename(laptop, f"{old}.md", f"{new}.md")
     phone.write("tea.md", "Green.\nBlack.\nRed.\n")
