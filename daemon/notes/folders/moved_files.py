@@ -49,7 +49,7 @@ class Neighbour(msgspec.Struct, frozen=True):
     new_inodes: Callable[[], Collection[int]]
     """Returns the inodes of the files that have just come."""
     removed: Callable[[], Collection[FileMark]]
-    """Returns the marks of the files that it has just removed with their notes."""
+    """Returns the marks of the files that its sync has just deleted."""
 
 
 class RecentFiles(Generic[_File]):
@@ -194,8 +194,8 @@ def _by_identity(
 
 
 def _removed_by(folder: Neighbour, missing: Sequence[BaselineEntry]) -> list[NodeKey]:
-    """Return the notes whose files came to a folder, which took them for those of its
-    own notes, and removed them with these.
+    """Return the `missing` notes whose files were moved into another space's folder,
+    and then deleted by its sync because their paths belonged to trashed notes.
     """
     removed = {each.inode: each for each in folder.removed() if each.inode}
     return [

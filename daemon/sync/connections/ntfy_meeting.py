@@ -85,7 +85,7 @@ class MeetingGroup(Protocol):
 
 
 class MeetingWatcher(Protocol):
-    """Is told when an introduction through ntfy may be needed."""
+    """Is told when this device may need to exchange roster statements through ntfy."""
 
     def came_online(self) -> None:
         """Note that a server has begun to deliver the topic."""

@@ -383,7 +383,7 @@ class FolderGraph:
         return self._in_owner(write)
 
     def compare_saves(self, entries: Sequence[BaselineEntry]) -> None:
-        """List the changes that some files have just replaced after a restore."""
+        """Record conflicts for the changes that files saved before a restore lack."""
 
         def compare(replica: Replica) -> None:
             for each in due:

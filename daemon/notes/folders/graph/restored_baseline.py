@@ -84,7 +84,7 @@ class RestoredBaseline:
             for each in (entries if self._is_original else ())
             if is_note(each.path) and each.file.proves(marks[each.node])
         ]
-        """The notes that keep their bases, for they may be saved at any moment."""
+        """The entries of the notes whose files are unchanged since the backup."""
         self._missing = [
             each
             for each in (entries if self._is_original else ())
@@ -93,7 +93,7 @@ class RestoredBaseline:
         self._former = graph.contents([*self._saved_ms, *self._missing])
 
     def drop_outdated(self) -> None:
-        """Delete all entries but those of notes whose merge base is known."""
+        """Delete the restored baseline entries, unless their merge base is known."""
         graph, groups = self._graph, in_groups([*self._saved_ms, *self._untouched])
         kept = {each.node for group in groups for each in graph.unchanged(group)}
         graph.save([], gone=[e.node for e in self._entries if e.node not in kept])

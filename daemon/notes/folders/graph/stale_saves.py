@@ -217,7 +217,7 @@ def _is_of_own_save(replica: Replica, conflict: ConflictRecord) -> bool:
 
 
 def _as_settled(held: bytes, saved: bytes, listed: Sequence[ConflictRecord]) -> bytes:
-    """Return `held` with each conflict settled of which a save has just one side."""
+    """Return a note's content, with each conflict resolved to the side a save keeps."""
     text, lines = held.decode(errors="replace"), {*text_of(saved).body.splitlines()}
     within = ConflictText(text_of(held).body)
     for conflict in filter(None, (within.find(e) for e in listed if e.part == "text")):
