@@ -1,8 +1,9 @@
 """Shared spaces between real daemons: joining, removing, leaving, and faults."""
 
+import asyncio
 import os
 from collections.abc import Iterator
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,8 @@ from tests.support.daemons.spaces import (
     new_space,
     wait_equal,
 )
+from transport.addresses import parse_address
+from transport.dialing.endpoint import BURST, PostError, post
 
 JOINING = "/v1/spaces/joining"
 
@@ -241,3 +244,19 @@ def test_all_spaces_use_one_model_process(folder: Path) -> None:
         assert models() == [model]
     finally:
         dora.kill()
+
+
+def test_an_inviter_over_its_rate_limit_is_asked_again(people: list[Daemon]) -> None:
+    """The calls of other spaces from the same address count against that limit."""
+    ada, ben = people[:2]
+    code = invite(ada, new_space(ada), "Ben")
+
+    async def use_up_the_limit() -> None:
+        for _ in range(2 * BURST):
+            with suppress(PostError):
+                await post(parse_address(code["endpoint"]), "pair", b"x")
+
+    asyncio.run(use_up_the_limit())
+
+    assert ben.api.request("POST", JOINING, code).status == 200
+    assert ben.api.request("POST", f"{JOINING}/decline").status == 204

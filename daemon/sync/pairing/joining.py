@@ -35,7 +35,7 @@ from daemon.sync.pairing.afar import (
 from daemon.sync.pairing.invitation_topics import InviterRoutes, why_unanswered
 from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
-from transport.dialing.endpoint import PostError, post
+from transport.dialing.endpoint import PostError, PostFailure, post
 from transport.dialing.reasons import FIXES, RelayFailure
 from transport.pairing.causes import PairingError, too_old
 from transport.pairing.joiner import (
@@ -61,6 +61,7 @@ from transport.relay.relay_address import RelayAddress, parse_relay_address
 
 MAX_REPEATS: Final = 5
 FIND_SECONDS: Final = 20.0
+_HELLO_REPEATS: Final = 2
 
 PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
 """Sends a message to an inviter's named handler, and returns the reply."""
@@ -131,10 +132,11 @@ async def join(
     the person, or what `keep` raises.
     """
     await asyncio.to_thread(load_spake2)
-    deps, failure = applicant.deps, None
+    deps, failure, silent = applicant.deps, None, list[InviterPlace]()
+    places = _inviter_addresses(deps, link, address)
     try:
         async with (
-            aclosing(_inviter_addresses(deps, link, address)) as inviters,
+            aclosing(_with_repeats(places, silent, deps.repeat_seconds)) as inviters,
             asyncio.timeout(None if deps.waits else FIND_SECONDS) as search_timeout,
         ):
             async for inviter in inviters:
@@ -144,7 +146,10 @@ async def join(
                 hello = joining.start().message
                 try:
                     welcome = await applicant.deps.post(inviter, HANDLER_NAME, hello)
-                except PostError:
+                except PostError as error:
+                    is_address = isinstance(inviter, Address)
+                    if is_address and error.failure is PostFailure.SILENT:
+                        silent.append(inviter)
                     continue
                 except RelayError as error:
                     failure = error.failure
@@ -160,6 +165,26 @@ async def join(
     if link.secret:
         raise NoInviterError(why_unanswered(deps.internet, link.addresses))
     raise NoInviterError(_nobody(link, address, is_seeking=deps.finder is not None))
+
+
+async def _with_repeats(
+    places: AsyncGenerator[InviterPlace, None],
+    silent: list[InviterPlace],
+    seconds: float,
+) -> AsyncGenerator[InviterPlace, None]:
+    """Yield `places`, and after a pause those that the caller has added to `silent`.
+
+    An endpoint over its rate limit answers like one that has no invitation.
+    """
+    async with aclosing(places):
+        async for each in places:
+            yield each
+    for _ in range(_HELLO_REPEATS):
+        again, silent[:] = [*silent], []
+        if again:
+            await asyncio.sleep(seconds)
+        for each in again:
+            yield each
 
 
 async def _inviter_addresses(
