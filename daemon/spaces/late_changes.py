@@ -51,10 +51,10 @@ from daemon.notes.folders.graph.departures import (
     Successors,
     departure_of,
     edit_since,
-    has_lines_of,
     present_node,
     trashing,
     version_of,
+    with_known_lines,
 )
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import marked_path
@@ -226,7 +226,7 @@ class LateChanges:
             source, edit = each.move.source, each.edit
             if not each.is_edited:
                 follows = source not in self._stayed
-            elif edit and self._may_follow(replica, source, end, edit):
+            elif edit and (edit := self._allowed_edit(replica, source, end, edit)):
                 follows = successors.merge(end.key, edit)
             else:
                 follows = False
@@ -238,18 +238,18 @@ class LateChanges:
         successors.rename(paths)
         return taken
 
-    def _may_follow(
+    def _allowed_edit(
         self, replica: Replica, source: NoteRef, end: NoteRef, edit: Edit
-    ) -> bool:
-        """Whether an edit gets no new readers in a successor.
+    ) -> Edit | None:
+        """Return the edit for a successor; None if it would get new readers there.
 
-        That also holds if another device has moved the edited note to the same space.
+        It gets none if another device has moved the edited note to the same space.
         """
         if end.space in (PERSONAL, source.space):
-            return True
+            return edit
         targets = (each.target for each in self.records.graph.moves_of(source))
         keys = [each.key for each in targets if each.space == end.space]
-        return len(keys) > 1 and has_lines_of(replica, keys, edit)
+        return with_known_lines(replica, keys, edit) if len(keys) > 1 else None
 
     async def _join(self, note: _Moved, spaces: Mapping[str, RunningSpace]) -> None:
         """Merge a note's successor into that of a later, concurrent move."""

@@ -123,6 +123,34 @@ def test_an_undone_change_removes_nobody_elses(model, place):
     check(model, EDITED)
 
 
+def test_an_undone_change_does_not_keep_a_value_that_its_author_replaced(model):
+    """The last value is needed all the same."""
+    last = note(OTHER, TWO)
+    model.hear("ada0", BASE, EDITED)
+    model.hear("ada0", EDITED, last)
+    model.hear("ada1", EDITED, BASE)
+    model.hear("ada1", BASE, EDITED)
+
+    breaks("text: a line is lost", model, EDITED)
+    check(model, last)
+
+
+def test_an_edit_that_stayed_behind_may_follow_after_a_rest(model):
+    """It must not vanish with the private file."""
+    text = "about note5\ndose5x is 2.0 ml\n"
+    private, shared = {"own/note5.md": text}, {"box1/note5.md": text}
+    edited = {"own/note5.md": "about note5\ndose5x is 2.5 ml\n"}
+    model.hear("ada0", {}, private)
+    check(model, BASE | private, BASE)
+    model.hear("ada0", private, shared)
+    model.hear("ada1", private, edited)
+    check(model, BASE | shared | edited, BASE | shared, notices=["note5.md"])
+    model.hear("ada0", shared, {"own/sub/note5.md": text})
+
+    breaks("text: a line is lost", model, BASE | private, BASE)
+    check(model, BASE | {"own/sub/note5.md": edited["own/note5.md"]}, BASE)
+
+
 def test_a_note_is_where_somebody_put_it(model):
     """A move and a concurrent rename can both hold."""
     model.hear("ada0", BASE, note(ONE, TWO, at="box1/note1.md"))

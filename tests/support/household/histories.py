@@ -171,13 +171,12 @@ class History:
             first = next((e for e in own if line in e.added | e.removed), own[-1])
             return first.writes(line) != own[-1].writes(line)
 
-        opposed = [
-            each
-            for each in {each.computer: each for each in writers}.values()
-            if each.writes(line) != result and not is_undone(each.computer)
-        ]
-        if opposed and is_undone(last.computer):
-            return not result if all(map(last.is_apart_from, opposed)) else None
+        latest = {each.computer: each for each in writers}.values()
+        differing = [each for each in latest if each.writes(line) != result]
+        opposed = [each for each in differing if not is_undone(each.computer)]
+        if differing and is_undone(last.computer):
+            is_unseen = opposed and all(map(last.is_apart_from, opposed))
+            return not result if is_unseen else None
         is_reverted = result == base and line in last.added | last.removed
         has_seen = is_reverted and sum(e.writes(line) != base for e in writers) == 1
         return result if has_seen or not opposed else None

@@ -251,15 +251,16 @@ class Household:
         )
 
     @contextmanager
-    def editing(self, one):
-        """Change the files of a computer in one instant."""
+    def editing(self, one, **details):
+        """Change a computer's files in one instant. `details` are fields of `Edit`."""
         listed = self.conflicts(one) if one.is_on and self.model.may_conflict() else []
         with one.daemon.standing_still():
             before, folders = one.files(), self.top_folders(one)
             yield
             after = one.files()
             self.renamed.update(map(folder_of, {*folders} - {*self.top_folders(one)}))
-            self.model.hear(one.name, before, after, listed, left_out=one.left_out)
+            details["left_out"] = one.left_out
+            self.model.hear(one.name, before, after, listed, **details)
             for path in before.keys() - after.keys():
                 one.loaded.pop(path, None)
             one.loaded |= {at: e for at, e in after.items() if before.get(at) != e}
@@ -353,4 +354,5 @@ def _view(one, other, lists, conflicts):
         for each in entries
         if each["kind"] == "conflict" and code_of(each) != "attention.conflict"
     ]
-    return View(files, conflicts, notices)
+    trashed = [e for e in entries if code_of(e) == "attention.conflict_not_shared"]
+    return View(files, conflicts, notices, [each["subject"] for each in trashed])

@@ -29,6 +29,8 @@ class View:
     conflicts: list[dict] = field(default_factory=list)
     notices: list[str] = field(default_factory=list)
     """The texts of the notices about notes, other than those of `conflicts`."""
+    trashed_conflicts: list[str] = field(default_factory=list)
+    """The former paths of moved notes, whose conflicts a notice offers to restore."""
 
     def names(self, path):
         """Whether a notice names a file."""
@@ -98,7 +100,7 @@ class Model:
             )
             edit = self.add(computer, *files, **details)
             if edit.changes_text or edit.is_deletion:
-                edit.settled = self._settled(edit, conflicts_of(source, conflicts))
+                edit.settled |= self._settled(edit, conflicts_of(source, conflicts))
             if edit.is_deletion or edit.changes("place"):
                 self._note_choice_of_copy(edit, before)
 
@@ -329,6 +331,9 @@ class Model:
     def _check_history(self, history, files, views):
         every = [File(e, *file) for e in views for file in views[e].files.items()]
         alike = [e for e in every if {*DOSE.findall(e.text)} & history.lines]
+        if any(e.path in views[e.person].trashed_conflicts for e in history.versions):
+            for each in history.edits:  # that conflict is between lines that it changed
+                each.undecided |= each.added | each.removed
         laws.check_nothing_lost(history, self._found([*files, *alike], views))
         # Two notes that get one name become one, or one gets another name.
         if not (history.is_name_contested or self._is_excused(history)):
@@ -388,9 +393,20 @@ class Model:
                     self._with_edits(conflict, note),
                 )
 
+    def _has_stayed_behind(self, history, files):
+        """Whether a note has moved into a shared folder, and is still private too."""
+        found = Found(files, self._shared_folders)
+        is_in_both = len({found.owner(each) is None for each in files}) == 2
+        is_moved = any(each.changes("top") for each in history.edits)
+        is_steady = self.unsteady.isdisjoint(each.top for each in history.versions)
+        is_one = not (history.copies_kept or history.is_name_contested)
+        return found.has_copies and is_in_both and is_moved and is_steady and is_one
+
     def _continue(self, history, files):
         """Return the histories with which the files of a note go on after a rest."""
         origin, groups = history.origin, self._grouped(files)
+        if origin is None and self._has_stayed_behind(history, files):
+            return [history]  # its edit follows once that gives it no new readers
         if origin is not None:
             for base in history.bases[:1]:
                 after = next((e for e in files if e.person == base.person), None)

@@ -128,11 +128,23 @@ def edit_since(replica: Replica, now: NoteVersion, digest: bytes) -> Edit | None
     return None
 
 
-def has_lines_of(replica: Replica, keys: Sequence[NodeKey], edit: Edit) -> bool:
-    """Whether each line that an edit adds is in the history of one of some notes."""
-    added = {*edit.content.splitlines()} - {*edit.base.splitlines()}
+def with_known_lines(
+    replica: Replica, keys: Sequence[NodeKey], edit: Edit
+) -> Edit | None:
+    """Return an edit without the unchanged lines that the histories of some notes lack.
+
+    Return None if they lack a line that it adds.
+    """
     contents = (each for key in keys for each in past_contents(replica, key))
-    return not added.difference(*(each.splitlines() for each in contents))
+    unknown = {*edit.content.splitlines()}.difference(*map(bytes.splitlines, contents))
+    if not unknown <= {*edit.base.splitlines()}:
+        return None
+
+    def known(file: bytes) -> bytes:
+        lines = file.splitlines(keepends=True)
+        return b"".join(each for each in lines if each.rstrip(b"\r\n") not in unknown)
+
+    return Edit(known(edit.base), known(edit.content), edit.editors)
 
 
 def trashing(key: NodeKey, departure: Departure, *, is_shared: bool) -> TrashMoved:

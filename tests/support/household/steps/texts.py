@@ -268,13 +268,14 @@ def _tracked(one):
     return notes | {IGNORE_FILE: (one.vault / IGNORE_FILE).read_text()}
 
 
-def _check_out(one, texts):
+def _check_out(house, one, texts):
     """Replace the files that differ as git does, and return their former texts."""
+    note_in = house.model.note_in
     former = {
         path: text
         for path, text in _tracked(one).items()
         if texts.get(path, text) != text
-        if note_of(path, text) == note_of(path, texts[path])
+        if note_in(path, text) == note_in(path, texts[path])
     }
     for path in former:
         (one.vault / path).unlink()
@@ -292,12 +293,14 @@ def git_commit(_house, one, _dice):
 def git_stash(house, one, _dice):
     """The changed files go back to the last commit for a while."""
     with house.editing(one):
-        stash = _check_out(one, one.committed)
+        stash = _check_out(house, one, one.committed)
     if stash:
         time.sleep(1.5)  # a change of the ignore file counts after a second
         one.scan()
-        with house.editing(one):
-            _check_out(one, stash)
+        # The product may have put a stashed line back, which this step chooses too.
+        lines = ({*lines_of(stash[e])} ^ {*lines_of(one.committed[e])} for e in stash)
+        with house.editing(one, settled=frozenset().union(*lines)):
+            _check_out(house, one, stash)
         one.scan()
 
 
