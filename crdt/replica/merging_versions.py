@@ -9,6 +9,8 @@ Rules of this file:
    terminates.
 3. A merge brings a node back from the trash. So it is written there only if Yjs has
    made a line that nobody wrote.
+4. A device that erased a text has no base for concurrent edits, so its checkpoint has
+   them merged by characters. That must not replace the merges of other devices.
 """
 
 from collections.abc import Callable, Mapping
@@ -19,7 +21,7 @@ from zlib import crc32
 from crdt.envelopes.payload import BodyChange
 from crdt.errors import PeerError
 from crdt.graph.handovers import REJOINED
-from crdt.graph.origin import is_erased, is_mixture
+from crdt.graph.origin import has_outlived_erasure, is_erased, is_mixture
 from crdt.graph.records import Node
 from crdt.graph.schema import written_metadata
 from crdt.ids import MAX_BODY_BYTES
@@ -96,6 +98,8 @@ def _merge_text(
             outcome = answer(history, present, [*asked.values()], (author, OWN_DEVICE))
             rest = {name: e for name, e in node.metadata.items() if name not in asked}
             set_metadata(batch, number, rest)
+    if not by_author and has_outlived_erasure(node) and _ends_in_checkpoint(history):
+        return
     if outcome is None:
         _record_late(batch, number, history, [each for each in records if each.late])
         return
@@ -108,6 +112,13 @@ def _merge_text(
             merged = MergedText(outcome.merged.text, conflicts=(conflict,))
             salt = crc32(record.hash.encode())
             record_conflicts(batch, number, merged, record.kind, salt=salt)
+
+
+def _ends_in_checkpoint(history: TextHistory) -> bool:
+    """Whether one checkpoint has all edits of a text."""
+    graph = history.graph
+    heads = graph.heads(graph.everything)
+    return len(heads) == 1 and graph.versions[heads[0]].is_checkpoint
 
 
 def _author(

@@ -253,6 +253,28 @@ def test_a_concurrent_edit_outlives_the_erasure():
         assert "node_past" in in_device(desk, TEXT)
 
 
+def test_the_erasers_checkpoint_does_not_undo_the_merge_of_concurrent_edits():
+    """It has only their changed characters."""
+    with running(4) as devices:
+        laptop, desk, phone, pad = devices
+        write_secrets(laptop)
+        sync(*devices)
+        do(desk, PutBody("a", f"{LINES}six\n"))
+        give(desk, phone)
+        do(phone, PutBody("a", f"{LINES}six\n".replace("five", "five and a half")))
+        give(phone, desk)
+        give(phone, pad)
+        erase(laptop, "a")
+        desk.replica.install_checkpoint_parts(checkpoint_of(laptop), desk.now_ms)
+        give(phone, laptop)
+        laptop.replica.seal()
+        pad.replica.install_checkpoint_parts(checkpoint_of(laptop), pad.now_ms)
+        give(desk, pad)
+        sync(*devices)
+
+        assert shown(phone, "a")[2] == "five and a half\nsix\n"
+
+
 @pytest.mark.parametrize("kind", [ErasureKind.NODE, ErasureKind.EXPIRED])
 @pytest.mark.parametrize("restorers", [1, 2])
 def test_a_node_that_was_restored_and_edited_outlives_the_erasure_whole(
