@@ -104,6 +104,8 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     if not body.dry_run:
         service.owner.check_writable()
         await _settle_notes(service)
+        # Conflicts and late edits follow a moved note before its former one is erased.
+        await service.coordinator.wait_settled(_SILENT_MS / 1000)
     nodes = await service.read(lambda reader: reader.erasure_plan(request))
     posts = await posts_of_notes(service, [each.key for each in nodes])
     if body.dry_run:
