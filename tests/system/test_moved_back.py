@@ -46,3 +46,24 @@ def test_a_note_that_is_moved_over_its_former_file_stays(is_read_first):
             run(desk, "folder", "resume", vault(desk))
 
         wait_until(lambda: paths_of_text(ada) == paths_of_text(desk) == ["Plan.md"])
+
+
+def test_a_shortened_copy_that_is_moved_to_the_former_path_is_a_note_of_its_own():
+    """As a late save it would take the private lines out of the original."""
+    lines = [f"Step {each} of the journey is booked.\n" for each in range(8)]
+    whole, short = "".join(lines), "".join([*lines[:-1], "The rest is private.\n"])
+    with household() as house:
+        ada, desk = two_computers(house, FILES | {"family/Plan.md": whole})
+        share(ada)
+        wait_calm(ada, desk)
+        (vault(ada) / "family/Plan.md").rename(vault(ada) / "Plan.md")
+        wait_until(lambda: "family/Plan.md" not in files_of(desk))
+        (vault(ada) / "Copy.md").write_text(short)
+        wait_until(lambda: "Copy.md" in files_of(desk))
+
+        (vault(ada) / "Copy.md").rename(vault(ada) / "family/Plan.md")
+        wait_until(lambda: "Copy.md" not in files_of(desk))
+        wait_calm(ada, desk)
+
+        files = files_of(desk)
+        assert (files["Plan.md"], files.get("family/Plan.md")) == (whole, short)

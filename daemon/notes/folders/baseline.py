@@ -67,6 +67,11 @@ class Baseline:
         key = self.paths.get(path)
         return None if key is None else self.entries[key]
 
+    def has_file(self, mark: FileMark) -> bool:
+        """Whether an entry has this file, wherever that is now. Any thread may ask."""
+        entry = self.by_inode.get(mark.inode) if mark.inode else None
+        return entry is not None and entry.file.is_renamed(mark)
+
     def mark_at(self, path: str) -> FileMark | None:
         """Return a file's size, times and inode at its last sync."""
         entry = self.at(path)

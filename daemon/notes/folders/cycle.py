@@ -492,8 +492,14 @@ class FolderCycle:
         `files` and `keys` for the next round, and return True.
         """
         others = self._deps.others
-        forward = others.forward_save if others and others.neighbours() else None
-        nodes = () if self._deps.is_read_only() else self.saves.take(files, forward)
+        neighbours = others.neighbours() if others else ()
+        forward = others.forward_save if others and neighbours else None
+        saved = {  # a note that a person moves here is no save of another one
+            path: file
+            for path, file in files.items()
+            if file and not any(each.had_file(file.mark) for each in neighbours)
+        }
+        nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             self._queue(Followup(nodes={*keys, *nodes}, settled=[*files]))
         return bool(nodes)

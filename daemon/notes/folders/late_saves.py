@@ -5,11 +5,11 @@ replaces the one that has the path now, nor shares again what has left a shared 
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum, auto
 from functools import partial
-from itertools import islice
+from itertools import islice, pairwise
 from typing import Final, TypeAlias
 
 from msgspec.structs import replace
@@ -18,16 +18,18 @@ from crdt.graph.ancestry import MAX_VERSIONS
 from crdt.graph.origin import item_in, moved_to
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
+from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import UNMARKED, content_digest
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.departures import Edit
-from daemon.notes.folders.graph.first_meetings import past_contents
+from daemon.notes.folders.graph.first_meetings import past_versions
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.old_copies import based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
@@ -178,8 +180,26 @@ class LateSaves:
 
 
 def last_contents(replica: Replica, key: NodeKey) -> list[bytes]:
-    """Return the files of a note that an editor may still hold, the newest first."""
-    return [*islice(past_contents(replica, key), MAX_VERSIONS)]
+    """Return the files of a note that an editor may still hold: its last versions from
+    the newest, and then those that lack the changes of other devices.
+    """
+    versions = [*islice(past_versions(replica, key), MAX_VERSIONS)]
+    return [*(content for content, _ in versions), *_without_arrivals(versions)]
+
+
+def _without_arrivals(versions: Sequence[tuple[bytes, int]]) -> Iterator[bytes]:
+    """Yield what an editor has saved if it did not reload after another device's edit.
+
+    Such a save was merged at once, so the note's history lacks it.
+    """
+    held: list[bytes] = []
+    for (old, device), (new, _) in pairwise(reversed(versions)):
+        if device == OWN_DEVICE:
+            merges = (merge_texts(*map(_text, (old, each, new))) for each in held)
+            held = [each.text.encode() for each in merges if not each.conflicts]
+            yield from held
+        else:
+            held.append(old)
 
 
 def closest(saved: bytes, versions: Sequence[bytes]) -> bytes:
@@ -208,4 +228,8 @@ def _resembles(one: bytes, other: bytes) -> bool:
 
 
 def _own(content: bytes) -> str:
-    return own_text(content.decode(errors="replace"), frozenset())
+    return own_text(_text(content), frozenset())
+
+
+def _text(content: bytes) -> str:
+    return content.decode(errors="replace")

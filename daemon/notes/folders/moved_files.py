@@ -50,6 +50,8 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the inodes of the files that have just come."""
     removed: Callable[[], Collection[FileMark]]
     """Returns the marks of the files that its sync has just deleted."""
+    had_file: Callable[[FileMark], bool]
+    """Whether a file was one of its own when that last synced."""
 
 
 class RecentFiles(Generic[_File]):

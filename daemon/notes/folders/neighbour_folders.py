@@ -56,6 +56,7 @@ class NeighbourFolders:
                 partial(_settled, space, folder.path, kept),
                 kept.cycle.new_inodes.all if kept else tuple,
                 kept.cycle.removed.all if kept else tuple,
+                kept.cycle.baseline.has_file if kept else lambda _: False,
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()

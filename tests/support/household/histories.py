@@ -177,6 +177,9 @@ class History:
         if differing and is_undone(last.computer):
             is_unseen = opposed and all(map(last.is_apart_from, opposed))
             return not result if is_unseen else None
+        typists = {e.computer for e in writers if line in e.added | e.removed}
+        if differing and typists <= {each.computer for each in differing}:
+            return None  # the others have only left it as it came
         is_reverted = result == base and line in last.added | last.removed
         has_seen = is_reverted and sum(e.writes(line) != base for e in writers) == 1
         return result if has_seen or not opposed else None
