@@ -241,9 +241,11 @@ class History:
         )
 
     def _changes_readers(self, move, other):
-        """Whether a move would share a private edit, or take a member's edit away."""
+        """Whether a move would give an edit new readers, or take a member's edit."""
         last = [each for each in self.edits if each.computer == move.computer][-1]
-        if not move.before or move.was_shared in (move.is_shared, last.is_shared):
+        is_across = move.was_shared and move.is_shared and move.changes("top")
+        is_same = move.was_shared in (move.is_shared, last.is_shared)
+        if not move.before or (is_same and not is_across):
             return False
         if move.is_shared:
             return other.changes_text and other.after.top == move.before.top

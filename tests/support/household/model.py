@@ -369,7 +369,10 @@ class Model:
         former = {e for each in self.views.values() for e in self._reported(each)}
         for person, view in views.items():
             reported = self._reported(view)
-            for note in sorted(reported.keys() - former):
+            # An older notice names a note again that has returned to its name.
+            notices = [e for e in view.notices if e not in self.views[person].notices]
+            new = self._reported(View(view.files, view.conflicts, notices))
+            for note in sorted(new.keys() - former):
                 histories = self._histories_of(note)
                 is_due = (
                     e.has_contradiction() or self._is_excused(e) for e in histories
@@ -377,7 +380,7 @@ class Model:
                 require(
                     any(is_due),
                     "quiet: a needless conflict",
-                    self._with_edits(reported[note], note),
+                    self._with_edits(new[note], note),
                 )
             earlier = View(self.views[person].files, self.views[person].conflicts)
             kept = {self.note_in(*each) for each in view.files.items()}
@@ -394,9 +397,9 @@ class Model:
                 )
 
     def _has_stayed_behind(self, history, files):
-        """Whether a note has moved into a shared folder, and is still private too."""
+        """Whether a note has moved to another space, and is still in the first too."""
         found = Found(files, self._shared_folders)
-        is_in_both = len({found.owner(each) is None for each in files}) == 2
+        is_in_both = len({None if found.owner(e) else e.top for e in files}) > 1
         is_moved = any(each.changes("top") for each in history.edits)
         is_steady = self.unsteady.isdisjoint(each.top for each in history.versions)
         is_one = not (history.copies_kept or history.is_name_contested)
