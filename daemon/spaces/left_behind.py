@@ -9,11 +9,12 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from posixpath import basename
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from crdt.errors import StoreError
 from crdt.graph.moves import PERSONAL, NoteRef
 from crdt.graph.origin import Origin, device_tag, forwarded_from, item_in, moved_to
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.conflicts import moved_with_conflicts
 from crdt.read_model.graph_view import body_text
@@ -22,7 +23,7 @@ from crdt.read_model.origins import read_origins
 from crdt.read_model.past.node_past import MONTH_MS, WEEK_MS
 from crdt.replica.replica import Replica
 from crdt.store.change_feed import LAST_SEQUENCE
-from crdt.store.sources.departures import read_erased_departures
+from crdt.store.sources.departures import read_departure, read_erased_departures
 from daemon.notes.folders.graph.departures import present_node
 from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.moved_conflicts import NodeWithText, has_hidden_sides
@@ -30,9 +31,6 @@ from daemon.spaces.open_space import RunningSpace
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
 from fractality_client.platform import quote
-
-if TYPE_CHECKING:
-    from crdt.graph.records import Node
 
 _EDITED_FIX: Final = Message(
     "attention.edited_while_moved.fix",
@@ -77,7 +75,7 @@ class NotesLeftBehind:
         name = space.space if space.owner.replica.is_shared else PERSONAL
         with suppress(StoreError, RuntimeError):  # a space closes, and takes no work
             if (events := space.owner.replica.totals.events) != self._events:
-                self._hidden = await space.owner.run(self._read)
+                self._hidden = await space.owner.run(partial(self._read, name))
                 self._events = events
             await self._changes.records.read()
             found += await self._revived(name)
@@ -85,7 +83,7 @@ class NotesLeftBehind:
             found += await self._erased(space, since_ms)
         return [*self._hidden, *found, *self._forwarded(name, space)]
 
-    def _read(self, replica: Replica) -> list[Attention]:
+    def _read(self, space: str, replica: Replica) -> list[Attention]:
         """Update the moved notes with late changes; return the conflicts that stayed
         behind.
         """
@@ -95,9 +93,9 @@ class NotesLeftBehind:
         )
         self._sequence = replica.read_store(lambda e: e.execute(LAST_SEQUENCE).get)
         return [
-            _hidden_conflict(node.key, item_in(node.metadata) or node.key)
+            _hidden_conflict(space, node.key, item_in(node.metadata) or node.key)
             for node in replica.read_store(moved_with_conflicts)
-            if moved_to(node)
+            if _has_new_readers(replica, space, node)
             if has_hidden_sides(NodeWithText(node, body_text(replica, node.key)))
         ]
 
@@ -210,10 +208,19 @@ def _moved_twice(path: str, other: str) -> Attention:
     return Attention("notice", "conflict", path, cause, _MOVED_TWICE_FIX)
 
 
-def _hidden_conflict(key: NodeKey, path: str) -> Attention:
+def _has_new_readers(replica: Replica, space: str, node: Node) -> bool:
+    """Whether a note has moved from a space to another, shared one."""
+    if space == PERSONAL:
+        return bool(moved_to(node))
+    departure = replica.read_store(partial(read_departure, key=node.key))
+    target = None if departure is None else departure.target
+    return target is not None and target.space not in (PERSONAL, space)
+
+
+def _hidden_conflict(space: str, key: NodeKey, path: str) -> Attention:
     fix = Message(
         "attention.conflict_not_shared.fix",
         "To see it: 'fractality restore-node {key}'. Or erase the note in the trash.",
-        key=quote(key),
+        key=quote(key) if space == PERSONAL else f"{quote(key)} --space {space}",
     )
     return Attention("notice", "conflict", path, _HIDDEN, fix)

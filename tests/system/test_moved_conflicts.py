@@ -129,6 +129,29 @@ def test_text_that_did_not_cross_is_listed():
         wait_until(lambda: not listed & codes(ada))
 
 
+def test_a_hidden_side_that_stays_in_another_shared_space_is_listed():
+    """The advice names that space."""
+    with household() as house:
+        files = {"family/Bank.md": "pin:: 1\n", "club/a.md": "a\n"}
+        ada, desk = two_computers(house, files)
+        family, club = share(ada), share(ada, "club")
+        wait_calm(ada, desk)
+        versions = (f"- Bank\n  pin:: secret{n}\n" for n in "123")
+        contradict(in_space(ada, family), "Bank", *versions)
+        wait_calm(ada, desk)
+        (hidden,) = {"secret2", "secret3"} - {*files_of(ada)["family/Bank.md"].split()}
+
+        (vault(ada) / "family/Bank.md").rename(vault(ada) / "club/Bank.md")
+        wait_until(lambda: "attention.conflict_not_shared" in codes(ada))
+
+        assert f"restore-node Bank --space {family}" in str(
+            ada.api.get("/v1/attention")
+        )
+        assert not in_home(ada.home, hidden, space=club)
+        run(ada, "restore-node", "Bank", "--space", family)
+        assert hidden in str(sides(in_space(ada, family)))
+
+
 def test_an_edit_of_a_moved_note_is_listed_after_the_trash_was_emptied():
     """The erasure leaves a shorter mark of the move."""
     with household() as house:

@@ -36,6 +36,11 @@ class View:
         """Whether a notice names a file."""
         return any(basename(path) in each for each in self.notices)
 
+    def offers_conflict_of(self, history):
+        """Whether a notice offers to restore a note with its conflict."""
+        paths = {path for e in history.versions for path in (e.path, e.inner_path)}
+        return not paths.isdisjoint(self.trashed_conflicts)
+
 
 def conflict_lines(conflicts):
     sides = (each[side] for each in conflicts for side in ("first", "second", "text"))
@@ -331,7 +336,7 @@ class Model:
     def _check_history(self, history, files, views):
         every = [File(e, *file) for e in views for file in views[e].files.items()]
         alike = [e for e in every if {*DOSE.findall(e.text)} & history.lines]
-        if any(e.path in views[e.person].trashed_conflicts for e in history.versions):
+        if any(each.offers_conflict_of(history) for each in views.values()):
             for each in history.edits:  # that conflict is between lines that it changed
                 each.undecided |= each.added | each.removed
         laws.check_nothing_lost(history, self._found([*files, *alike], views))
@@ -389,7 +394,9 @@ class Model:
                 is_settled = any(
                     each.changes_text or each.is_deletion for each in edits
                 )
-                is_gone = note in kept and note not in reported
+                offers = product(views.values(), self._histories_of(note))
+                is_offered = any(e.offers_conflict_of(each) for e, each in offers)
+                is_gone = note in kept and note not in reported and not is_offered
                 require(
                     is_settled or not is_gone,
                     "truth: a conflict is gone",
