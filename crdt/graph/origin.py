@@ -37,7 +37,7 @@ _ERASED: Final = ".fractality/erased"
 """Marks the blank node that an erasure leaves in the trash."""
 _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
-_FORMER: Final = ".fractality/former"
+FORMER: Final = ".fractality/former"
 """The `item_tag` of each of a node's recent previous paths."""
 _FOLLOWED: Final = ".fractality/followed"
 """The `item_tag` of a node's path, and of those that it left only with its folder."""
@@ -126,7 +126,7 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
         return rest
     item = item_in(metadata)
     if item is not None and item != origin.item:
-        rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
+        rest[FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
     made = _makers(metadata)
     keys = {tag[:_DIGITS] for tag in made.values()}
     if len(made) == 1:  # otherwise the files merged under one name
@@ -168,7 +168,7 @@ def as_moved_back(metadata: Metadata, present: Metadata) -> Metadata:
     if item is None or item_in(metadata) in (None, item):
         return metadata
     former = [item_tag(item), *former_items(present)][:_MOST_FORMER]
-    return {**metadata, _FORMER: former}
+    return {**metadata, FORMER: former}
 
 
 def item_tag(item: str) -> str:
@@ -178,7 +178,7 @@ def item_tag(item: str) -> str:
 
 def former_items(metadata: Metadata) -> list[str]:
     """Return the `item_tag` of the items that a node had before, the last one first."""
-    return _tags(metadata, _FORMER)
+    return _tags(metadata, FORMER)
 
 
 def as_followed(before: Metadata, item: str) -> Metadata:
@@ -211,7 +211,7 @@ def has_only_followed(before: Metadata, after: Metadata) -> bool:
     """Whether a node's metadata differ by nothing but renames of its folders."""
 
     def without_path(metadata: Metadata) -> Metadata:
-        names = _FORMER, _FOLLOWED, _MADE
+        names = FORMER, _FOLLOWED, _MADE
         rest = {name: e for name, e in metadata.items() if not name.startswith(names)}
         return rest | {ORIGIN: metadata[ORIGIN] | {"item": ""}}
 

@@ -6,7 +6,7 @@ from typing import Final
 import apsw
 
 from crdt.graph.moves import RECORD_PREFIX, Move, moves_in
-from crdt.graph.origin import FORWARDED, MOVED, NOT_ERASED, moved_to
+from crdt.graph.origin import FORMER, FORWARDED, MOVED, NOT_ERASED, moved_to
 from crdt.graph.records import Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED, VISIBLE
@@ -35,6 +35,16 @@ def moved_nodes(connection: apsw.Connection) -> list[Node]:
         f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND {_HAS_MARK}", (TRASHED,)
     )
     return [node for node in map(to_node, rows) if moved_to(node) is not None]
+
+
+def with_former_paths(connection: apsw.Connection, since_ms: int) -> list[Node]:
+    """Return the renamed and the moved nodes that have changed since a time."""
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state IN ({VISIBLE}, {TRASHED})"
+        f" AND updated_ms > ? AND (instr(metadata, '\"{FORMER}\":') OR {_HAS_MARK})",
+        (since_ms,),
+    )
+    return [*map(to_node, rows)]
 
 
 def changed_after_move(connection: apsw.Connection, after: int | None) -> list[NodeKey]:

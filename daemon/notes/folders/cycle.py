@@ -326,6 +326,7 @@ class FolderCycle:
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):
                 baseline.put(replace(entry, file=IGNORED))
         self.save()  # the ignore rules may change while the daemon is stopped
+        self.saves.recall()
         changed = self._walk()
         self._disk.remove_leftovers()
         self._files.is_folding = self._disk.is_folding()
@@ -501,7 +502,8 @@ class FolderCycle:
         }
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
-            self._queue(Followup(nodes={*keys, *nodes}, settled=[*files]))
+            paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()
+            self._queue(Followup(nodes={*keys, *nodes}, settled=paths))
         return bool(nodes)
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:

@@ -15,25 +15,35 @@ from typing import Final, TypeAlias
 from msgspec.structs import replace
 
 from crdt.graph.ancestry import MAX_VERSIONS
-from crdt.graph.origin import item_in, moved_to
+from crdt.graph.origin import former_items, item_in, item_tag, moved_to, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node
+from crdt.read_model.moved_notes import with_former_paths
 from crdt.read_model.origins import trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.sources.notes_folders import UNMARKED, content_digest
+from crdt.store.sources.notes_folders import (
+    IGNORED,
+    UNMARKED,
+    BaselineEntry,
+    content_digest,
+)
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
-from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.disk.errors import (
+    BlockedFileError,
+    NameRefusedError,
+    NoteChangedError,
+)
 from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.first_meetings import past_versions
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.old_copies import based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
-from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text
@@ -64,6 +74,8 @@ class LateSaves:
         self._renamed: dict[str, tuple[NodeKey, int]] = {}
         """The paths that notes have left, with the times."""
         self._paired: set[NodeKey] = set()
+        self.new_paths: set[str] = set()
+        """The paths to which saves were moved. The caller clears this set."""
         self._forwarded: dict[str, tuple[str, int]] = {}
 
     @property
@@ -71,6 +83,20 @@ class LateSaves:
         """Where the last day's saves went, by their paths. Any thread may ask."""
         since_ms, found = self._graph.wall_ms() - DAY_MS, [*self._forwarded.items()]
         return {path: to for path, (to, time_ms) in found if time_ms > since_ms}
+
+    def recall(self) -> None:
+        """After a start, find the paths that one note has left and another has now."""
+        find = partial(with_former_paths, since_ms=self._graph.wall_ms() - LATE_MS)
+        nodes = self._graph.read(lambda replica: replica.read_store(find))
+        entries = self._baseline.entries.values() if nodes else ()
+        holders = {item_tag(e.item): e for e in entries if is_note(e.path)}
+        for node in sorted(nodes, key=lambda each: each.updated_ms, reverse=True):
+            origin = origin_of(node)
+            if origin is None or origin.source != self._graph.source:
+                continue
+            for tag in (item_tag(origin.item), *former_items(node.metadata)):
+                if (there := holders.get(tag)) and there.node != node.key:
+                    self._renamed.setdefault(there.path, (node.key, node.updated_ms))
 
     def note_leaving(self, keys: Iterable[NodeKey]) -> None:
         """Record that some notes are about to leave the paths of their files."""
@@ -101,8 +127,12 @@ class LateSaves:
         key, time_ms = self._renamed[path]
         graph, there = self._graph, self._baseline.at(path)
         entry, saved = self._baseline.entries.get(key), self._content(path)
-        if entry is None or entry is there or time_ms < graph.wall_ms() - LATE_MS:
+        if entry is None and (entry := self._baseline.at(marked_path(path, key))):
+            key = entry.node  # an earlier save has become a note of its own
+        if entry is there or time_ms < graph.wall_ms() - LATE_MS:
             return []
+        if entry is None:
+            return self._set_aside(key, there, saved) if there else []
         if not self._disk.has(entry.path) or (
             there and there.digest == content_digest(saved)
         ):
@@ -121,7 +151,7 @@ class LateSaves:
         if is_copy or not is_save or _resembles(saved, held):
             return []
         if not graph.merge(key, Edit(closest(saved, versions), saved)):
-            return []
+            return self._set_aside(key, there, saved) if there else []
         self._forwarded[path] = entry.path, graph.wall_ms()
         if there is None:
             self._remove(path, saved)
@@ -133,6 +163,31 @@ class LateSaves:
         graph.save([outdated], [(there.node, saved)])
         self._baseline.put(outdated, is_stored=True)
         return [key, there.node]
+
+    def _set_aside(
+        self, key: NodeKey, there: BaselineEntry, saved: bytes
+    ) -> list[NodeKey]:
+        """Give another name to a save that its note cannot take here. The file of the
+        note `there`, which it has replaced, is written again.
+        """
+        graph, aside = self._graph, marked_path(there.path, key)
+        versions = graph.read(partial(last_contents, key=key))
+        held = graph.contents([there])[there.node]
+        if _resembles(saved, held) or not any(_resembles(saved, e) for e in versions):
+            return []
+        while self._disk.has(aside):
+            aside = marked_path(aside, key)
+        graph.save([missing := replace(there, file=IGNORED)], [])  # it is no deletion
+        self._baseline.put(missing, is_stored=True)
+        try:
+            self._disk.move(there.path, aside, content_digest(saved))
+        except (BlockedFileError, NameRefusedError):
+            return []
+        except NoteChangedError:
+            pass  # the next round takes the new save
+        self._renamed[aside] = self._renamed[there.path]
+        self.new_paths.add(aside)
+        return [there.node]
 
     def _take_moved(
         self, paths: Mapping[str, str], forward: ForwardSave
