@@ -101,6 +101,10 @@ async def post_unshare(call: Call, body: UnshareContent) -> web.Response:
     coordinator = call.service.coordinator
     await coordinator.person.spaces.all()
     folder = await sharing.disk_path(coordinator.person, body.path, "path")
+    if sharing.space_at(coordinator.person, folder) is None:
+        # A rename of the folder may be unread; other devices would go on sharing it.
+        await sharing.await_scans(call.service.covered_spaces())
+        await coordinator.wait_settled(_SETTLE_SECONDS)
     async with coordinator.changing() as person:
         space = await unsharing.request_unshare(person, folder)
     await coordinator.wait_settled(

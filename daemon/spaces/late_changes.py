@@ -179,6 +179,7 @@ class LateChanges:
                 continue
             move = Move(departure.time_ms, source, departure.target)
             edit = edit_since(replica, now, departure.digest)
+            edit = edit and replace(edit, is_base_inferred=departure.is_stale)
             found.append(_Moved(move, departure, now, edit))
         return found
 
@@ -368,9 +369,8 @@ def _settle(
     def advance(store: Connection, _: object) -> None:
         for each in notes:
             if read_departure(store, each.key) == each.departure:
-                base = replace(
-                    each.departure, item=each.now.item, digest=each.now.digest
-                )
+                item, digest = each.now.item, each.now.digest
+                base = replace(each.departure, item=item, digest=digest, is_stale=False)
                 write_departure(store, each.key, base, is_pending=False)
 
     replica.apply(commands, now_ms, UNDO_REQUEST, advance)

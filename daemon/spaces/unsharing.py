@@ -193,6 +193,7 @@ async def _release(
         record.space,
         record.id,
         path.relative_to(vault.path).as_posix(),
+        record.path,
     )
     is_own = record.preparing == format_id(person.device)
     local = person.state.of(record.space)

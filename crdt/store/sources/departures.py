@@ -43,6 +43,8 @@ class Departure(msgspec.Struct, frozen=True, array_like=True):
     """The successor, once the other space has read the file."""
     shared_folder: str = ""
     """If the note left because its folder was shared: the path of that folder."""
+    is_stale: bool = False
+    """Whether `digest` is the inferred base of a stale save, which the file had."""
 
 
 def read_pending(connection: apsw.Connection) -> dict[NodeKey, Departure]:

@@ -85,7 +85,7 @@ class GraphChanges:
             replace(e, digest=stale[e.node], state=b"") if e.node in stale else e
             for e in entries
         ]
-        edited = self._graph.remove(entries, moved) if entries else ()
+        edited = self._graph.remove(entries, moved, stale) if entries else ()
         for entry in entries:
             if entry.node in edited:
                 then.changing.append(entry.path)

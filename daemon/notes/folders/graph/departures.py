@@ -10,9 +10,10 @@ from posixpath import basename, dirname, join
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import RefusedError
-from crdt.graph.commands import Executable, TrashMoved
+from crdt.graph.commands import AdoptConflicts, Executable, TrashMoved
 from crdt.graph.moves import NoteRef
 from crdt.graph.origin import (
     became,
@@ -23,6 +24,14 @@ from crdt.graph.origin import (
 )
 from crdt.graph.records import Metadata, Node
 from crdt.ids import DeviceId, NodeKey
+from crdt.merging.conflict_records import (
+    MAX_RECORDS,
+    ConflictRecord,
+    ConflictText,
+    NotePart,
+    differences,
+)
+from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_key
 from crdt.read_model.past.node_past import UNDO_REQUEST
@@ -60,6 +69,8 @@ class Edit(msgspec.Struct, frozen=True):
     content: bytes
     editors: Sequence[DeviceId] = ()
     """The other devices that have a part in it."""
+    is_base_inferred: bool = False
+    """Whether the successor may have had the edit, and taken it back on purpose."""
 
 
 class NewPath(msgspec.Struct, frozen=True):
@@ -144,7 +155,7 @@ def with_known_lines(
         lines = file.splitlines(keepends=True)
         return b"".join(each for each in lines if each.rstrip(b"\r\n") not in unknown)
 
-    return Edit(known(edit.base), known(edit.content), edit.editors)
+    return replace(edit, base=known(edit.base), content=known(edit.content))
 
 
 def trashing(key: NodeKey, departure: Departure, *, is_shared: bool) -> TrashMoved:
@@ -179,9 +190,27 @@ class Successors:
         if taken.key != key:  # its path is disputed just now
             return False
         commands = [said, *taken.edited_from(edit.base, is_stale=False).commands]
+        before = self._parts(key) if edit.is_base_inferred else {}
         outcomes = self._replica.apply(commands, self._now_ms, UNDO_REQUEST)
+        if before:
+            self._list_changes(key, before)
         notes.follow([key])
         return not isinstance(outcomes[1], RefusedError)
+
+    def _parts(self, key: NodeKey) -> dict[NotePart, str]:
+        node = any_node(self._replica, key)
+        front = "" if node is None else front_of(node)
+        return {"front": front, "text": body_text(self._replica, key)}
+
+    def _list_changes(self, key: NodeKey, before: Mapping[NotePart, str]) -> None:
+        """Record a conflict wherever a note differs from the stale save `before`."""
+        found: list[ConflictRecord | None] = []
+        for part, text in self._parts(key).items():
+            within, changes = ConflictText(text), differences(text, before[part])
+            found += (within.record(each, "stale_save", part) for each in changes)
+        records = [each.as_json() for each in found[:MAX_RECORDS] if each]
+        command = AdoptConflicts(key=key, moved_ms=self._now_ms, records=records)
+        self._replica.apply([command], self._now_ms, UNDO_REQUEST)
 
     def rename(self, paths: Mapping[NodeKey, NewPath]) -> None:
         """Rename notes by key; skip a note whose new path another note occupies."""

@@ -5,7 +5,7 @@ The methods are called in the cycle's thread. They pass their work to the writer
 devices know it, and "agreed" refers to a file's baseline entry.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import filterfalse
 from typing import Final, TypeVar
@@ -455,12 +455,14 @@ class FolderGraph:
         self,
         notes: Sequence[BaselineEntry],
         moved: Mapping[NodeKey, Destination | None],
+        stale: Container[NodeKey] = (),
     ) -> set[NodeKey]:
         """Move the nodes of deleted files to the trash, and delete their entries.
 
         `moved` has the `RemoveNode.moved_to` of each. Returns the nodes that have
         changed meanwhile, which are not deleted. If the file of such a node is in
-        another space, the node stays with a mark, and gets a new file.
+        another space, the node stays with a mark, and gets a new file. The files of the
+        `stale` nodes had stale saves when they moved.
         """
 
         def remove(replica: Replica) -> set[NodeKey]:
@@ -479,6 +481,7 @@ class FolderGraph:
                         ),
                         item=each.item,
                         destination=to,
+                        is_stale=key in stale,
                     )
                     trash = trashing(key, departure, is_shared=replica.is_shared)
                     if is_changed:

@@ -43,14 +43,14 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note, text_of
-from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.disk.errors import NameRefusedError, NoteChangedError
 from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.note_paths import folded, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 
 _MAX_OUTDATED: Final = 1_000
@@ -67,6 +67,8 @@ class UnsharedFolder(msgspec.Struct, frozen=True):
     """The id of the request to unshare."""
     path: str
     """The folder's path in the vault."""
+    new_path: str
+    """Its path on the computer that has unshared it, which may have renamed it."""
 
 
 def outdated_versions(replica: Replica, source: str) -> list[str]:
@@ -121,6 +123,11 @@ def take_over(
                 disk.remove(path, entry.digest if is_note(path) else entry.file)
                 del entries[path]
     notes = {path: each for path, each in entries.items() if is_note(path)}
+    attachments = [
+        _moved(disk, path, f"{folder.new_path}/{each.path}")
+        for path, each in entries.items()
+        if path not in notes
+    ]
     versions = partial(_versions, folder)
     inherited = [path for path, each in notes.items() if each.node in heirs]
     written = {each.node: each for each in vault.load()}
@@ -139,12 +146,26 @@ def take_over(
     new = {path: each for path, each in notes.items() if each.node not in heirs}
     if outdated is not None:
         # A computer with 0.8.0 records no ancestry, and attachments have none.
-        others = [*new, *(path for path in entries if path not in notes)]
+        others = [*new, *attachments]
         paired = vault.pair_old_copies(disk, others, lambda at: versions(new[at]))
         marks = {path: each.file for path, each in new.items()}
         for path in paired | vault.erased(marks):
             new.pop(path, None)
     _add_notes(vault, folder, new, versions)
+
+
+def _moved(disk: NotesDisk, path: str, to: str) -> str:
+    """Move a file unless another one is at `to`; return where it is."""
+    if folded(path) == folded(to):  # on some disks they are one file
+        return path
+    with suppress(NoteChangedError, NameRefusedError):
+        if (there := disk.mark(to)) is not None:
+            disk.remove(path, disk.sha256(to, there))
+            return to
+        if (mark := disk.mark(path)) is not None:
+            disk.move(path, to, mark)
+            return to
+    return path
 
 
 def personal_heirs(

@@ -104,6 +104,10 @@ def undo_change(house, one, dice):
     with house.aiming(one):
         if values:
             _edit_doses(house, one, dice, lambda e, _: _replaced(e, *values[::-1]))
+            # The product may have put the value back first, as after a stale save.
+            if values[0] in (text := one.files().get(house.focus, "")):
+                file, lines = File(one.person, house.focus, text), text_of(values)
+                house.model.add(one.name, file, file, settled={*lines_of(lines)})
     one.scan()
 
 
