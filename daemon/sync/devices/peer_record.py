@@ -217,6 +217,7 @@ class PeerRecord(msgspec.Struct, eq=False):
                 self.through = self.through if self.in_step_at == here else None
                 self.in_step_at, self.differs_at = dict(here), None
                 self.ended, self.lacks_key_there = None, False
+                self.held_back = 0  # after joining again, our count starts anew
             case Compared():
                 self.in_step_at, self.differs_at = None, dict(here)
             case NotAccepted(refusal=RefusalCode.NO_KEY, is_here=False):
