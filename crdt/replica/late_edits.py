@@ -97,6 +97,10 @@ def records_to_answer(
 
 
 def note_late_records(batch: WriteBatch, number: int, node: Node) -> None:
-    """Queue a node for a merge if a conflict record flags a local edit as late."""
-    if records_to_answer(batch, node):
+    """Queue a node for a merge if a conflict record flags a local edit as late, or is
+    that of a stale save. Such a save may have changed no text, so only this merge keeps
+    its conflict open after a concurrent edit.
+    """
+    kinds = {each.kind for each in records_in(node.metadata).values()}
+    if "stale_save" in kinds or records_to_answer(batch, node):
         note_unmerged(batch.connection, number)

@@ -563,11 +563,26 @@ class FolderCycle:
             for key in group:
                 before, now = self._nodes.visible.get(key), found.get(key)
                 self._nodes.put(key, now)
+                if before is not None and isinstance(now, NodeNow):
+                    self._keep_disputed(before, now)
                 if isinstance(now, NodeNow) and now.has_new_name(before):
                     renamed.append(key)
                 elif before is not None and not isinstance(now, NodeNow):
                     gone.append(key)
         return gone, renamed
+
+    def _keep_disputed(self, before: NodeNow, now: NodeNow) -> None:
+        """Let a new conflict outlast an unread deletion or save of its note's file.
+
+        An edit may be only in the conflict, and the note's text as before.
+        """
+        entry = self._baseline.entries.get(now.key)
+        if entry is None or not (new := {*now.conflicts} - {*before.conflicts}):
+            return
+        if (mark := self._disk.mark(entry.path)) is None:
+            self._baseline.put(replace(entry, state=b""))
+        elif mark != entry.file:
+            self._graph.intake.unseen_conflicts.add(now.key, mark, new)
 
     def _known(self, files: Scanned, keys: Collection[NodeKey]) -> Known:
         baseline, nodes = self._baseline, self._nodes

@@ -54,6 +54,7 @@ from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.graph.remarks import Remarks
 from daemon.notes.folders.graph.stale_saves import StaleSaves
+from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.reconcile.states import NodeNow
@@ -127,6 +128,7 @@ class FileIntake:
         self._pulsed_ms: dict[NodeKey, int] = {}
         self.remarks: Final = Remarks(in_owner, source)
         self.stale_saves: Final = StaleSaves(in_owner, source, wall_ms)
+        self.unseen_conflicts: Final = UnseenConflicts()
         self.modes: Final = NodeModes(in_owner, settings, wall_ms)
 
     def take(
@@ -285,15 +287,22 @@ class FileIntake:
         elif agreed is None:
             taken = taken.as_new()
         commands = [said, *taken.commands]
-        if save and (records := save.dropped):
-            key, now_ms = taken.key, self._wall_ms()
-            commands.append(AdoptConflicts(key=key, moved_ms=now_ms, records=records))
+        if save and held is not None:
+            unseen = self.unseen_conflicts.kept_by(replica, taken.key, read, held)
+            commands += self._listing(taken.key, [*save.dropped, *unseen])
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken
             )
         found = _agreement(read, taken.key, item, agreed)
         return _Staged(read, found, commands, taken.placeholders, is_alone)
+
+    def _listing(
+        self, key: NodeKey, records: Sequence[Metadata]
+    ) -> Iterator[AdoptConflicts]:
+        """Yield the command that gives a note some conflict records, if any."""
+        if records:
+            yield AdoptConflicts(key=key, moved_ms=self._wall_ms(), records=records)
 
     def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:
         """Commit files together; on a refusal, bisect so that only that file fails."""

@@ -11,6 +11,7 @@ import msgspec
 from crdt.graph.derived import is_derived
 from crdt.graph.file_modes import shared_mode
 from crdt.graph.origin import (
+    CONFLICT,
     Origin,
     folder_renames,
     is_made_in,
@@ -214,6 +215,7 @@ def _state(
         mode=shared_mode(node.metadata),
         has_properties=bool(properties),
         folder_renames=folder_renames(node.metadata),
+        conflicts=tuple(each for each in node.metadata if each.startswith(CONFLICT)),
     )
 
 

@@ -42,6 +42,8 @@ class NodeNow(msgspec.Struct, frozen=True):
     has_properties: bool = False
     folder_renames: tuple[str, ...] = ()
     """The `item_tag` of each former item that it left only with a renamed folder."""
+    conflicts: tuple[str, ...] = ()
+    """The names of its conflict records."""
 
     def has_new_name(self, before: "NodeNow | None") -> bool:
         """Whether its file was renamed, or an existing node got its first file."""

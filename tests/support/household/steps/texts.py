@@ -77,15 +77,19 @@ def delete_line(house, one, dice):
     _edit_doses(house, one, dice, delete)
 
 
-@step(2)
-def type_former_value(house, one, dice):
-    """A dose gets a value that it had before, and the person goes on writing."""
-
+@step(0)
+def type_only_former_value(house, one, dice):
     def replace(lines, at):
         return _replaced(lines, lines[at], house.former_value(lines[at], dice))
 
     _edit_doses(house, one, dice, replace)
     one.scan()
+
+
+@step(2)
+def type_former_value(house, one, dice):
+    """A dose gets a value that it had before, and the person goes on writing."""
+    type_only_former_value(house, one, dice)
     with house.aiming(one):
         add_line(house, one, dice)
 
