@@ -38,10 +38,12 @@ from daemon.notes.folders.disk.marker_stamp import (
     marker_stamp,
 )
 from daemon.notes.folders.graph.known_files import are_known
+from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.graph.twins import (
     SharedPath,
     baseline_of,
     clear_twins,
+    moved_contents,
     shared_hashes,
     twin_items,
 )
@@ -82,6 +84,8 @@ class VaultFolders:
         """
         self._catching_up: dict[str, int] = {}
         """Since when the restored folders of each space wait for its newer notes."""
+        self._just_placed: set[SharedPath] = set()
+        """The folders that were added here, and have not been written yet."""
         self._refused: dict[Path, tuple[bytes, Mapping[str, FileMark]]] = {}
         """Folders refused for having files that their space lacks, with the space's
         digest and the file stats at that check.
@@ -176,6 +180,8 @@ class VaultFolders:
             return _waits_for_upgrade(folder.path, outdated)
         agreed = self._person.state.of(space.space).paths
         place = SharedPath(space.space, folder.source, vault.source, path)
+        if place in self._just_placed:
+            await self._keep_former_files(space, folder, place)
         before = agreed.get(folder.source)
         if (
             record
@@ -296,7 +302,20 @@ class VaultFolders:
         )
         local.paths[record.source] = record.path
         local.placed.add(record.source)
+        self._just_placed.add(_place_in(record))
         return None
+
+    async def _keep_former_files(
+        self, space: RunningSpace, folder: NotesFolderReport, place: SharedPath
+    ) -> None:
+        """Let a shared folder know the personal files that were at its path, so that
+        their stale saves delete no member's lines.
+        """
+        find = partial(moved_contents, place=place, since_ms=space.wall_ms() - LATE_MS)
+        if contents := await self._personal.owner.run(find):
+            saves = space.notes_folders.graph_of(folder.path).intake.stale_saves
+            await asyncio.to_thread(saves.allow_for, contents)
+        self._just_placed.discard(place)
 
     async def _follow_rename(
         self, space: RunningSpace, restored: NotesFolderReport, to: Path

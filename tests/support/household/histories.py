@@ -141,6 +141,14 @@ class History:
     def lines(self):
         return {line for each in self.versions for line in each.lines}
 
+    @property
+    def removed_earlier(self):
+        """The lines that people took out before the last rest, and did not put back."""
+        removed = set()
+        for each in self.earlier:
+            removed = (removed - each.added) | each.removed
+        return removed
+
     def edits_of(self, person):
         """Return the edits of a person, or all for None."""
         return [each for each in self.edits if person in (None, each.person)]

@@ -66,6 +66,8 @@ def check_nothing_lost(history, found, symptom="text: a line is lost"):
     """Each line is in some file or conflict, unless a person deleted it."""
     deleted = (each.before.lines for each in history.edits if each.is_deletion)
     needed = {*filter(history.has_line, history.lines)}.difference(*deleted)
+    # An edit of another file of the note may follow only now.
+    needed -= history.removed_earlier.difference(*(e.added for e in history.edits))
     lost = needed.difference(found.disputed, *(each.lines for each in found.files))
     require(not lost, symptom, f"{own_lines(sorted(lost))} of {found}")
 

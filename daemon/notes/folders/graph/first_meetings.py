@@ -160,7 +160,11 @@ def _own_text(replica: Replica, key: NodeKey, text: str, agreed: str) -> str:
             added[each.device] += now - before
             now = before
         if each.before.fields is not None:
-            if has_more_makers(each.before.fields.metadata, metadata):
+            # A file that brings a node back from the trash has met no other one.
+            is_revival = each.before.fields.is_deleted and each.device != OWN_DEVICE
+            if not is_revival and has_more_makers(
+                each.before.fields.metadata, metadata
+            ):
                 makers.add(each.device)
                 merged = merged if each.device == OWN_DEVICE else {*added[OWN_DEVICE]}
             metadata = each.before.fields.metadata

@@ -1,6 +1,6 @@
 """Finds the bases of saves in the store, for one folder; `save_base` has the rules."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import islice
 from typing import Any, Final
@@ -24,8 +24,10 @@ from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import visible_node
 from crdt.read_model.text_search.names import mentioning
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import FileMark, content_digest
+from crdt.store.database import Connection
+from crdt.store.sources.notes_folders import FileMark, content_digest, read_agreed
 from crdt.store.sources.replaced_contents import (
+    add_replaced,
     delete_replaced,
     expired_replaced,
     forget_replaced,
@@ -167,6 +169,18 @@ class StaleSaves:
                 (self._last_ms(replica, each) or 0) > self._expired_ms for each in nodes
             )
         )
+
+    def allow_for(self, contents: Mapping[str, bytes]) -> None:
+        """Record that editors may hold these contents, by item, from another space."""
+        folder, now_ms = self._source.folder, self._wall_ms()
+
+        def add(store: Connection) -> None:
+            for each in [*read_agreed(store, folder)]:
+                content = contents.get(each.item)
+                if content and content_digest(content) != each.digest:
+                    add_replaced(store, folder, each.node, content, now_ms)
+
+        self._in_owner(lambda replica: replica.write_store(add))
 
     def rule_out(self, nodes: Sequence[NodeKey]) -> None:
         """Record that no editor holds an outdated text of `nodes`."""

@@ -14,10 +14,11 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.commands import Executable, SetOrigin, TrashMoved
-from crdt.graph.origin import MOVED, item_in, origin_of
+from crdt.graph.origin import MOVED, item_in, moved_to, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
+from crdt.read_model.moved_notes import moved_nodes
 from crdt.read_model.origins import keys_below
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
@@ -31,8 +32,10 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.attachments.described import described_file
 from daemon.formats.folder_marker import NOT_SHARED
+from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.departures import NoteVersion, departure_of, version_of
+from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.links.placeholders import unneeded
@@ -56,6 +59,22 @@ def twin_items(replica: Replica, place: SharedPath) -> dict[NodeKey, str]:
     )
     nodes = filter(None, (visible_node(replica, key) for key in keys))
     return {e.key: (item_in(e.metadata) or "")[len(place.path) + 1 :] for e in nodes}
+
+
+def moved_contents(
+    replica: Replica, place: SharedPath, since_ms: int
+) -> dict[str, bytes]:
+    """Return the last files of the personal notes that a shared folder has lately
+    replaced, by their paths in that folder.
+    """
+    start = f"{place.path}/"
+    return {
+        origin.item.removeprefix(start): next(past_contents(replica, node.key))
+        for node in replica.read_store(moved_nodes)
+        if moved_to(node) == place.space and node.updated_ms > since_ms
+        if (origin := origin_of(node)) and origin.source == place.vault
+        if origin.item.startswith(start) and is_note(origin.item)
+    }
 
 
 def shared_hashes(folder: Path, paths: Iterable[str]) -> dict[str, bytes]:

@@ -107,10 +107,11 @@ def undo_change(house, one, dice):
     one.scan()
     with house.aiming(one):
         if values:
+            path = house.focus
             _edit_doses(house, one, dice, lambda e, _: _replaced(e, *values[::-1]))
             # The product may have put the value back first, as after a stale save.
-            if values[0] in (text := one.files().get(house.focus, "")):
-                file, lines = File(one.person, house.focus, text), text_of(values)
+            if values[0] in (text := one.files().get(path, "")):
+                file, lines = File(one.person, path, text), text_of(values)
                 house.model.add(one.name, file, file, settled={*lines_of(lines)})
     one.scan()
 
