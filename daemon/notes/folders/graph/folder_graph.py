@@ -5,7 +5,15 @@ The methods are called in the cycle's thread. They pass their work to the writer
 devices know it, and "agreed" refers to a file's baseline entry.
 """
 
-from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
+from collections.abc import (
+    Callable,
+    Collection,
+    Container,
+    Iterable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
 from functools import partial
 from itertools import filterfalse
 from typing import Final, TypeVar
@@ -67,7 +75,7 @@ from daemon.notes.folders.graph.departures import (
 )
 from daemon.notes.folders.graph.editor_entries import EditorEntries
 from daemon.notes.folders.graph.exported_thoughts import adopt_exported
-from daemon.notes.folders.graph.file_contents import RenderedFile
+from daemon.notes.folders.graph.file_contents import ReadNote, RenderedFile
 from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
@@ -389,17 +397,33 @@ class FolderGraph:
             for each in due:
                 self._compare_save(replica, each)
 
-        if due := [*filter(self._is_before_restore, entries)]:
+        if due := [each for each in entries if self._is_before_restore(each.file)]:
             self._in_owner(compare)
 
-    def _is_before_restore(self, entry: BaselineEntry) -> bool:
+    def moved_bases(self, files: Sequence[ReadNote]) -> dict[NodeKey, bytes]:
+        """Return the digests of the outdated versions on which some moved files are
+        based: those of stale saves, and those that synced after a restored backup.
+        """
+
+        def synced(replica: Replica) -> Iterator[tuple[NodeKey, bytes]]:
+            for each in restored:
+                if each.agreed is not None:
+                    past = first_meetings.past_contents(replica, each.agreed.node)
+                    if next(past, None) != each.content and each.content in past:
+                        yield each.agreed.node, content_digest(each.content)
+
+        restored = [each for each in files if self._is_before_restore(each.mark)]
+        found = self._in_owner(lambda e: dict(synced(e))) if restored else {}
+        return self.intake.stale_saves.loaded_digests(files) | found
+
+    def _is_before_restore(self, file: FileMark) -> bool:
         """Whether a file was saved between a backup and its restore."""
-        saved_ms = entry.file.time_ns // 1_000_000
+        saved_ms = file.time_ns // 1_000_000
         return 0 < self._settings.backup_ms < saved_ms <= self._settings.added_ms
 
     def _compare_save(self, replica: Replica, entry: BaselineEntry) -> None:
         """List the changes that a file lacks, if it was saved before a restore."""
-        is_due = self._is_before_restore(entry)
+        is_due = self._is_before_restore(entry.file)
         if is_due and (saved := self._source.content(replica, entry)):
             note = text_of(saved)
             command = CompareSave(
