@@ -236,7 +236,8 @@ class Model:
         """Record that a person was asked about an erased file, and has kept it."""
         for history in self._histories_of(self.note_in(path, text)):
             for each in filter(lambda each: each.is_erasure, history.edits):
-                each.is_erasure, each.undecided = False, frozenset(each.before.lines)
+                each.is_erasure = False
+                each.undecided |= {*each.before.lines}
 
     def check_audience(self, person, place, text):
         """`person` is None for a place that all members can read."""
