@@ -89,7 +89,9 @@ class LateSaves:
         find = partial(with_former_paths, since_ms=self._graph.wall_ms() - LATE_MS)
         nodes = self._graph.read(lambda replica: replica.read_store(find))
         entries = self._baseline.entries.values() if nodes else ()
-        holders = {item_tag(e.item): e for e in entries if is_note(e.path)}
+        # An entry without a stat is from a restore, and its file may be outdated.
+        known = (e for e in entries if is_note(e.path) and e.file != UNMARKED)
+        holders = {item_tag(each.item): each for each in known}
         for node in sorted(nodes, key=lambda each: each.updated_ms, reverse=True):
             origin = origin_of(node)
             if origin is None or origin.source != self._graph.source:

@@ -128,6 +128,15 @@ def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:
     return lines
 
 
+def common_lines(base: bytes, saved: bytes) -> bytes:
+    """Return the lines of `base` that a save has too: a base from which it deletes
+    nothing.
+    """
+    kept = {*saved.splitlines()}
+    lines = base.splitlines(keepends=True)
+    return b"".join(each for each in lines if each.rstrip(b"\r\n") in kept)
+
+
 class _Versions(msgspec.Struct, frozen=True):
     """A note or a passage before a change, after the change, and in a save."""
 

@@ -25,7 +25,12 @@ from crdt.read_model.graph_view import visible_node
 from crdt.read_model.text_search.names import mentioning
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
-from crdt.store.sources.notes_folders import FileMark, content_digest, read_agreed
+from crdt.store.sources.notes_folders import (
+    FileMark,
+    content_digest,
+    read_agreed,
+    read_notes_folders,
+)
 from crdt.store.sources.replaced_contents import (
     add_replaced,
     delete_replaced,
@@ -39,6 +44,7 @@ from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.save_base import (
     added_lines,
+    common_lines,
     is_blind_edit,
     is_in_doubt,
     text_before,
@@ -63,7 +69,7 @@ class SaveOrigin(msgspec.Struct, frozen=True):
     dropped: Sequence[dict[str, Any]] = ()
     """If the save wins over changes that it lacks: their conflict records, as JSON."""
     loaded: bytes | None = None
-    """In that case, the content from before these changes."""
+    """The content that the editor had loaded, if that is not `base`."""
 
 
 class StaleSaves:
@@ -102,9 +108,15 @@ class StaleSaves:
             is_usual=partial(_is_usual, replica),
         )
         recent = self._former(replica, read, OPEN_MS)
-        if (base := base_among(recent)) != held:
+        base, former = base_among(recent), self._former(replica, read, LATE_MS)
+        if base != held:
+            # The editor may have missed an earlier change too.
+            older = base if former == recent else base_among(former)
+            is_earlier = older != held and is_blind_edit(saved, base, older)
+            base = older if is_earlier else base
+            if self._is_just_restored(replica):
+                return SaveOrigin(common_lines(base, saved), loaded=base)
             return SaveOrigin(base)
-        former = self._former(replica, read, LATE_MS)
         node = visible_node(replica, agreed.node)
         listed = [*records_in(node.metadata).values()] if node else []
         # The first text that was replaced is the last one that was saved here.
@@ -139,6 +151,11 @@ class StaleSaves:
                         yield read.agreed.node, content_digest(loaded)
 
         return self._in_owner(lambda replica: dict(find(replica))) if files else {}
+
+    def _is_just_restored(self, replica: Replica) -> bool:
+        """Whether an editor may hold a text that was lost with the former store."""
+        folder = replica.read_store(read_notes_folders)[self._source.folder]
+        return bool(folder.backup_ms) and folder.added_ms > self._wall_ms() - LATE_MS
 
     def _count_repeat(self, key: NodeKey, read: ReadNote) -> int:
         digest = content_digest(read.content)
