@@ -27,6 +27,7 @@ from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
     FileMark,
+    NotesFolder,
     content_digest,
     read_agreed,
     read_notes_folders,
@@ -86,6 +87,8 @@ class StaleSaves:
         self._added_ms: dict[int, int] = {}
         """When lines were last added to a file, by their hashes."""
         self._expired_ms = 0
+        self._folder: NotesFolder | None = None
+        """The folder's settings as of the first save, which follows any restore."""
         self._repeats: dict[NodeKey, tuple[bytes, set[FileMark]]] = {}
         """The digest of a note's repeated stale save, and the file's mark each time."""
 
@@ -93,6 +96,24 @@ class StaleSaves:
         """Return the content on which a saved file is based: `held`, unless the save is
         stale.
         """
+        origin, agreed = self._known_origin(replica, read, held), read.agreed
+        if agreed is None or origin != SaveOrigin(held):
+            return origin
+        folder = self._recently_restored(replica)
+        held_ms = agreed.file.time_ns // 1_000_000
+        if folder is None or not folder.backup_ms < held_ms <= folder.added_ms:
+            return origin
+        # Each line that is newer than the backup may have arrived after it was loaded.
+        older = self._former(replica, read, LATE_MS)[:1]
+        loaded = common_lines(held, b"\n".join((read.content, *older)))
+        if not is_blind_edit(read.content, held, loaded):
+            return origin
+        return SaveOrigin(held, _dropped(loaded, read.content, held, ()) or ())
+
+    def _known_origin(
+        self, replica: Replica, read: ReadNote, held: bytes
+    ) -> SaveOrigin:
+        """Return the origin of a save among the file's replaced contents."""
         agreed, saved = read.agreed, read.content
         if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
             return SaveOrigin(held)
@@ -114,7 +135,7 @@ class StaleSaves:
             older = base if former == recent else base_among(former)
             is_earlier = older != held and is_blind_edit(saved, base, older)
             base = older if is_earlier else base
-            if self._is_just_restored(replica):
+            if self._recently_restored(replica):
                 return SaveOrigin(common_lines(base, saved), loaded=base)
             return SaveOrigin(base)
         node = visible_node(replica, agreed.node)
@@ -152,10 +173,12 @@ class StaleSaves:
 
         return self._in_owner(lambda replica: dict(find(replica))) if files else {}
 
-    def _is_just_restored(self, replica: Replica) -> bool:
-        """Whether an editor may hold a text that was lost with the former store."""
-        folder = replica.read_store(read_notes_folders)[self._source.folder]
-        return bool(folder.backup_ms) and folder.added_ms > self._wall_ms() - LATE_MS
+    def _recently_restored(self, replica: Replica) -> NotesFolder | None:
+        """Return the folder if an editor may hold a text that only a lost store had."""
+        if self._folder is None:
+            self._folder = replica.read_store(read_notes_folders)[self._source.folder]
+        is_recent = self._folder.added_ms > self._wall_ms() - LATE_MS
+        return self._folder if self._folder.backup_ms and is_recent else None
 
     def _count_repeat(self, key: NodeKey, read: ReadNote) -> int:
         digest = content_digest(read.content)
