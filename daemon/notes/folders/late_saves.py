@@ -169,8 +169,8 @@ class LateSaves:
     def _set_aside(
         self, key: NodeKey, there: BaselineEntry, saved: bytes
     ) -> list[NodeKey]:
-        """Give another name to a save that its note cannot take here. The file of the
-        note `there`, which it has replaced, is written again.
+        """Rename a file that an editor saved over another note's file, the entry
+        `there`. Return that note, whose file is then written again.
         """
         graph, aside = self._graph, marked_path(there.path, key)
         versions = graph.read(partial(last_contents, key=key))
@@ -245,9 +245,10 @@ def last_contents(replica: Replica, key: NodeKey) -> list[bytes]:
 
 
 def _without_arrivals(versions: Sequence[tuple[bytes, int]]) -> Iterator[bytes]:
-    """Yield what an editor has saved if it did not reload after another device's edit.
+    """Yield a note's contents with this device's edits, but without later remote ones.
 
-    Such a save was merged at once, so the note's history lacks it.
+    An editor that did not reload has saved these. They were merged at once, so the
+    note's history lacks them.
     """
     held: list[bytes] = []
     for (old, device), (new, _) in pairwise(reversed(versions)):

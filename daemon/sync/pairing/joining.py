@@ -172,9 +172,10 @@ async def _with_repeats(
     silent: list[InviterPlace],
     seconds: float,
 ) -> AsyncGenerator[InviterPlace, None]:
-    """Yield `places`, and after a pause those that the caller has added to `silent`.
+    """Yield an inviter's addresses, and after a pause again those that gave no answer.
 
-    An endpoint over its rate limit answers like one that has no invitation.
+    The caller adds these to `silent`. An endpoint over its rate limit answers like one
+    that has no invitation.
     """
     async with aclosing(places):
         async for each in places:

@@ -211,7 +211,7 @@ class StaleSaves:
         )
 
     def allow_for(self, contents: Mapping[str, bytes]) -> None:
-        """Record that editors may hold these contents, by item, from another space."""
+        """Store the files that notes had in another space, by item, as merge bases."""
         folder, now_ms = self._source.folder, self._wall_ms()
 
         def add(store: Connection) -> None:
