@@ -46,6 +46,8 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
             expect(page.get_by_role("region", name="family")).to_be_visible()
             space = ada.api.get("/v1/spaces")["items"][1]["id"]
             join_with_folder(ada, space, bob)
+            # The rows shift when the personal folder goes, and a drop would miss.
+            expect(page.locator('[data-path="notes/family"]')).to_have_count(0)
 
             page.locator('[data-path="notes/Idea.md"]').drag_to(
                 page.get_by_role("button", name="family Shared")
@@ -84,6 +86,8 @@ def test_dragging_a_note_out_says_that_members_keep_the_original(browser):
         share(ada)
         wait_calm(ada)
         with signed_in(browser, ada.api) as page:
+            expect(page.locator('[data-path="notes/own"]')).to_be_visible()
+            expect(page.locator('[data-path="notes/family"]')).to_have_count(0)
             page.get_by_role("button", name="family Shared").click()
             page.get_by_role("banner").get_by_role("link", name="Roof").drag_to(
                 page.locator('[data-path="notes/own"]')

@@ -23,6 +23,7 @@ from tests.support.daemons.forked_program import (
     ForkedProcess,
     fork_program,
 )
+from tests.support.daemons.ports import lasting_port
 
 PROGRAM: Final = Path(sysconfig.get_path("scripts"), "fractality")
 STOP_SECONDS: Final = 20.0
@@ -270,7 +271,8 @@ class Daemon:
 
     def spawn(self, *flags: str) -> "subprocess.Popen[str] | ForkedProcess":
         """Start a process and do not wait for it."""
-        command = [*self.program, "--home", str(self.home), "run", "--port", "0"]
+        port = str(lasting_port())
+        command = [*self.program, "--home", str(self.home), "run", "--port", port]
         prefix = [] if self.disk is None else self.disk.prefix
         with self._log_path.open("a") as log:
             if self.is_forked and not prefix:

@@ -1,11 +1,8 @@
 """Several devices of one person: real daemons, paired as a person pairs them."""
 
 import json
-import os
-import socket
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
-from itertools import count
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +14,7 @@ from tests.support.daemons.daemons import (
     wait_until,
 )
 from tests.support.daemons.forked_program import run_forked
+from tests.support.daemons.ports import lasting_port
 
 QUIET = ("--no-discovery",)
 """Devices of tests find each other by address alone: others may run beside them."""
@@ -56,26 +54,10 @@ def restore(home: Path, backup: Path, words: str) -> None:
 def start(daemon: Daemon) -> Daemon:
     """Start a daemon on any free ports; again on the same port for peers."""
     place = daemon.home.with_name(f"{daemon.home.name}-peer-port")
-    port = place.read_text() if place.exists() else str(_lasting_port())
+    port = place.read_text() if place.exists() else str(lasting_port())
     daemon.start("--peer-port", port, *QUIET)
     place.write_text(str(peer_port(daemon)))
     return daemon
-
-
-_turns = count(os.getpid())
-
-
-def _lasting_port() -> int:
-    """Return a free port that nobody is given by chance while its daemon is stopped.
-
-    The system hands out ports from 32768 on. Each worker has a range below that.
-    """
-    worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0")[2:])
-    while True:
-        port = 20_000 + worker % 24 * 500 + next(_turns) % 500
-        with suppress(OSError), socket.socket() as probe:
-            probe.bind(("", port))
-            return port
 
 
 @contextmanager

@@ -28,7 +28,7 @@ from daemon.core.memory import MemoryWatch
 from daemon.notes.folders.disk import ignore_file
 from daemon.system.backups import backups
 from fractality_client import platform
-from tests.support.daemons import device_groups, later
+from tests.support.daemons import later, ports
 from tests.support.daemons.daemons import STOP_SECONDS, Api, Daemon
 from tests.support.daemons.forked_program import import_everything
 from tests.support.one_process import files, webrtc
@@ -117,7 +117,7 @@ def install():
     _patch(backups, datetime=_SimulatedDatetime)
     _patch(MemoryWatch, __init__=_nothing, release=_nothing)
     _patch(ignore_file, _outer_folders=_simulated_outer_folders)
-    _patch(device_groups, _turns=count())
+    _patch(ports, _turns=count())
     apsw.connection_hooks.append(_close_at_kill)
     _cache_cryptography(modules)
 

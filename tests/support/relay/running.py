@@ -8,7 +8,7 @@ import signal
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, Self
 from urllib.parse import quote
@@ -16,6 +16,7 @@ from urllib.parse import quote
 from relay.server.relay_home import CODE_FILE, KEYS_FILE
 from tests.support.daemons.daemons import PROGRAM, environment
 from tests.support.daemons.forked_program import ForkedProcess, fork_program, run_forked
+from tests.support.daemons.ports import lasting_port
 from tests.support.relay.postgres import prepare_database, run_sql
 from tests.support.replicas.replicas import scratch_folder
 
@@ -30,8 +31,8 @@ class Relay:
     process: ForkedProcess | None = None
     invitation: str = ""
     """Its address with the access code."""
-    port: int = 0
-    """Where it listens; any free port at the first start, then always the same."""
+    port: int = field(default_factory=lasting_port)
+    """Where it listens, at every start."""
 
     @property
     def name(self) -> str:
