@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 
 from crdt.graph.moves import PERSONAL, NoteRef
-from crdt.graph.origin import item_in
+from crdt.graph.origin import item_in, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
@@ -19,6 +19,7 @@ from daemon.notes.folders.late_saves import (
     closest,
     last_contents,
 )
+from daemon.notes.folders.note_paths import local_path
 from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.open_space import RunningSpace
 
@@ -50,13 +51,20 @@ async def forward_save(
 
 
 def _files_of(key: NodeKey, replica: Replica) -> list[Path]:
-    """Return the files that a node had on this device when they last synced."""
-    return [
-        Path(folder.path, entry.path)
-        for number, folder in replica.read_store(read_notes_folders).items()
-        for entry in replica.read_store(partial(read_agreed, folder=number))
-        if entry.node == key
-    ]
+    """Return the files that a node had on this device when they last synced.
+
+    After a rejoin or a restore, a folder's baseline may lack the node. Its item counts
+    then, or a file that was moved back from there would be taken for a save.
+    """
+    node, found = visible_node(replica, key), list[Path]()
+    origin = None if node is None else origin_of(node)
+    for number, folder in replica.read_store(read_notes_folders).items():
+        entries = replica.read_store(partial(read_agreed, folder=number))
+        paths = [each.path for each in entries if each.node == key]
+        if folder.is_joining and origin and origin.source == folder.source:
+            paths = paths or [local_path(origin.item)]
+        found += (Path(folder.path, each) for each in paths)
+    return found
 
 
 def _merge(

@@ -118,6 +118,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
         self._open_space = open_space
         self._spaces: dict[str, SharedSpace[Served]] = {}
         self._tasks: dict[str, asyncio.Task[None]] = {}
+        self._is_started = False
         self.changed = asyncio.Event()
         """Set and replaced when a space opens, closes, is deleted or gets a phone."""
 
@@ -132,6 +133,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
             await asyncio.to_thread(shutil.rmtree, each, ignore_errors=True)
         for folder in space_folders(self._home):
             self._begin(folder)
+        self._is_started = True
 
     async def close(self) -> None:
         """Close all spaces, at the same time."""
@@ -153,6 +155,15 @@ class SharedSpaces(RunningPart, Generic[Served]):
         """The shared spaces that are open now."""
         found = [each.served for each in self.held]
         return [each for each in found if each is not None]
+
+    def are_settled(self) -> bool:
+        """Whether each space is open or has failed, and none is closing.
+
+        Any thread may call it.
+        """
+        return self._is_started and all(
+            each.is_settled.is_set() and not each.stop.is_set() for each in self.held
+        )
 
     async def all(self) -> list[SharedSpace[Served]]:
         """Return all shared spaces, once each is open or has failed."""

@@ -179,6 +179,7 @@ async def _open_service(
     attachments = await open_attachments(store, mesh)
     notes = await open_notes_folders(store, attachments, wikilinks)
     notes.other_spaces = partial(_other_folders, notes, personal, spaces)
+    notes.are_spaces_settled = spaces.are_settled
     notes.forward_save = coordinator.forward_save
     peering = await serve_peers(
         store, mesh, notices, circles.circles, attachments, notes=notes

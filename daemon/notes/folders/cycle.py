@@ -82,10 +82,15 @@ from daemon.notes.moving.folder_tree import is_within
 _ROUNDS: Final = 8
 _WORKER_MS: Final = 100
 """The interval at which the worker's results are collected and applied together."""
+_OTHER_SPACES_MS: Final = 100
+"""The interval at which spaces that are opening or closing are checked."""
 
 
 class OtherSpaces(Protocol):
     """The person's other spaces, to which files can move. All methods block."""
+
+    def are_settled(self) -> bool:
+        """Whether no space is opening or closing, so that all neighbours are known."""
 
     def neighbours(self) -> Sequence[Neighbour]:
         """Return their notes folders on this device."""
@@ -416,7 +421,7 @@ class FolderCycle:
         """Run the five stages once; return whether there was anything to do."""
         if self._must_walk:
             self._files.add(self._walk())
-        if self._disk.ignore.is_outdated():
+        if self._disk.ignore.is_outdated() or self._awaits_other_spaces():
             return False
         files, keys = self._scan()
         self._graph.store_inner_mounts(self.inner_mounts)  # before their files
@@ -461,6 +466,11 @@ class FolderCycle:
 
         self._apply(actions, files, keys, is_read_only=known.is_read_only)
         return decision is GuardDecision.ALLOW or bool(actions)
+
+    def _awaits_other_spaces(self) -> bool:
+        """Whether a missing file may be in the folder of a space that is not open."""
+        others = self._deps.others
+        return bool(others and not others.are_settled() and self._files.vanishing())
 
     def _apply(
         self,
@@ -638,6 +648,8 @@ class FolderCycle:
             return ignore_file.SETTLED_MS
         if self.gone is not None:
             return None
+        if self._awaits_other_spaces():
+            return _OTHER_SPACES_MS
         waits = [self._files.next_ms(), _WORKER_MS if self._transfers.pending else None]
         if not any(waits) and (self._touched or self._waiting or self._must_walk):
             return 1

@@ -29,6 +29,7 @@ class _SpaceFolders(Protocol):
     """The members of `NotesFolders` that are used here."""
 
     forward_save: ForwardInLoop | None
+    are_spaces_settled: Callable[[], bool]
 
     @property
     def space(self) -> str | None: ...
@@ -46,6 +47,9 @@ class NeighbourFolders:
 
     def __init__(self, own: _SpaceFolders, loop: asyncio.AbstractEventLoop) -> None:
         self._own, self._loop = own, loop
+
+    def are_settled(self) -> bool:
+        return self._own.are_spaces_settled()
 
     def neighbours(self) -> list[Neighbour]:
         return [

@@ -110,6 +110,8 @@ class NotesFolders(RunningPart):
         self._ignored: dict[str, IgnoreRecord] = {}
         self.other_spaces: Callable[[], Sequence[NotesFolders]] = tuple
         """Returns the folders of the other open spaces; any thread may call it."""
+        self.are_spaces_settled: Callable[[], bool] = lambda: True
+        """Whether no shared space is opening or closing; any thread may call it."""
         self.forward_save: ForwardInLoop | None = None
         self.wants_status_note: Final = asyncio.Event()
         """Set once any folder has a status note."""

@@ -21,7 +21,7 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
 from daemon.attachments.described import file_metadata
-from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle, OtherSpaces
 from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -147,6 +147,7 @@ class Mirrored:
     """After so many acts of the daemon it is killed."""
     intruder: tuple[int, Callable[[], object]] | None = None
     """After so many acts of the daemon somebody does something."""
+    others: OtherSpaces | None = None
 
     def __post_init__(self) -> None:
         self.folder.mkdir(exist_ok=True)
@@ -180,6 +181,7 @@ class Mirrored:
             lambda job: job() if self.jobs is None else self.jobs.append(job),
             lambda: self.device.monotonic_ms,
             lambda: self.replica.is_read_only,
+            self.others,
         )
         self.cycle = FolderCycle(disk, graph, deps)
 
