@@ -8,6 +8,7 @@ Rules of this file:
 
 import hashlib
 import posixpath
+from collections.abc import Iterable
 from typing import Final
 
 import msgspec
@@ -289,6 +290,11 @@ def was_replaced(node: Node, digest: bytes | None = None) -> bool:
     """Whether a node's file once had this SHA-256; for None, any earlier version."""
     tags = _tags(node.metadata, _REPLACED)
     return bool(tags) if digest is None else digest.hex()[:_DIGITS] in tags
+
+
+def has_all_versions(node: Node, digests: Iterable[bytes]) -> bool:
+    """Whether some SHA-256s include each recorded earlier version of a node's file."""
+    return {*_tags(node.metadata, _REPLACED)} <= {e.hex()[:_DIGITS] for e in digests}
 
 
 def file_time(node: Node, digest: bytes) -> int:

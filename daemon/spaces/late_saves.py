@@ -44,7 +44,7 @@ async def forward_save(
     files = await target.owner.run(partial(_files_of, end.key))
     if not await asyncio.to_thread(all, map(Path.exists, files)):
         return KeptSave.NEW
-    if space == PERSONAL or end.space not in (PERSONAL, space):
+    if not versions or space == PERSONAL or end.space not in (PERSONAL, space):
         return KeptSave.EDIT
     path = await target.owner.run(partial(_merge, target, end.key, versions, saved))
     return path or KeptSave.EDIT

@@ -63,7 +63,10 @@ class KeptSave(Enum):
 SaveOutcome: TypeAlias = KeptSave | str
 """A text is the path of the successor that has got the save."""
 ForwardSave: TypeAlias = Callable[[Node, Sequence[bytes], bytes], SaveOutcome]
-"""Takes a moved node, the contents that its file had from the newest, and the save."""
+"""Takes a moved node, the contents that its file had from the newest, and the save.
+
+Without contents, the base of the save is unknown, and it is not merged.
+"""
 
 
 class LateSaves:
@@ -135,13 +138,14 @@ class LateSaves:
             return []
         if entry is None:
             return self._set_aside(key, there, saved) if there else []
-        if not self._disk.has(entry.path) or (
-            there and there.digest == content_digest(saved)
-        ):
-            return []  # it was renamed back, or is the other note's own file
+        own, mark = self._content(entry.path), self._disk.mark(path)
+        if not self._disk.has(entry.path) or entry.file.is_renamed(mark):
+            return []  # it was renamed back
+        if there and there.digest == content_digest(saved):
+            return []  # it is the other note's own file
         versions = graph.read(partial(last_contents, key=key))
         held = graph.contents([there])[there.node] if there else b""
-        if there and _resembles(self._content(entry.path), held):
+        if there and _resembles(own, held):
             return []  # the two notes have swapped their names back
         # An unchanged text may be a copy that was made on purpose.
         is_copy = saved in versions and there is None and path not in self._forwarded
@@ -204,7 +208,11 @@ class LateSaves:
             versions = graph.read(partial(last_contents, key=node.key))
             if node.key in self._baseline.entries or not _is_save_of(saved, versions):
                 continue
-            outcome = forward(node, versions, saved)
+            mark = self._disk.mark(path) or UNMARKED
+            may_lack_base = graph.intake.stale_saves.may_lack_base
+            is_unsure = graph.read(partial(may_lack_base, node=node, file=mark))
+            has_base = saved in versions or not is_unsure
+            outcome = forward(node, versions if has_base else (), saved)
             is_copy = saved in versions and node.key not in self._paired
             if isinstance(outcome, str):
                 self._forwarded[path] = outcome, graph.wall_ms()

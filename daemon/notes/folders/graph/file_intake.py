@@ -53,7 +53,8 @@ from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.graph.remarks import Remarks
-from daemon.notes.folders.graph.stale_saves import StaleSaves
+from daemon.notes.folders.graph.save_base import with_common_changes
+from daemon.notes.folders.graph.stale_saves import SaveOrigin, StaleSaves
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at, marked_path
@@ -275,7 +276,7 @@ class FileIntake:
         file = ArchivedFile(item, read.content)
         taken = notes.take(file, own)
         held = None if agreed is None else self._source.content(replica, agreed)
-        save = None if held is None else self.stale_saves.origin_of(replica, read, held)
+        save = None if held is None else self._origin_of(replica, read, held)
         base = None if save is None else save.base
         is_stale = base != held  # the editor saved over changes it had not seen
         said = SaidItem(source=self._source.name, item=item)
@@ -296,6 +297,13 @@ class FileIntake:
             )
         found = _agreement(read, taken.key, item, agreed)
         return _Staged(read, found, commands, taken.placeholders, is_alone)
+
+    def _origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
+        """Return the origin of a save, whose node may have changed since `held`."""
+        save = self.stale_saves.origin_of(replica, read, held)
+        if save.base == held or self._is_as_agreed(replica, read.agreed):
+            return save
+        return replace(save, base=with_common_changes(save.base, held, read.content))
 
     def _listing(
         self, key: NodeKey, records: Sequence[Metadata]

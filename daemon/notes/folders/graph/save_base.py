@@ -137,6 +137,17 @@ def common_lines(base: bytes, saved: bytes) -> bytes:
     return b"".join(each for each in lines if each.rstrip(b"\r\n") in kept)
 
 
+def with_common_changes(base: bytes, held: bytes, saved: bytes) -> bytes:
+    """Return the base of a stale save with the changes that both the save and the
+    file's previous content `held` have. The editor may have loaded these, so they must
+    not override a later change.
+    """
+    old = _text(base)
+    arrived = {*difference(old, _text(held))}
+    common = [each for each in difference(old, _text(saved)) if each in arrived]
+    return applied(old, common).encode() if common else base
+
+
 class _Versions(msgspec.Struct, frozen=True):
     """A note or a passage before a change, after the change, and in a save."""
 

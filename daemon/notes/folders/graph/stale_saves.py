@@ -7,6 +7,8 @@ from typing import Any, Final
 
 import msgspec
 
+from crdt.graph.origin import has_all_versions, moved_to
+from crdt.graph.records import Node
 from crdt.ids import NodeKey, format_id
 from crdt.merging.conflict_records import (
     MAX_RECORD_BYTES,
@@ -21,11 +23,12 @@ from crdt.merging.conflict_records import (
 from crdt.merging.front_merge import merge_fronts
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import merge_texts
-from crdt.read_model.graph_view import visible_node
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.text_search.names import mentioning
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
+    UNMARKED,
     FileMark,
     NotesFolder,
     content_digest,
@@ -42,6 +45,7 @@ from crdt.store.sources.replaced_contents import (
 )
 from daemon.formats.markdown.notes import text_of
 from daemon.notes.folders.graph.file_contents import ReadNote
+from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.save_base import (
     added_lines,
@@ -99,6 +103,12 @@ class StaleSaves:
         origin, agreed = self._known_origin(replica, read, held), read.agreed
         if agreed is None or origin != SaveOrigin(held):
             return origin
+        is_inferred = agreed.file == UNMARKED
+        node = any_node(replica, agreed.node) if is_inferred else None
+        if node and self.may_lack_base(replica, node, read.mark):
+            kept = common_lines(held, read.content)
+            dropped = _dropped(kept, read.content, held, ())
+            return SaveOrigin(kept) if dropped is None else SaveOrigin(held, dropped)
         folder = self._recently_restored(replica)
         held_ms = agreed.file.time_ns // 1_000_000
         if folder is None or not folder.backup_ms < held_ms <= folder.added_ms:
@@ -109,6 +119,16 @@ class StaleSaves:
         if not is_blind_edit(read.content, held, loaded):
             return origin
         return SaveOrigin(held, _dropped(loaded, read.content, held, ()) or ())
+
+    def may_lack_base(self, replica: Replica, node: Node, file: FileMark) -> bool:
+        """Whether a file of a moved note may come from a version that only a lost
+        store had: it is older than the folder's record, and the history has a gap.
+        """
+        saved_ms = file.time_ns // 1_000_000
+        if moved_to(node) is None or saved_ms > self._settings(replica).added_ms:
+            return False
+        known = map(content_digest, past_contents(replica, node.key))
+        return not has_all_versions(node, known)
 
     def _known_origin(
         self, replica: Replica, read: ReadNote, held: bytes
@@ -175,10 +195,14 @@ class StaleSaves:
 
     def _recently_restored(self, replica: Replica) -> NotesFolder | None:
         """Return the folder if an editor may hold a text that only a lost store had."""
+        folder = self._settings(replica)
+        is_recent = folder.added_ms > self._wall_ms() - LATE_MS
+        return folder if folder.backup_ms and is_recent else None
+
+    def _settings(self, replica: Replica) -> NotesFolder:
         if self._folder is None:
             self._folder = replica.read_store(read_notes_folders)[self._source.folder]
-        is_recent = self._folder.added_ms > self._wall_ms() - LATE_MS
-        return self._folder if self._folder.backup_ms and is_recent else None
+        return self._folder
 
     def _count_repeat(self, key: NodeKey, read: ReadNote) -> int:
         digest = content_digest(read.content)

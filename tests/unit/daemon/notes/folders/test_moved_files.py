@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from crdt.store.sources.departures import read_pending
+from daemon.notes.folders.late_saves import KeptSave
 from daemon.notes.folders.moved_files import Neighbour
 from tests.support.replicas.mirrored import with_folders
 
@@ -13,7 +14,6 @@ class OpeningSpace:
 
     folder: Neighbour
     is_open: bool = False
-    forward_save = None
 
     def are_settled(self):
         return self.is_open
@@ -21,17 +21,24 @@ class OpeningSpace:
     def neighbours(self):
         return [self.folder] if self.is_open else []
 
+    def forward_save(self, _node, versions, _saved):
+        assert not versions, "it would be merged with a wrong base"
+        return KeptSave.EDIT
+
+
+def neighbour_at(path):
+    return Neighbour(str(path), "id", "family", set, set, set, lambda _: False)
+
 
 def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):
     """The vault starts to sync before the shared spaces open, and stops after them."""
-    family = Neighbour(str(tmp_path), "id", "family", set, set, set, lambda _: False)
     with with_folders(1) as (laptop,):
         laptop.write("Plan.md", "It costs 400 euros.\n")
         laptop.write("Diary.md", "Dear diary.\n")
         laptop.settle()
         (tmp_path / "Plan.md").write_text(laptop.read()["Plan.md"])
         (laptop.folder / "Plan.md").unlink()
-        laptop.others = OpeningSpace(family)
+        laptop.others = OpeningSpace(neighbour_at(tmp_path))
         laptop.begin()
 
         assert all(laptop.look() for _ in range(10))
@@ -43,3 +50,28 @@ def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):
         assert {key: e.destination.source for key, e in moved.items()} == {
             "Plan": "family"
         }
+
+
+def test_a_file_whose_base_the_history_lacks_deletes_no_line_unseen(tmp_path):
+    """A restored computer gets only the last version of a note that has moved."""
+    first = "Book the train.\nPack the tent.\nBuy a map.\nAsk for the key.\n"
+    with with_folders(1) as (laptop,):
+        laptop.others = OpeningSpace(neighbour_at(tmp_path), is_open=True)
+        laptop.begin()
+        laptop.write("Diary.md", "Dear diary.\n")
+        for text in (first, f"{first}Call the farm.\n"):
+            laptop.write("Plan.md", text)
+            laptop.settle()
+        laptop.replica.write_store(lambda store: store.execute("DELETE FROM node_past"))
+        (tmp_path / "Plan.md").write_text(laptop.read()["Plan.md"])
+        (laptop.folder / "Plan.md").unlink()
+        laptop.settle()
+
+        laptop.write("Plan.md", f"For May.\n{first}")
+        laptop.settings["added_ms"] = laptop.device.now_ms
+        laptop.begin()
+        laptop.settle()
+
+        laptop.keep("first")
+        laptop.settle()
+        assert laptop.read()["Plan.md"] == f"For May.\n{first}Call the farm.\n"

@@ -223,6 +223,21 @@ def test_names_that_another_device_swapped_are_swapped_back(two) -> None:
     assert two[0].read() == notes == two[1].read()
 
 
+def test_a_file_that_gets_its_name_back_is_no_late_save(two) -> None:
+    """The other file is rewritten meanwhile, so its text does not show the swap."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    laptop.write("milk.md", "White.\n")
+    for one in two:
+        exchange(*two)
+        for old, new in (("tea", "cup"), ("milk", "tea"), ("cup", "milk")):
+            rename(one, f"{old}.md", f"{new}.md")
+    phone.write("milk.md", "From oats.\n")
+    exchange(*two)
+
+    assert laptop.read() == {"tea.md": "Green.\n", "milk.md": "From oats.\n"}
+
+
 TEMPLATES = {
     "headings": ("---\ntype: plant\n---\n## Name\n{}\n## Care\n## Uses\n", 0),
     "lines that other notes have": ("{}\n- [ ] water\n- [ ] cut\n- [ ] feed\n", 2),

@@ -672,3 +672,18 @@ def test_to_move_a_line_that_arrived_raises_no_conflict(two):
     exchange(*two)
 
     assert not two[1].conflicts()
+
+
+def test_a_stale_save_does_not_override_a_change_that_is_not_yet_in_its_file(two):
+    """The save has the value that arrived, which the phone has taken back since."""
+    laptop, phone = two
+    first = "Shake well.\nGive 1 ml.\nRest.\n"
+    arrive(two, first, "Wash your hands before.\nShake well.\nGive 2 ml.\nRest.\n")
+    phone.write("tea.md", first)
+    phone.settle()
+
+    give(phone.device, laptop.device)
+    laptop.write("tea.md", "Shake well.\nGive 2 ml.\nRest.\n")
+    exchange(*two)
+
+    assert phone.read() == {"tea.md": first}
