@@ -15,12 +15,12 @@ Rules of this file:
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
-from typing import Final, Protocol
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.records import SHARED_STATE_KEY, Node
+from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.markdown.notes import is_note
@@ -42,14 +42,9 @@ from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
-from daemon.notes.folders.late_saves import LateSaves, SaveOutcome
+from daemon.notes.folders.late_saves import LateSaves
 from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.moved_files import (
-    MovedFiles,
-    Neighbour,
-    RecentFiles,
-    with_returns,
-)
+from daemon.notes.folders.moved_files import MovedFiles, OtherSpaces, without_moved_in
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import (
@@ -57,7 +52,6 @@ from daemon.notes.folders.reconcile.actions import (
     MoveFile,
     RemoveFile,
     RemoveNode,
-    TakeFile,
 )
 from daemon.notes.folders.reconcile.guard import (
     DeletionGuard,
@@ -84,24 +78,6 @@ _WORKER_MS: Final = 100
 """The interval at which the worker's results are collected and applied together."""
 _OTHER_SPACES_MS: Final = 100
 """The interval at which spaces that are opening or closing are checked."""
-
-
-class OtherSpaces(Protocol):
-    """The person's other spaces, to which files can move. All methods block."""
-
-    def are_settled(self) -> bool:
-        """Whether no space is opening or closing, so that all neighbours are known."""
-
-    def neighbours(self) -> Sequence[Neighbour]:
-        """Return their notes folders on this device."""
-
-    def forward_save(
-        self, node: Node, versions: Sequence[bytes], saved: bytes
-    ) -> SaveOutcome:
-        """Decide on bytes that were `saved` at the former path of a moved `node`.
-
-        `versions` are the contents that its file had, the newest first.
-        """
 
 
 class CycleDeps(msgspec.Struct, frozen=True):
@@ -143,11 +119,9 @@ class FolderCycle:
         self._folders = EmptyFolders(disk, graph.folders, baseline)
         self._marker = MarkerCheck(disk, graph)
         self.saves: Final = LateSaves(disk, graph, baseline)
-        self._moved = MovedFiles(baseline, self._renames, deps.awake_ms)
-        self.arrivals: Final = RecentFiles[str](deps.awake_ms)
-        """The new files that were just read. The folder that had them may be slower."""
-        self.new_inodes: Final = RecentFiles[int](deps.awake_ms)
-        self.removed: Final = RecentFiles[FileMark](deps.awake_ms)
+        self.moved: Final = MovedFiles(
+            disk, baseline, self._renames, deps.others, deps.awake_ms
+        )
         self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
@@ -442,9 +416,8 @@ class FolderCycle:
             )
             return True
         actions = plan(known, files, keys)
-        if (others := self._deps.others) and not known.is_read_only:
-            actions = self._moved.with_moves(actions, others.neighbours)
-            actions = with_returns(actions, self._nodes, files, others.neighbours)
+        if not known.is_read_only:
+            actions = self.moved.with_moves(actions, self._nodes, files)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():
@@ -483,14 +456,7 @@ class FolderCycle:
         if actions and (self._are_folders_due or self._folders.are_affected(actions)):
             self._sync_folders(actions)
         keys |= self._baseline.keys_at(files)
-        self.arrivals.add(
-            e.path for e in actions if isinstance(e, TakeFile) and e.node is None
-        )
-        new = (e for at, e in files.items() if e and at not in self._baseline.paths)
-        self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
-        entries = self._baseline.entries
-        gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
-        self.removed.add(filter(None, map(self._disk.mark, gone)))
+        self.moved.record(actions, files)
         leaving = MoveFile, RemoveFile, RemoveNode
         self.saves.note_leaving(e.node for e in actions if isinstance(e, leaving))
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
@@ -505,11 +471,7 @@ class FolderCycle:
         others = self._deps.others
         neighbours = others.neighbours() if others else ()
         forward = others.forward_save if others and neighbours else None
-        saved = {  # a note that a person moves here is no save of another one
-            path: file
-            for path, file in files.items()
-            if file and not any(each.had_file(file.mark) for each in neighbours)
-        }
+        saved = without_moved_in(files, neighbours)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()

@@ -13,12 +13,13 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.ignored_files import IgnoreRecord
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.clocks import Clocks
-from daemon.notes.folders.cycle import CycleDeps, FolderCycle, OtherSpaces
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle
 from daemon.notes.folders.disk.ignored_files import OtherRecords
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import Answer, InOwner
 from daemon.notes.folders.kinds.file_bytes import FileBytes
+from daemon.notes.folders.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.runner import CycleRunner
 from daemon.notes.folders.watching import Watcher

@@ -4,12 +4,13 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from posixpath import basename
-from typing import Final, Generic, TypeGuard, TypeVar
+from typing import Final, Generic, Protocol, TypeGuard, TypeVar
 
 import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import StoreError
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.store.sources.departures import Destination
 from crdt.store.sources.notes_folders import (
@@ -20,12 +21,14 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.late_saves import SaveOutcome
 from daemon.notes.folders.note_paths import is_synced, item_at
-from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.reconcile.actions import (
     FileAction,
     FileMoved,
     Forget,
+    RemoveFile,
     RemoveNode,
     TakeFile,
     WriteFile,
@@ -54,6 +57,24 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Whether a file was one of its own when that last synced."""
 
 
+class OtherSpaces(Protocol):
+    """The person's other spaces, to which files can move. All methods block."""
+
+    def are_settled(self) -> bool:
+        """Whether no space is opening or closing, so that all neighbours are known."""
+
+    def neighbours(self) -> Sequence[Neighbour]:
+        """Return their notes folders on this device."""
+
+    def forward_save(
+        self, node: Node, versions: Sequence[bytes], saved: bytes
+    ) -> SaveOutcome:
+        """Decide on bytes that were `saved` at the former path of a moved `node`.
+
+        `versions` are the contents that its file had, the newest first.
+        """
+
+
 class RecentFiles(Generic[_File]):
     """The paths, inodes or marks that were added within the last minute."""
 
@@ -75,16 +96,48 @@ class RecentFiles(Generic[_File]):
 
 
 class MovedFiles:
-    """Distinguishes files that moved to another space from deleted ones."""
+    """Distinguishes files that moved to another space from deleted ones, and remembers
+    what the folders of other spaces need to do the same.
+    """
 
     def __init__(
-        self, baseline: Baseline, renames: RenamedFiles, awake_ms: Callable[[], int]
+        self,
+        disk: NotesDisk,
+        baseline: Baseline,
+        renames: RenamedFiles,
+        others: OtherSpaces | None,
+        awake_ms: Callable[[], int],
     ) -> None:
-        self._baseline, self._renames = baseline, renames
+        self._disk, self._baseline, self._renames = disk, baseline, renames
+        self._others = others
         self._claimed = RecentFiles[str](awake_ms)
         """The files that were found: each is the successor of one note only."""
+        self.arrivals: Final = RecentFiles[str](awake_ms)
+        """The new files that were just read. The folder that had them may be slower."""
+        self.new_inodes: Final = RecentFiles[int](awake_ms)
+        self.removed: Final = RecentFiles[FileMark](awake_ms)
+
+    def record(self, actions: Sequence[FileAction], files: Scanned) -> None:
+        """Remember the files that come and go by some actions, before those apply."""
+        self.arrivals.add(
+            e.path for e in actions if isinstance(e, TakeFile) and e.node is None
+        )
+        new = (e for at, e in files.items() if e and at not in self._baseline.paths)
+        self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
+        entries = self._baseline.entries
+        gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
+        self.removed.add(filter(None, map(self._disk.mark, gone)))
 
     def with_moves(
+        self, actions: list[FileAction], nodes: FolderNodes, files: Scanned
+    ) -> list[FileAction]:
+        """Return `actions`, corrected for files that moved to or from other spaces."""
+        if self._others is None:
+            return actions
+        actions = self._with_departures(actions, self._others.neighbours)
+        return _with_returns(actions, nodes, files, self._others.neighbours)
+
+    def _with_departures(
         self, actions: list[FileAction], neighbours: Callable[[], Sequence[Neighbour]]
     ) -> list[FileAction]:
         """Return `actions` with a `RemoveNode` for each file that another space has.
@@ -139,7 +192,19 @@ class MovedFiles:
         return {key: _destination(folder, at, marks[at]) for at, key in found.items()}
 
 
-def with_returns(
+def without_moved_in(files: Scanned, neighbours: Sequence[Neighbour]) -> Scanned:
+    """Return the present `files`, except those that come from another space's folder.
+
+    A note that a person moves here is no save of another one.
+    """
+    return {
+        path: file
+        for path, file in files.items()
+        if file and not any(each.had_file(file.mark) for each in neighbours)
+    }
+
+
+def _with_returns(
     actions: list[FileAction],
     nodes: FolderNodes,
     files: Scanned,

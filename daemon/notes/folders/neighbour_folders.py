@@ -58,8 +58,8 @@ class NeighbourFolders:
                 space.space or PERSONAL,
                 folder.source,
                 partial(_settled, space, folder.path, kept),
-                kept.cycle.new_inodes.all if kept else tuple,
-                kept.cycle.removed.all if kept else tuple,
+                kept.cycle.moved.new_inodes.all if kept else tuple,
+                kept.cycle.moved.removed.all if kept else tuple,
                 kept.cycle.baseline.has_file if kept else lambda _: False,
             )
             for space in self._own.other_spaces()
@@ -88,4 +88,6 @@ def _closing() -> Iterator[None]:
 def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
     with _closing():
         entries = space.in_owner(partial(baseline_of, folder=path))
-    return {e.path for e in entries} - (kept.cycle.arrivals.all() if kept else set())
+    return {e.path for e in entries} - (
+        kept.cycle.moved.arrivals.all() if kept else set()
+    )

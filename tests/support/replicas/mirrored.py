@@ -21,9 +21,10 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
 from daemon.attachments.described import file_metadata
-from daemon.notes.folders.cycle import CycleDeps, FolderCycle, OtherSpaces
+from daemon.notes.folders.cycle import CycleDeps, FolderCycle
 from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.notes_folders import changed_keys
 from daemon.notes.folders.settled_files import EMPTIED_MS

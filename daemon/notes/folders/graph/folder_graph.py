@@ -10,7 +10,6 @@ from collections.abc import (
     Collection,
     Container,
     Iterable,
-    Iterator,
     Mapping,
     Sequence,
 )
@@ -21,7 +20,6 @@ from typing import Final, TypeVar
 from msgspec.structs import replace
 
 from crdt.graph.commands import (
-    CompareSave,
     DeleteNode,
     Executable,
     KeepSubtopics,
@@ -57,7 +55,7 @@ from crdt.store.sources.notes_folders import (
     update_notes_folder,
 )
 from daemon.attachments.editor_files import is_editor_key
-from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note, text_of
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.formats.records import ExportedNode
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.ignored_files import IgnoredFiles
@@ -80,9 +78,8 @@ from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.graph.note_names import NewNames
-from daemon.notes.folders.graph.restored_baseline import (
-    RestoredBaseline,
-)
+from daemon.notes.folders.graph.restored_baseline import RestoredBaseline
+from daemon.notes.folders.graph.restored_saves import RestoredSaves
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -125,6 +122,9 @@ class FolderGraph:
             in_owner, self._source, self._editor, settings, wall_ms
         )
         self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
+        self.restored_saves: Final = RestoredSaves(
+            in_owner, self._source, lambda: self._settings, wall_ms
+        )
 
     def load(self) -> list[BaselineEntry]:
         """Return the stored baseline."""
@@ -374,7 +374,7 @@ class FolderGraph:
             for key in writable:
                 if key in agreed and (note := current(key)):
                     self._names(replica).relabel(note, agreed[key], self._source.folder)
-                    self._compare_save(replica, agreed[key])
+                    self.restored_saves.compare(replica, agreed[key])
             files = adopted(replica, self._source.name, writable)
             if files:
                 replica.apply(files, self.wall_ms())
@@ -390,50 +390,12 @@ class FolderGraph:
 
         return self._in_owner(write)
 
-    def compare_saves(self, entries: Sequence[BaselineEntry]) -> None:
-        """Record conflicts for the changes that files saved before a restore lack."""
-
-        def compare(replica: Replica) -> None:
-            for each in due:
-                self._compare_save(replica, each)
-
-        if due := [each for each in entries if self._is_before_restore(each.file)]:
-            self._in_owner(compare)
-
     def moved_bases(self, files: Sequence[ReadNote]) -> dict[NodeKey, bytes]:
         """Return the digests of the outdated versions on which some moved files are
         based: those of stale saves, and those that synced after a restored backup.
         """
-
-        def synced(replica: Replica) -> Iterator[tuple[NodeKey, bytes]]:
-            for each in restored:
-                if each.agreed is not None:
-                    past = first_meetings.past_contents(replica, each.agreed.node)
-                    if next(past, None) != each.content and each.content in past:
-                        yield each.agreed.node, content_digest(each.content)
-
-        restored = [each for each in files if self._is_before_restore(each.mark)]
-        found = self._in_owner(lambda e: dict(synced(e))) if restored else {}
-        return self.intake.stale_saves.loaded_digests(files) | found
-
-    def _is_before_restore(self, file: FileMark) -> bool:
-        """Whether a file was saved between a backup and its restore."""
-        saved_ms = file.time_ns // 1_000_000
-        return 0 < self._settings.backup_ms < saved_ms <= self._settings.added_ms
-
-    def _compare_save(self, replica: Replica, entry: BaselineEntry) -> None:
-        """List the changes that a file lacks, if it was saved before a restore."""
-        is_due = self._is_before_restore(entry.file)
-        if is_due and (saved := self._source.content(replica, entry)):
-            note = text_of(saved)
-            command = CompareSave(
-                key=entry.node,
-                front=note.front,
-                text=note.body,
-                since_ms=self._settings.backup_ms,
-                saved_ms=entry.file.time_ns // 1_000_000,
-            )
-            replica.apply([command], self.wall_ms(), UNDO_REQUEST)
+        synced = self.restored_saves.synced_digests(files)
+        return self.intake.stale_saves.loaded_digests(files) | synced
 
     def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
         """Return the entries whose nodes match their files, with `state` filled in."""

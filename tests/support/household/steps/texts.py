@@ -239,7 +239,7 @@ def add_note_by_api(house, one, dice):
     space, lines = house.space_of(one, top), [house.new_line(one, dice) for _ in "ab"]
     note = {"name": name, "body": f"{lines[0]}\n"}
     note |= {} if space else {"folder": f"notes/{top}"}
-    if not one.is_on or one.is_full:
+    if not one.is_on or one.is_full or one.is_resuming:
         return
     made = one.ask("POST", "/v1/tree/notes", note, space)
     if made.status == 201:
