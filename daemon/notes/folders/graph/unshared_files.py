@@ -31,7 +31,7 @@ from crdt.graph.origin import became, is_erased, item_tag
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
-from crdt.read_model.graph_view import any_node
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import read_items
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
@@ -130,6 +130,8 @@ def take_over(
     ]
     versions = partial(_versions, folder)
     inherited = [path for path, each in notes.items() if each.node in heirs]
+    new = {path: each for path, each in notes.items() if each.node not in heirs}
+    new_items = {*map(item_at, new)}
     written = {each.node: each for each in vault.load()}
     for paths in in_groups(inherited):
         based = [
@@ -137,13 +139,13 @@ def take_over(
             for path in paths
         ]
         vault.save_bases(based)
+        _make_room(vault, [each for each, _ in based if each.item in new_items])
         # A note that has left the folder has got a second file here meanwhile.
         for second in filter(None, (written.get(each.node) for each, _ in based)):
             with suppress(NoteChangedError):
                 disk.remove(second.path, second.digest)
     present = {each.node for each in baseline}
     _follow_deletions(vault, folder, [heirs[e] for e in heirs.keys() - present])
-    new = {path: each for path, each in notes.items() if each.node not in heirs}
     if outdated is not None:
         # A computer with 0.8.0 records no ancestry, and attachments have none.
         others = [*new, *attachments]
@@ -152,6 +154,15 @@ def take_over(
         for path in paired | vault.erased(marks):
             new.pop(path, None)
     _add_notes(vault, folder, new, versions)
+
+
+def _make_room(vault: FolderGraph, entries: Sequence[BaselineEntry]) -> None:
+    """Name personal notes after their files, because other files here have their
+    present names. Those files would be merged into them.
+    """
+    for each in entries:
+        if vault.read(partial(visible_node, key=each.node)):
+            vault.rename([replace(each, item=item_at(each.path))])
 
 
 def _moved(disk: NotesDisk, path: str, to: str) -> str:
