@@ -58,6 +58,7 @@ from daemon.notes.folders.graph.departures import (
 )
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import marked_path
+from daemon.notes.imports.renames import is_other_note
 from daemon.spaces.move_records import MoveRecords, space_names
 from daemon.spaces.moved_conflicts import carry_conflicts
 from daemon.spaces.open_space import RunningSpace
@@ -242,10 +243,14 @@ class LateChanges:
     def _allowed_edit(
         self, replica: Replica, source: NoteRef, end: NoteRef, edit: Edit
     ) -> Edit | None:
-        """Return the edit for a successor; None if it would get new readers there.
+        """Return the edit for a successor; None if it would get new readers there, or
+        is a new note that has taken the file's name.
 
-        It gets none if another device has moved the edited note to the same space.
+        It gets no new readers if another device has moved the edited note there too.
         """
+        texts = (each.decode(errors="replace") for each in (edit.base, edit.content))
+        if end.space != source.space and is_other_note(*texts):
+            return None
         if end.space in (PERSONAL, source.space):
             return edit
         targets = (each.target for each in self.records.graph.moves_of(source))

@@ -63,6 +63,30 @@ def test_a_member_is_told_that_an_edit_followed_a_note_out():
         assert "attention.edit_moved_out" not in codes(bob)
 
 
+def test_a_new_note_under_the_same_name_does_not_replace_a_moved_one():
+    """The member has not heard of the move, so his note looks like an edit."""
+    plan = (
+        "Book the night train to Vienna.\nPack the big tent and both sleeping bags.\n"
+    )
+    fresh = "Nothing planned yet.\n"
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        save(ada, {"family/Plan.md": plan, "family/List.md": "eggs\n"})
+        house.keep_vaults(ada, bob)
+        join_with_folder(ada, share(ada), bob)
+        wait_until(lambda: "family/Plan.md" in files_of(bob))
+        pause(bob, is_paused=True)
+        move(ada, "family/Plan.md", "Plan.md")
+        save(bob, {"family/Plan.md": fresh})
+
+        pause(bob, is_paused=False)
+
+        wait_until(lambda: codes(ada))
+        wait_until(lambda: files_of(ada).get("family/Plan.md") == fresh)
+        assert files_of(ada)["Plan.md"] == plan
+        assert files_of(bob)["family/Plan.md"] == fresh
+
+
 def test_private_lines_do_not_follow_a_note_in_or_back():
     """Neither those of a computer that was apart, nor those of an open editor."""
     with household() as house:

@@ -25,6 +25,8 @@ samples.
 _SAMPLES: Final = 64
 _MOST_WITH_SAMPLE: Final = 16
 _CANDIDATES: Final = 4
+_LEAST_WORDS: Final = 12
+"""An ordinary edit can replace most of fewer words."""
 _TEMPLATE_USES: Final = 3
 """A line that this many notes have counts as a template's."""
 
@@ -76,6 +78,19 @@ def own_text(text: str, template: Set[str]) -> str:
         for lines in (body, _lines(text))
     )
     return "\n".join(own or whole)
+
+
+def is_other_note(before: str, after: str) -> bool:
+    """Whether a text has given way to an unrelated one, rather than been edited: most
+    of its words are gone, and most lines are new. Short texts do not tell.
+    """
+    old, new = (own_text(each, frozenset()) for each in (before, after))
+    words, lines = {*_WORD.findall(old)}, {*_lines(new)}
+    return (
+        len(words) >= _LEAST_WORDS
+        and 2 * len(words.intersection(_WORD.findall(new))) < len(words)
+        and 2 * len(lines.intersection(_lines(old))) < len(lines)
+    )
 
 
 def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:

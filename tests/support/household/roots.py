@@ -11,6 +11,7 @@ ROOTS = {
         "move_rewritten",
         "shorten_and_move",
         "move_twice",
+        "move_and_reuse_name",
         "move_folder",
         "move_all_files",
     ),

@@ -80,6 +80,16 @@ def reuse_name(house, one, dice):
             house.save(one, path, text_of(lines))
 
 
+@step(0)
+def move_and_reuse_name(house, one, dice):
+    """A note moves to another space, and a fresh one takes its name."""
+    with house.editing(one):
+        if path := house.pick_note(one, dice):
+            _move(one, path, house.pick_folder(one, dice, other_than=path))
+            lines = from_template(house.new_name("note"), [house.new_line(one)])
+            house.save(one, path, text_of(lines))
+
+
 @step(4)
 def move_note(house, one, dice):
     """Mostly into another space."""

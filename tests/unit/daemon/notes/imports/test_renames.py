@@ -5,7 +5,14 @@ import random
 import msgspec
 import pytest
 
-from daemon.notes.imports.renames import BY_LINES, BY_WORDS, Sameness, renamed, similar
+from daemon.notes.imports.renames import (
+    BY_LINES,
+    BY_WORDS,
+    Sameness,
+    is_other_note,
+    renamed,
+    similar,
+)
 
 
 def text_of(number: int) -> str:
@@ -40,3 +47,19 @@ def test_equal_notes_keep_their_names_in_another_folder() -> None:
     gone = dict.fromkeys(("a/x", "a/y", "a/z"), "Same.")
     new = dict.fromkeys(("b/z", "b/w", "b/y"), "Same.")
     assert renamed(gone, new) == {"a/x": "b/w", "a/y": "b/y", "a/z": "b/z"}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_other"),
+    [
+        (text_of(1), text_of(2), True),
+        (text_of(1), text_of(1).replace("\n", " done\n"), False),
+        (text_of(1), "".join(text_of(1).splitlines(keepends=True)[:5]), False),
+        (text_of(1), "", False),
+        ("Buy milk.\n", "Sell eggs.\n", False),
+    ],
+    ids=["same template", "each line edited", "shortened", "emptied", "short"],
+)
+def test_only_an_unrelated_text_is_another_note(before, after, is_other):
+    """Any other one is an edit, which follows the note when that moves."""
+    assert is_other_note(before, after) == is_other
