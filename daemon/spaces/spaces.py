@@ -118,7 +118,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
         self._open_space = open_space
         self._spaces: dict[str, SharedSpace[Served]] = {}
         self._tasks: dict[str, asyncio.Task[None]] = {}
-        self._is_started = False
+        self._is_started = self._is_ending = False
         self.changed = asyncio.Event()
         """Set and replaced when a space opens, closes, is deleted or gets a phone."""
 
@@ -137,6 +137,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
 
     async def close(self) -> None:
         """Close all spaces, at the same time."""
+        self._is_ending = True
         for each in self._spaces.values():
             each.stop.set()
         await asyncio.gather(*self._tasks.values())
@@ -161,9 +162,14 @@ class SharedSpaces(RunningPart, Generic[Served]):
 
         Any thread may call it.
         """
-        return self._is_started and all(
-            each.is_settled.is_set() and not each.stop.is_set() for each in self.held
-        )
+        return self._is_started and all(map(self._is_settled, self.held))
+
+    def _is_settled(self, space: SharedSpace[Served]) -> bool:
+        if not space.stop.is_set():
+            return space.is_settled.is_set()
+        # A space whose deletion has failed stays closed, and must not be waited for.
+        task = self._tasks.get(space.id)
+        return not self._is_ending and (task is None or task.done())
 
     async def all(self) -> list[SharedSpace[Served]]:
         """Return all shared spaces, once each is open or has failed."""

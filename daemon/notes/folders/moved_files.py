@@ -71,7 +71,8 @@ class OtherSpaces(Protocol):
     ) -> SaveOutcome:
         """Decide on bytes that were `saved` at the former path of a moved `node`.
 
-        `versions` are the contents that its file had, the newest first.
+        `versions` are the contents that its file had, the newest first; none if the
+        base of the save is unknown.
         """
 
 

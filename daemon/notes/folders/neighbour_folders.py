@@ -88,6 +88,5 @@ def _closing() -> Iterator[None]:
 def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
     with _closing():
         entries = space.in_owner(partial(baseline_of, folder=path))
-    return {e.path for e in entries} - (
-        kept.cycle.moved.arrivals.all() if kept else set()
-    )
+    arrivals = kept.cycle.moved.arrivals.all() if kept else set()
+    return {each.path for each in entries} - arrivals

@@ -73,3 +73,31 @@ async def test_a_space_opens_once_its_disk_has_room(tmp_path, monkeypatch) -> No
             await asyncio.sleep(0)
 
         assert spaces.opened == [WHOLE]
+
+
+async def test_notes_folders_wait_only_for_spaces_that_open_or_close(tmp_path):
+    """Neither a damaged space nor one that could not be deleted holds them up."""
+    may_open = asyncio.Event()
+
+    @asynccontextmanager
+    async def opening(folder: Path):
+        await may_open.wait()
+        if folder.name == BROKEN:
+            raise DamagedError("")
+        yield folder.name
+
+    for name in (BROKEN, WHOLE):
+        (tmp_path / "spaces" / name).mkdir(parents=True)
+    spaces = SharedSpaces(tmp_path, b"", opening)
+    states = [spaces.are_settled()]
+    async with asyncio.timeout(60), spaces:
+        states.append(spaces.are_settled())
+        may_open.set()
+        await spaces.all()
+        states.append(spaces.are_settled())
+        (tmp_path / "spaces" / WHOLE).rmdir()
+        with pytest.raises(FileNotFoundError):
+            await spaces.delete(await spaces.get(WHOLE))
+        states.append(spaces.are_settled())
+
+    assert [*states, spaces.are_settled()] == [False, False, True, True, False]
