@@ -123,9 +123,10 @@ def _take_item(batch: WriteBatch, command: TakeItem) -> Outcome:
     packed, tag = pack_fields(_fields(command.node)), text_tag(command.text)
     links = given.packed_links if given else b""
     has_energy = isinstance(command.node, ImportNode) and command.node.accumulators
-    if given == GivenItem(number, tag, packed, links, command.content) and not (
-        has_energy and batch.is_visible(number)
-    ):
+    is_as_given = given == GivenItem(number, tag, packed, links, command.content)
+    # The base of a stale save is a guess, so it is compared with its node in any case.
+    is_due = command.is_stale or (has_energy and batch.is_visible(number))
+    if is_as_given and not is_due:
         return Outcome(command.node.key, is_changed=False)
     checked_node(command.node)
     limits.check_body(command.text)

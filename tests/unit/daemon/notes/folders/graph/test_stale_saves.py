@@ -687,3 +687,21 @@ def test_a_stale_save_does_not_override_a_change_that_is_not_yet_in_its_file(two
     exchange(*two)
 
     assert phone.read() == {"tea.md": first}
+
+
+def test_a_stale_save_that_equals_its_base_is_listed(two):
+    """The former value may have been typed, while the phone typed a third one."""
+    laptop, phone = two
+    note = "{}Shake well.\nGive {} ml.\nRest.\n".format
+    arrive(two, note("", 1), note("Wash your hands before.\n", 2))
+    phone.write("tea.md", note("Wash your hands before.\n", 3))
+    phone.settle()
+
+    give(phone.device, laptop.device)
+    laptop.write("tea.md", note("Wash your hands before.\n", 1))
+    exchange(*two)
+
+    assert phone.read() == {"tea.md": note("Wash your hands before.\n", 3)}
+    laptop.keep("second")
+    exchange(*two)
+    assert phone.read() == {"tea.md": note("Wash your hands before.\n", 1)}
