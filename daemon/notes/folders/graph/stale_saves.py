@@ -122,10 +122,11 @@ class StaleSaves:
 
     def may_lack_base(self, replica: Replica, node: Node, file: FileMark) -> bool:
         """Whether a file of a moved note may come from a version that only a lost
-        store had: it is older than the folder's record, and the history has a gap.
+        store had: the history has a gap, and the file is older than the folder's
+        record, or that was restored recently.
         """
-        saved_ms = file.time_ns // 1_000_000
-        if moved_to(node) is None or saved_ms > self._settings(replica).added_ms:
+        is_older = file.time_ns // 1_000_000 <= self._settings(replica).added_ms
+        if moved_to(node) is None or not (is_older or self._recently_restored(replica)):
             return False
         known = map(content_digest, past_contents(replica, node.key))
         return not has_all_versions(node, known)

@@ -1,6 +1,9 @@
 """A file that has moved to the folder of another space is not a deleted one."""
 
+import os
 from dataclasses import dataclass
+
+import pytest
 
 from crdt.store.sources.departures import read_pending
 from daemon.notes.folders.late_saves import KeptSave
@@ -52,7 +55,10 @@ def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):
         }
 
 
-def test_a_file_whose_base_the_history_lacks_deletes_no_line_unseen(tmp_path):
+@pytest.mark.parametrize("is_saved_later", [False, True])
+def test_a_file_whose_base_the_history_lacks_deletes_no_line_unseen(
+    tmp_path, is_saved_later
+):
     """A restored computer gets only the last version of a note that has moved."""
     first = "Book the train.\nPack the tent.\nBuy a map.\nAsk for the key.\n"
     with with_folders(1) as (laptop,):
@@ -68,7 +74,11 @@ def test_a_file_whose_base_the_history_lacks_deletes_no_line_unseen(tmp_path):
         laptop.settle()
 
         laptop.write("Plan.md", f"For May.\n{first}")
-        laptop.settings["added_ms"] = laptop.device.now_ms
+        now_ms = laptop.device.now_ms
+        os.utime(laptop.folder / "Plan.md", ns=(now_ms * 10**6,) * 2)
+        laptop.settings = {"added_ms": now_ms}
+        if is_saved_later:  # than the restore
+            laptop.settings = {"backup_ms": 1, "added_ms": now_ms - 1000}
         laptop.begin()
         laptop.settle()
 
