@@ -204,6 +204,19 @@ def move_vault(house, one, dice):
         replace_line(house, one, dice)
 
 
+def _last_at(house, one, file):
+    """Return a file, or the note that took its path if a rename has arrived since."""
+    note_in = house.model.note_in
+    note = note_in(file.path, file.text)
+    saves = (
+        e.after for e in house.model.edits if e.after and e.after.path == file.path
+    )
+    others = [each.text for each in saves if note_in(each.path, each.text) != note]
+    now = {note_in(*each) for each in one.files().items()}
+    is_taken = others and note in now and note_in(file.path, others[-1]) not in now
+    return File(file.person, file.path, others[-1]) if is_taken else file
+
+
 @step(2)
 def erase(house, one, dice):
     one.turn_on()
@@ -214,7 +227,9 @@ def erase(house, one, dice):
         return
     file, flags = File(one.person, path, files[path]), house.space_flags(one, path)
     if not one.run("erase", one.vault / path, "--yes", *flags, check=False):
-        # The command takes a moment, in which the lines of others may arrive.
+        # The command takes a moment, in which the changes of others may arrive.
+        file = _last_at(house, one, file)
+        files[path] = file.text
         edits = () if one.is_apart else house.model.history_of(file).edits
         arrived = frozenset().union(*(each.added for each in edits)) - {*file.lines}
         left = {at: text for at, text in files.items() if at != path}
