@@ -7,7 +7,7 @@ import pytest
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes.folders.other_spaces import write_marker
 from tests.support.daemons import slow_adding_program
-from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import (
     attention,
@@ -132,6 +132,39 @@ def test_a_conflict_follows_its_file_out_of_a_space_and_back(house):
     wait_calm(ada, desk)
     assert len(in_space(desk, space).get("/v1/conflicts")["items"]) == 1
     assert desk.api.get("/v1/conflicts")["items"] == []
+
+
+@pytest.mark.parametrize("act", ["share", "restart", "unshare"])
+def test_a_stale_save_keeps_a_line_from_before_a_change_of_space(house, act):
+    """The editors of both computers have not reloaded a line from the web app."""
+    first = "Book the train.\nPack the tent.\nBuy a map.\n"
+    computers = two_computers(house, {f"family/{e}.md": f"{e}\n{first}" for e in "AB"})
+    ada, desk = computers
+    api = in_space(ada, share(ada)) if act == "unshare" else ada.api
+    wait_calm(ada, desk)
+    for node in api.get("/v1/nodes?type=note")["items"]:
+        edits = {"edits": [{"op": "append", "text": "Call the farm."}]}
+        api.request("POST", node_path(node["key"], "/edits"), edits)
+    wait_until(lambda: all("farm" in e for e in files_of(desk, "family").values()))
+    wait_calm(ada, desk)
+
+    if act == "unshare":
+        run(ada, "space", "unshare", vault(ada) / "family")
+        wait_until(lambda: not [*vault(desk).rglob(MARKER_FILE)])
+    else:
+        share(ada)
+        wait_until(lambda: [*vault(desk).rglob(MARKER_FILE)])
+    wait_calm(ada, desk)
+    for one, name in zip(computers, "AB", strict=True):
+        if act == "restart":
+            one.stop()
+        save(one, {f"family/{name}.md": f"{name}\nFor May.\n{first}"})
+        if act == "restart":
+            start(one)
+
+    wait_until(lambda: all("May" in e for e in files_of(desk, "family").values()))
+    wait_calm(ada, desk)
+    assert all("farm" in each for each in files_of(ada, "family").values())
 
 
 def test_unsharing_reaches_a_computer_that_was_off(house):

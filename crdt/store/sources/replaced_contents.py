@@ -84,6 +84,16 @@ def read_replaced(
     return [decompress(connection, content) for (content,) in rows]
 
 
+def replaced_with_times(
+    connection: apsw.Connection, folder: int, node: NodeKey
+) -> list[tuple[bytes, int]]:
+    """Return a note's replaced contents with the times of replacement, oldest first."""
+    rows = connection.execute(
+        f"SELECT content, {_TIME} {_OF_NOTE} ORDER BY rowid", (folder, node)
+    )
+    return [(decompress(connection, e), int.from_bytes(time)) for e, time in rows]
+
+
 def last_replaced_ms(
     connection: apsw.Connection, folder: int, node: NodeKey
 ) -> int | None:

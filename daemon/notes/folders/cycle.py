@@ -20,6 +20,7 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
+from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
@@ -472,6 +473,10 @@ class FolderCycle:
         neighbours = others.neighbours() if others else ()
         forward = others.forward_save if others and neighbours else None
         saved = without_moved_in(files, neighbours)
+        for each in neighbours:
+            if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
+                folder = self._disk.path.relative_to(each.path).as_posix()
+                self.saves.inherit_bases(saved, folder, each.overwritten)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()

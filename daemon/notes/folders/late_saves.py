@@ -128,6 +128,25 @@ class LateSaves:
         new = {item_at(path): path for path in saved if path not in known}
         return keys or (self._take_moved(new, forward) if new and forward else keys)
 
+    def inherit_bases(
+        self,
+        files: Scanned,
+        folder: str,
+        overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]],
+    ) -> None:
+        """Let the saves among `files` be based on the personal notes that they were.
+        `folder` is the path in the vault, whose `overwritten_contents` are given.
+        """
+        entries = [
+            entry
+            for path, file in files.items()
+            if file and is_note(path) and (entry := self._baseline.at(path))
+            if file.digest != entry.digest
+        ]
+        self._graph.intake.stale_saves.inherit(
+            entries, lambda path, ms: overwritten(item_at(f"{folder}/{path}"), ms)
+        )
+
     def _take_renamed(self, path: str) -> list[NodeKey]:
         key, time_ms = self._renamed[path]
         graph, there = self._graph, self._baseline.at(path)

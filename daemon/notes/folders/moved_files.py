@@ -55,6 +55,8 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the marks of the files that its sync has just deleted."""
     had_file: Callable[[FileMark], bool]
     """Whether a file was one of its own when that last synced."""
+    overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]]
+    """Returns the `overwritten_contents` of an item since a time."""
 
 
 class OtherSpaces(Protocol):

@@ -105,7 +105,7 @@ class NotesDisk:
         """
         self._space = space
         self._advance = advance
-        self._name = Path(folder.path).name
+        self.path: Final = Path(folder.path)
         self._root = Path(platform.long_path(folder.path))
         self._start = os.path.join(self._root, "")
         self._moved: dict[str, str] = {}
@@ -126,7 +126,7 @@ class NotesDisk:
 
     @property
     def name(self) -> str:
-        return self._name
+        return self.path.name
 
     def check(self) -> int:
         """Check that the folder is present and readable; return its inode."""

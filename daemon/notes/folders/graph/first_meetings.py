@@ -15,7 +15,7 @@ Only the owner thread uses this module.
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from functools import partial
-from itertools import takewhile
+from itertools import islice, takewhile
 from typing import Final
 
 import msgspec
@@ -49,6 +49,7 @@ from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
 from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.origins import item_key
 from crdt.read_model.past.node_past import Before, NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
@@ -64,6 +65,7 @@ from daemon.formats.markdown.note_text import content_of, form_of
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.imports.changed_notes import TakenNote
 
+_MAX_OVERWRITTEN: Final = 16
 _LASTING_NS: Final = 600 * 10**9
 
 
@@ -259,10 +261,33 @@ def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
 
 def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]:
     """Yield each of the `past_contents` with the device that replaced it, by number."""
+    return ((content, device) for content, device, _ in _replaced(replica, key))
+
+
+def overwritten_contents(
+    replica: Replica, source: str, item: str, since_ms: int
+) -> list[tuple[bytes, int]]:
+    """Return the contents of an item's note that were replaced since a time, but not by
+    a save of its file here. Each has the time of that change; the oldest comes first.
+    """
+    key = replica.read_store(partial(item_key, source=source, item=item))
+    if key is None or (node := any_node(replica, key)) is None:
+        return []
+    former = [*islice(_replaced(replica, key), 1, 1 + _MAX_OVERWRITTEN)]
+    return [
+        (content, time_ms)
+        for content, device, time_ms in reversed(former)
+        if time_ms > since_ms
+        if device != OWN_DEVICE or not was_replaced(node, content_digest(content))
+    ]
+
+
+def _replaced(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int, int]]:
+    """Yield a note's contents, newest first, with who replaced each one and when."""
     if (node := any_node(replica, key)) is None:
         return
     text, last = body_text(replica, key), None
-    for before, device in _changes(replica, key):
+    for before, device, time_ms in _changes(replica, key):
         if before.was_absent:
             return
         if before.fields is not None:
@@ -270,15 +295,15 @@ def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]
         text = text if before.text is None else before.text
         form = msgspec.structs.replace(form_of(origin_of(node)), front=front_of(node))
         if (content := content_of(form, text)) != last:
-            yield (last := content), device
+            yield (last := content), device, time_ms
 
 
-def _changes(replica: Replica, key: NodeKey) -> Iterator[tuple[Before, int]]:
-    """Yield a node's changes with their devices, lazily. The first is empty, and
-    stands for the node's present state.
+def _changes(replica: Replica, key: NodeKey) -> Iterator[tuple[Before, int, int]]:
+    """Yield a node's changes with their devices and times, lazily. The first is empty,
+    and stands for the node's present state.
     """
-    yield Before(), OWN_DEVICE
-    yield from ((each.before, each.device) for each in _past(replica, key))
+    yield Before(), OWN_DEVICE, 0
+    yield from ((e.before, e.device, e.time_ms) for e in _past(replica, key))
 
 
 def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:

@@ -29,6 +29,7 @@ from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
     UNMARKED,
+    BaselineEntry,
     FileMark,
     NotesFolder,
     content_digest,
@@ -95,6 +96,33 @@ class StaleSaves:
         """The folder's settings as of the first save, which follows any restore."""
         self._repeats: dict[NodeKey, tuple[bytes, set[FileMark]]] = {}
         """The digest of a note's repeated stale save, and the file's mark each time."""
+        self._inherited: dict[NodeKey, Sequence[tuple[bytes, int]]] = {}
+        """Contents that notes had before they were shared, each with the time of its
+        replacement. They are private, so they never enter this store.
+        """
+
+    def inherit(
+        self,
+        entries: Sequence[BaselineEntry],
+        overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]],
+    ) -> None:
+        """Set the personal contents on which the next saves of `entries` may be based,
+        if their folder was shared recently. `overwritten` takes a path and a time.
+        """
+        since_ms = self._wall_ms() - LATE_MS
+
+        def find(replica: Replica) -> list[BaselineEntry]:
+            added_ms = self._settings(replica).added_ms
+            return [
+                each
+                for each in (entries if added_ms > since_ms else ())
+                if each.file.time_ns // 1_000_000 <= added_ms
+                or self._last_ms(replica, each.node)
+            ]
+
+        self._inherited = {}
+        due = self._in_owner(find) if entries else ()
+        self._inherited = {e.node: overwritten(e.path, since_ms) for e in due}
 
     def origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
         """Return the content on which a saved file is based: `held`, unless the save is
@@ -139,8 +167,11 @@ class StaleSaves:
         if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
             return SaveOrigin(held)
 
+        # The first reading of a shared folder has added each of its lines.
+        is_inherited = bool(self._inherited.get(agreed.node))
+
         def is_elsewhere(line: str) -> bool:
-            return self._added_ms.get(hash(line), 0) > last_ms
+            return self._added_ms.get(hash(line), 0) > last_ms and not is_inherited
 
         base_among = partial(
             text_before,
@@ -247,6 +278,19 @@ class StaleSaves:
 
         self._in_owner(lambda replica: replica.write_store(add))
 
+    def keep_replaced(
+        self, contents: Mapping[NodeKey, Sequence[tuple[bytes, int]]]
+    ) -> None:
+        """Store notes' former contents as merge bases, each with its time."""
+
+        def add(store: Connection) -> None:
+            for node, former in contents.items():
+                for content, time_ms in former:
+                    add_replaced(store, self._source.folder, node, content, time_ms)
+
+        if any(contents.values()):
+            self._in_owner(lambda replica: replica.write_store(add))
+
     def rule_out(self, nodes: Sequence[NodeKey]) -> None:
         """Record that no editor holds an outdated text of `nodes`."""
         if nodes:
@@ -280,12 +324,15 @@ class StaleSaves:
         # counts only if it is plausible: programs set it, and disks have own clocks.
         now_ms, file_ms = self._wall_ms(), read.mark.time_ns // 1_000_000
         saved_ms = file_ms if last_ms <= file_ms <= now_ms else now_ms
-        place = self._source.folder, agreed.node, saved_ms - within_ms
-        return replica.read_store(lambda store: read_replaced(store, *place))
+        after_ms, inherited = saved_ms - within_ms, self._inherited.get(agreed.node, ())
+        place = self._source.folder, agreed.node, after_ms
+        stored = replica.read_store(lambda store: read_replaced(store, *place))
+        return [*(each for each, time_ms in inherited if time_ms > after_ms), *stored]
 
     def _last_ms(self, replica: Replica, node: NodeKey) -> int | None:
         read = partial(last_replaced_ms, folder=self._source.folder, node=node)
-        return replica.read_store(read)
+        inherited = (time_ms for _, time_ms in self._inherited.get(node, ()))
+        return replica.read_store(read) or max(inherited, default=None)
 
 
 def _is_of_own_save(replica: Replica, conflict: ConflictRecord) -> bool:

@@ -34,6 +34,7 @@ from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import read_items
 from crdt.replica.replica import Replica
+from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
     IGNORED,
     BaselineEntry,
@@ -41,6 +42,7 @@ from crdt.store.sources.notes_folders import (
     read_agreed,
     read_content,
 )
+from crdt.store.sources.replaced_contents import replaced_with_times
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note, text_of
 from daemon.notes.folders.disk.errors import NameRefusedError, NoteChangedError
@@ -154,6 +156,22 @@ def take_over(
         for path in paired | vault.erased(marks):
             new.pop(path, None)
     _add_notes(vault, folder, new, versions)
+    for group in in_groups([each for each in vault.load() if each.path in notes]):
+        _keep_replaced(vault, folder, {notes[e.path].node: e.node for e in group})
+
+
+def _keep_replaced(
+    vault: FolderGraph, folder: UnsharedFolder, heirs: Mapping[NodeKey, NodeKey]
+) -> None:
+    """Give personal notes the replaced contents of the shared ones that they were,
+    because an editor may still have these.
+    """
+
+    def read(store: Connection) -> dict[NodeKey, list[tuple[bytes, int]]]:
+        return {heirs[e]: replaced_with_times(store, folder.number, e) for e in heirs}
+
+    contents = folder.in_owner(lambda replica: replica.read_store(read))
+    vault.intake.stale_saves.keep_replaced(contents)
 
 
 def _make_room(vault: FolderGraph, entries: Sequence[BaselineEntry]) -> None:

@@ -30,7 +30,9 @@ class OpeningSpace:
 
 
 def neighbour_at(path):
-    return Neighbour(str(path), "id", "family", set, set, set, lambda _: False)
+    return Neighbour(
+        str(path), "id", "family", set, set, set, lambda _: False, lambda *_: ()
+    )
 
 
 def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):
