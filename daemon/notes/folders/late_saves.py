@@ -142,6 +142,7 @@ class LateSaves:
             for path, file in files.items()
             if file and is_note(path) and (entry := self._baseline.at(path))
             if file.digest != entry.digest
+            if entry.file != UNMARKED  # else its base is older than those notes
         ]
         self._graph.intake.stale_saves.inherit(
             entries, lambda path, ms: overwritten(item_at(f"{folder}/{path}"), ms)
