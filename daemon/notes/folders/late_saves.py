@@ -134,8 +134,9 @@ class LateSaves:
         folder: str,
         overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]],
     ) -> None:
-        """Let the saves among `files` be based on the personal notes that they were.
-        `folder` is the path in the vault, whose `overwritten_contents` are given.
+        """Offer former texts of personal notes as merge bases for the changed `files`
+        of a shared folder. `folder` is its path in the vault, and `overwritten` returns
+        the `overwritten_contents` of an item in the vault.
         """
         entries = [
             entry

@@ -66,7 +66,7 @@ class OtherSpaces(Protocol):
         """Whether no space is opening or closing, so that all neighbours are known."""
 
     def neighbours(self) -> Sequence[Neighbour]:
-        """Return their notes folders on this device."""
+        """Return the notes folders of the other spaces on this device."""
 
     def forward_save(
         self, node: Node, versions: Sequence[bytes], saved: bytes
@@ -121,7 +121,9 @@ class MovedFiles:
         self.removed: Final = RecentFiles[FileMark](awake_ms)
 
     def record(self, actions: Sequence[FileAction], files: Scanned) -> None:
-        """Remember the files that come and go by some actions, before those apply."""
+        """Record the paths and inodes of new files, and the marks of the files that
+        `actions` will delete. Call it before the actions are applied.
+        """
         self.arrivals.add(
             e.path for e in actions if isinstance(e, TakeFile) and e.node is None
         )
@@ -196,9 +198,8 @@ class MovedFiles:
 
 
 def without_moved_in(files: Scanned, neighbours: Sequence[Neighbour]) -> Scanned:
-    """Return the present `files`, except those that come from another space's folder.
-
-    A note that a person moves here is no save of another one.
+    """Return the scanned files that exist, except those that were moved here from
+    another space's notes folder: such a file is no editor's save of a note here.
     """
     return {
         path: file

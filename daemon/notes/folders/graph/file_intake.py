@@ -299,7 +299,7 @@ class FileIntake:
         return _Staged(read, found, commands, taken.placeholders, is_alone)
 
     def _origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
-        """Return the origin of a save, whose node may have changed since `held`."""
+        """Return the merge base of a saved file; its last synced content is `held`."""
         save = self.stale_saves.origin_of(replica, read, held)
         if save.base == held or self._is_as_agreed(replica, read.agreed):
             return save

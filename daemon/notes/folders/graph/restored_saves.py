@@ -38,7 +38,7 @@ class RestoredSaves:
         self._settings, self._wall_ms = settings, wall_ms
 
     def compare_all(self, entries: Sequence[BaselineEntry]) -> None:
-        """Record conflicts for the changes that the files of some entries lack."""
+        """Call `compare` for each baseline entry whose file predates the restore."""
 
         def compare(replica: Replica) -> None:
             for each in due:
