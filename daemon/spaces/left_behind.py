@@ -62,7 +62,7 @@ class NotesLeftBehind:
     def __init__(self, changes: LateChanges) -> None:
         self._changes = changes
         self._events = -1
-        self._hidden: list[Attention] = []
+        self._with_hidden_sides: list[Node] = []
         self._sequence: int | None = None
         """The last position read in the feed of changes."""
         self._nodes: list[Node] = []
@@ -75,28 +75,35 @@ class NotesLeftBehind:
         name = space.space if space.owner.replica.is_shared else PERSONAL
         with suppress(StoreError, RuntimeError):  # a space closes, and takes no work
             if (events := space.owner.replica.totals.events) != self._events:
-                self._hidden = await space.owner.run(partial(self._read, name))
+                await space.owner.run(self._read)
                 self._events = events
+            if self._with_hidden_sides:  # a successor is stored without an event
+                found += await space.owner.run(partial(self._hidden_conflicts, name))
             await self._changes.records.read()
             found += await self._revived(name)
             found += await self._diverged(name, since_ms := space.wall_ms() - MONTH_MS)
             found += await self._erased(space, since_ms)
-        return [*self._hidden, *found, *self._forwarded(name, space)]
+        return [*found, *self._forwarded(name, space)]
 
-    def _read(self, space: str, replica: Replica) -> list[Attention]:
-        """Update the moved notes with late changes; return the conflicts that stayed
-        behind.
-        """
+    def _read(self, replica: Replica) -> None:
+        """Update the moved notes with late changes, and those with hidden sides."""
         after, known = self._sequence, [each.key for each in self._nodes]
         self._nodes = replica.read_store(
             lambda store: with_late_changes(store, after, known)
         )
         self._sequence = replica.read_store(lambda e: e.execute(LAST_SEQUENCE).get)
+        self._with_hidden_sides = [
+            node
+            for node in replica.read_store(moved_with_conflicts)
+            if has_hidden_sides(NodeWithText(node, body_text(replica, node.key)))
+        ]
+
+    def _hidden_conflicts(self, space: str, replica: Replica) -> list[Attention]:
+        """Return a notice for each conflict whose hidden side stayed behind."""
         return [
             _hidden_conflict(space, node.key, item_in(node.metadata) or node.key)
-            for node in replica.read_store(moved_with_conflicts)
+            for node in self._with_hidden_sides
             if _has_new_readers(replica, space, node)
-            if has_hidden_sides(NodeWithText(node, body_text(replica, node.key)))
         ]
 
     async def _revived(self, space: str) -> list[Attention]:

@@ -1,5 +1,7 @@
 """Open conflicts follow their notes to another space, but no line that a file lacks."""
 
+from functools import partial
+
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import devices, start
 from tests.support.daemons.households import (
@@ -130,7 +132,7 @@ def test_text_that_did_not_cross_is_listed():
 
 
 def test_a_hidden_side_that_stays_in_another_shared_space_is_listed():
-    """The advice names that space."""
+    """The advice names that space. It appears once the other space has the note."""
     with household() as house:
         files = {"family/Bank.md": "pin:: 1\n", "club/a.md": "a\n"}
         ada, desk = two_computers(house, files)
@@ -141,7 +143,12 @@ def test_a_hidden_side_that_stays_in_another_shared_space_is_listed():
         wait_calm(ada, desk)
         (hidden,) = {"secret2", "secret3"} - {*files_of(ada)["family/Bank.md"].split()}
 
+        run(ada, "folder", "pause", vault(ada) / "club", "--space", club)
         (vault(ada) / "family/Bank.md").rename(vault(ada) / "club/Bank.md")
+        trash = partial(in_space(ada, family).get, "/v1/nodes", trash="true")
+        wait_until(lambda: "Bank" in str(trash()))
+        assert "attention.conflict_not_shared" not in codes(ada)
+        run(ada, "folder", "resume", vault(ada) / "club", "--space", club)
         wait_until(lambda: "attention.conflict_not_shared" in codes(ada))
 
         assert f"restore-node Bank --space {family}" in str(
