@@ -182,6 +182,12 @@ def former_items(metadata: Metadata) -> list[str]:
     return _tags(metadata, FORMER)
 
 
+def with_former_items(items: Iterable[str]) -> Metadata:
+    """Return the metadata of a new node whose note has had other items elsewhere."""
+    tags = [*map(item_tag, items)][:_MOST_FORMER]
+    return {FORMER: tags} if tags else {}
+
+
 def as_followed(before: Metadata, item: str) -> Metadata:
     """Return the metadata that record a new `item` as due to a folder's rename."""
     tags = item_tag(item), item_tag(item_in(before) or ""), *folder_renames(before)

@@ -167,6 +167,66 @@ def test_a_stale_save_keeps_a_line_from_before_a_change_of_space(house, act):
     assert all("farm" in each for each in files_of(ada, "family").values())
 
 
+@pytest.mark.parametrize("is_swap_first", [True, False])
+@pytest.mark.parametrize("act", ["share", "unshare"])
+def test_a_stale_save_follows_a_swapped_name_across_a_change_of_space(
+    house, act, is_swap_first
+):
+    """The editor has seen neither a line from the web app nor the new names."""
+    trip = "Book the train.\nPack the tent.\nBuy a map.\nWater the plants.\n"
+    cake = "Melt the butter.\nBeat three eggs.\nBake for an hour.\n"
+    ada, desk = two_computers(house, {"family/A.md": trip, "family/B.md": cake})
+    api = in_space(ada, share(ada)) if act == "unshare" else ada.api
+    wait_calm(ada, desk)
+    family = vault(ada) / "family"
+    key = min(each["key"] for each in api.get("/v1/nodes?type=note")["items"])
+    edits = {"edits": [{"op": "append", "text": "Call the farm."}]}
+    api.request("POST", node_path(key, "/edits"), edits)
+    wait_until(lambda: "farm" in files_of(desk)["family/A.md"])
+    wait_calm(ada, desk)
+
+    def swap():
+        for old, new in ("AC", "BA", "CB"):
+            (family / f"{old}.md").rename(family / f"{new}.md")
+        wait_until(lambda: "farm" in files_of(desk).get("family/B.md", ""))
+
+    def change_space():
+        if act == "unshare":
+            run(ada, "space", "unshare", family)
+        else:
+            share(ada)
+        wait_until(lambda: any(vault(desk).rglob(MARKER_FILE)) == (act == "share"))
+
+    for step in (swap, change_space) if is_swap_first else (change_space, swap):
+        step()
+        wait_calm(ada, desk)
+    save(desk, {"family/A.md": f"For May.\n{trip}"})
+
+    wait_until(lambda: "May" in str(files_of(ada)))
+    wait_calm(ada, desk)
+    files = files_of(ada, "family")
+    assert files.keys() == {"A.md", "B.md"}
+    assert files["A.md"] == cake
+    assert files["B.md"].split() == f"For May. {trip} Call the farm.".split()
+
+
+def test_a_repeated_stale_save_keeps_a_line_from_before_a_sharing(house):
+    """The personal note's past must not hide that the save was merged before."""
+    first = "Book the train.\nPack the tent.\nBuy a map.\n"
+    ada, desk = two_computers(house, {"family/A.md": first})
+    edits = {"edits": [{"op": "append", "text": "Call the farm."}]}
+    ada.api.request("POST", node_path("family/A", "/edits"), edits)
+    wait_until(lambda: "farm" in files_of(desk)["family/A.md"])
+    share(ada)
+    wait_calm(ada, desk)
+
+    for _ in range(2):
+        save(ada, {"family/A.md": f"For May.\n{first}"})
+        wait_until(lambda: "farm" in files_of(ada)["family/A.md"])
+        wait_calm(ada, desk)
+    assert "For May." in files_of(desk)["family/A.md"]
+
+
 def test_unsharing_reaches_a_computer_that_was_off(house):
     """Each file keeps its identity and its last agreed text, also when shared again."""
     lines = "{} ml\n\nof syrup\n\nat {}\n".format

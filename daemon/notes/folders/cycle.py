@@ -48,6 +48,7 @@ from daemon.notes.folders.marker_check import MarkerCheck
 from daemon.notes.folders.moved_files import MovedFiles, OtherSpaces, without_moved_in
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.personal_past import PersonalPast
 from daemon.notes.folders.reconcile.actions import (
     FileAction,
     MoveFile,
@@ -476,7 +477,9 @@ class FolderCycle:
         for each in neighbours:
             if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
                 folder = self._disk.path.relative_to(each.path).as_posix()
-                self.saves.inherit_bases(saved, folder, each.overwritten)
+                self.saves.inherit(
+                    saved, PersonalPast(each.in_owner, each.source, folder)
+                )
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()

@@ -15,12 +15,11 @@ from typing import Final, TypeAlias
 from msgspec.structs import replace
 
 from crdt.graph.ancestry import MAX_VERSIONS
-from crdt.graph.origin import former_items, item_in, item_tag, moved_to, origin_of
+from crdt.graph.origin import item_in, item_tag, moved_to
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node
-from crdt.read_model.moved_notes import with_former_paths
 from crdt.read_model.origins import trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
@@ -41,10 +40,12 @@ from daemon.notes.folders.disk.errors import (
 from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.first_meetings import past_versions
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.left_paths import former_holders
 from daemon.notes.folders.graph.old_copies import based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.personal_past import PersonalPast
 from daemon.notes.folders.reconcile.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text
 
@@ -76,6 +77,9 @@ class LateSaves:
         self._disk, self._graph, self._baseline = disk, graph, baseline
         self._renamed: dict[str, tuple[NodeKey, int]] = {}
         """The paths that notes have left, with the times."""
+        self._recalled: dict[str, tuple[NodeKey, int]] = {}
+        """Those from before the start. They count once their files have been read."""
+        self._personal: PersonalPast | None = None
         self._paired: set[NodeKey] = set()
         self.new_paths: set[str] = set()
         """The paths to which saves were moved. The caller clears this set."""
@@ -89,19 +93,14 @@ class LateSaves:
 
     def recall(self) -> None:
         """After a start, find the paths that one note has left and another has now."""
-        find = partial(with_former_paths, since_ms=self._graph.wall_ms() - LATE_MS)
-        nodes = self._graph.read(lambda replica: replica.read_store(find))
-        entries = self._baseline.entries.values() if nodes else ()
-        # An entry without a stat is from a restore, and its file may be outdated.
-        known = (e for e in entries if is_note(e.path) and e.file != UNMARKED)
-        holders = {item_tag(each.item): each for each in known}
-        for node in sorted(nodes, key=lambda each: each.updated_ms, reverse=True):
-            origin = origin_of(node)
-            if origin is None or origin.source != self._graph.source:
-                continue
-            for tag in (item_tag(origin.item), *former_items(node.metadata)):
-                if (there := holders.get(tag)) and there.node != node.key:
-                    self._renamed.setdefault(there.path, (node.key, node.updated_ms))
+        since_ms = self._graph.wall_ms() - LATE_MS
+        find = partial(former_holders, source=self._graph.source, since_ms=since_ms)
+        holders = self._graph.read(find)
+        for there in self._baseline.entries.values() if holders else ():
+            nodes = holders.get(item_tag(there.item), ())
+            node = next((each for each in nodes if each.key != there.node), None)
+            if node and is_note(there.path):
+                self._recalled[there.path] = node.key, node.updated_ms
 
     def note_leaving(self, keys: Iterable[NodeKey]) -> None:
         """Record that some notes are about to leave the paths of their files."""
@@ -119,6 +118,10 @@ class LateSaves:
         """
         known = self._baseline.paths
         saved = [path for path, file in files.items() if file and is_note(path)]
+        for path in self._recalled.keys() & saved:
+            # An entry without a stat was inferred, and its file may be outdated.
+            if (there := self._baseline.at(path)) and there.file != UNMARKED:
+                self._renamed.setdefault(path, self._recalled.pop(path))
         keys = {
             key
             for path in saved
@@ -128,16 +131,11 @@ class LateSaves:
         new = {item_at(path): path for path in saved if path not in known}
         return keys or (self._take_moved(new, forward) if new and forward else keys)
 
-    def inherit_bases(
-        self,
-        files: Scanned,
-        folder: str,
-        overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]],
-    ) -> None:
-        """Offer former texts of personal notes as merge bases for the changed `files`
-        of a shared folder. `folder` is its path in the vault, and `overwritten` returns
-        the `overwritten_contents` of an item in the vault.
+    def inherit(self, files: Scanned, personal: PersonalPast) -> None:
+        """Prepare the saves among a shared folder's `files` with the texts and paths
+        that its notes had in the vault around it.
         """
+        self._personal = personal = self._personal or personal  # it has a cache
         entries = [
             entry
             for path, file in files.items()
@@ -145,9 +143,30 @@ class LateSaves:
             if file.digest != entry.digest
             if entry.file != UNMARKED  # else its base is older than those notes
         ]
-        self._graph.intake.stale_saves.inherit(
-            entries, lambda path, ms: overwritten(item_at(f"{folder}/{path}"), ms)
-        )
+        self._graph.intake.stale_saves.inherit(entries, personal.overwritten)
+        since_ms = self._graph.wall_ms() - LATE_MS
+        for there in entries:
+            for path, time_ms in personal.renamed(there.path, since_ms):
+                if entry := self._baseline.at(path):
+                    self._renamed.setdefault(there.path, (entry.node, time_ms))
+
+    def _versions(self, entry: BaselineEntry, former_path: str) -> list[bytes]:
+        """Return a renamed note's `last_contents`, and then those from before its
+        folder was shared or unshared, which its history lacks.
+        """
+        graph, personal = self._graph, self._personal
+        versions = graph.read(partial(last_contents, key=entry.node))
+        since_ms = graph.wall_ms() - LATE_MS
+        read = partial(graph.intake.stale_saves.replaced, node=entry.node)
+        older = graph.read(partial(read, after_ms=since_ms))
+        if personal is not None:
+            older += (
+                content
+                for path in (entry.path, former_path)  # it had one of them
+                for content, _ in personal.overwritten(path, since_ms)
+                if any(_resembles(content, each) for each in versions)
+            )
+        return [*versions, *(each for each in reversed(older) if each not in versions)]
 
     def _take_renamed(self, path: str) -> list[NodeKey]:
         key, time_ms = self._renamed[path]
@@ -164,7 +183,7 @@ class LateSaves:
             return []  # it was renamed back
         if there and there.digest == content_digest(saved):
             return []  # it is the other note's own file
-        versions = graph.read(partial(last_contents, key=key))
+        versions = self._versions(entry, path)
         held = graph.contents([there])[there.node] if there else b""
         if there and _resembles(own, held):
             return []  # the two notes have swapped their names back

@@ -21,6 +21,7 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.late_saves import SaveOutcome
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
@@ -55,8 +56,8 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the marks of the files that its sync has just deleted."""
     had_file: Callable[[FileMark], bool]
     """Whether a file was one of its own when that last synced."""
-    overwritten: Callable[[str, int], Sequence[tuple[bytes, int]]]
-    """Returns the `overwritten_contents` of an item since a time."""
+    in_owner: InOwner
+    """Reads its space."""
 
 
 class OtherSpaces(Protocol):

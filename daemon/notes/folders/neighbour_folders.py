@@ -11,7 +11,6 @@ from crdt.graph.moves import PERSONAL
 from crdt.graph.records import Node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.notes.folders.graph.first_meetings import overwritten_contents
 from daemon.notes.folders.graph.twins import baseline_of
 from daemon.notes.folders.kept_folder import KeptFolder
 from daemon.notes.folders.late_saves import KeptSave, SaveOutcome
@@ -62,7 +61,7 @@ class NeighbourFolders:
                 kept.cycle.moved.new_inodes.all if kept else tuple,
                 kept.cycle.moved.removed.all if kept else tuple,
                 kept.cycle.baseline.has_file if kept else lambda _: False,
-                partial(_overwritten, space, folder.source),
+                partial(_in_owner, space),
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()
@@ -88,15 +87,11 @@ def _closing() -> Iterator[None]:
 
 
 def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
-    with _closing():
-        entries = space.in_owner(partial(baseline_of, folder=path))
+    entries = _in_owner(space, partial(baseline_of, folder=path))
     arrivals = kept.cycle.moved.arrivals.all() if kept else set()
     return {each.path for each in entries} - arrivals
 
 
-def _overwritten(
-    space: _SpaceFolders, source: str, item: str, since_ms: int
-) -> list[tuple[bytes, int]]:
-    read = partial(overwritten_contents, source=source, item=item, since_ms=since_ms)
+def _in_owner(space: _SpaceFolders, task: Callable[[Replica], _Answer]) -> _Answer:
     with _closing():
-        return space.in_owner(read)
+        return space.in_owner(task)

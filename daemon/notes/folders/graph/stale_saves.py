@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import islice
+from itertools import dropwhile, islice
 from typing import Any, Final
 
 import msgspec
@@ -168,7 +168,9 @@ class StaleSaves:
             return SaveOrigin(held)
 
         # The first reading of a shared folder has added each of its lines.
-        is_inherited = bool(self._inherited.get(agreed.node))
+        is_inherited = any(
+            e == last_ms for _, e in self._inherited.get(agreed.node, ())
+        )
 
         def is_elsewhere(line: str) -> bool:
             return self._added_ms.get(hash(line), 0) > last_ms and not is_inherited
@@ -192,8 +194,10 @@ class StaleSaves:
             return SaveOrigin(base)
         node = visible_node(replica, agreed.node)
         listed = [*records_in(node.metadata).values()] if node else []
-        # The first text that was replaced is the last one that was saved here.
-        if former[:1] == [saved] and any(_is_of_own_save(replica, e) for e in listed):
+        # The first text that was replaced here is the last one that was saved here.
+        inherited = [each for each, _ in self._inherited.get(agreed.node, ())]
+        is_repeated = saved == next(dropwhile(inherited.__contains__, former), None)
+        if is_repeated and any(_is_of_own_save(replica, e) for e in listed):
             if self._count_repeat(agreed.node, read) <= MAX_REPEATS:
                 return SaveOrigin(saved)
             return SaveOrigin(held, _dropped(saved, saved, held, ()) or ())
@@ -266,17 +270,24 @@ class StaleSaves:
             )
         )
 
+    def replaced(self, replica: Replica, node: NodeKey, after_ms: int) -> list[bytes]:
+        """Return the stored contents of a note's file that were replaced after a time,
+        oldest first.
+        """
+        place = self._source.folder, node, after_ms
+        return replica.read_store(lambda store: read_replaced(store, *place))
+
     def allow_for(self, contents: Mapping[str, bytes]) -> None:
         """Store the files that notes had in another space, by item, as merge bases."""
-        folder, now_ms = self._source.folder, self._wall_ms()
-
-        def add(store: Connection) -> None:
-            for each in [*read_agreed(store, folder)]:
-                content = contents.get(each.item)
-                if content and content_digest(content) != each.digest:
-                    add_replaced(store, folder, each.node, content, now_ms)
-
-        self._in_owner(lambda replica: replica.write_store(add))
+        read = partial(read_agreed, folder=self._source.folder)
+        self.keep_replaced(
+            {
+                each.node: [(content, self._wall_ms())]
+                for each in self._in_owner(lambda replica: replica.read_store(read))
+                if (content := contents.get(each.item))
+                if content_digest(content) != each.digest
+            }
+        )
 
     def keep_replaced(
         self, contents: Mapping[NodeKey, Sequence[tuple[bytes, int]]]
@@ -325,8 +336,7 @@ class StaleSaves:
         now_ms, file_ms = self._wall_ms(), read.mark.time_ns // 1_000_000
         saved_ms = file_ms if last_ms <= file_ms <= now_ms else now_ms
         after_ms, inherited = saved_ms - within_ms, self._inherited.get(agreed.node, ())
-        place = self._source.folder, agreed.node, after_ms
-        stored = replica.read_store(lambda store: read_replaced(store, *place))
+        stored = self.replaced(replica, agreed.node, after_ms)
         return [*(each for each, time_ms in inherited if time_ms > after_ms), *stored]
 
     def _last_ms(self, replica: Replica, node: NodeKey) -> int | None:

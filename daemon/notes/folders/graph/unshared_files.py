@@ -10,6 +10,7 @@ Rules of this file:
 4. Every step can be repeated after a crash.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
@@ -27,7 +28,7 @@ from crdt.graph.ancestry import (
     with_ancestry,
 )
 from crdt.graph.commands import PutBody, text_tag
-from crdt.graph.origin import became, is_erased, item_tag
+from crdt.graph.origin import became, is_erased, item_tag, with_former_items
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
@@ -50,7 +51,9 @@ from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.left_paths import former_holders
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
+from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import folded, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -155,9 +158,26 @@ def take_over(
         marks = {path: each.file for path, each in new.items()}
         for path in paired | vault.erased(marks):
             new.pop(path, None)
-    _add_notes(vault, folder, new, versions)
+    left = _left_items(folder, notes, vault.wall_ms() - LATE_MS)
+    _add_notes(vault, folder, new, versions, left)
     for group in in_groups([each for each in vault.load() if each.path in notes]):
         _keep_replaced(vault, folder, {notes[e.path].node: e.node for e in group})
+
+
+def _left_items(
+    folder: UnsharedFolder, notes: Mapping[str, BaselineEntry], since_ms: int
+) -> dict[NodeKey, list[str]]:
+    """Return the items in the vault that shared notes have left to others of `notes`.
+
+    An editor's save there must not replace the other note.
+    """
+    find = partial(former_holders, source=folder.source, since_ms=since_ms)
+    holders, left = folder.in_owner(find), defaultdict[NodeKey, list[str]](list)
+    for path, entry in notes.items():
+        for node in holders.get(item_tag(entry.item), ()):
+            if node.key != entry.node:
+                left[node.key].append(item_at(path))
+    return left
 
 
 def _keep_replaced(
@@ -300,6 +320,7 @@ def _add_notes(
     folder: UnsharedFolder,
     entries: Mapping[str, BaselineEntry],
     versions: Callable[[BaselineEntry], list[bytes]],
+    left_items: Mapping[NodeKey, Sequence[str]],
 ) -> None:
     def read_notes(paths: Sequence[str]) -> Iterator[ReadNote]:
         for path in paths:
@@ -308,7 +329,8 @@ def _add_notes(
                 tags = [_tag_of(each) for each in contents]
                 found = Ancestry(folder.space, entry.node, folder.request, tags)
                 mode = entry.modes.file if entry.modes else None
-                own = with_ancestry(found)
+                former = with_former_items(left_items.get(entry.node, ()))
+                own = {**with_ancestry(found), **former}
                 yield ReadNote(
                     path, entry.file, contents[0], None, item_at(path), mode, own
                 )

@@ -31,7 +31,7 @@ class OpeningSpace:
 
 def neighbour_at(path):
     return Neighbour(
-        str(path), "id", "family", set, set, set, lambda _: False, lambda *_: ()
+        str(path), "id", "family", set, set, set, lambda _: False, lambda _: ()
     )
 
 
