@@ -36,6 +36,7 @@ from daemon.notes.folders.disk.errors import (
     PASSING_MS,
     NoteChangedError,
 )
+from daemon.notes.folders.former_spaces import EnclosingVault
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
@@ -45,10 +46,14 @@ from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
 from daemon.notes.folders.late_saves import LateSaves
 from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.moved_files import MovedFiles, OtherSpaces, without_moved_in
+from daemon.notes.folders.moved_files import (
+    MovedFiles,
+    Neighbour,
+    OtherSpaces,
+    without_moved_in,
+)
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.personal_past import PersonalPast
 from daemon.notes.folders.reconcile.actions import (
     FileAction,
     MoveFile,
@@ -474,17 +479,21 @@ class FolderCycle:
         neighbours = others.neighbours() if others else ()
         forward = others.forward_save if others and neighbours else None
         saved = without_moved_in(files, neighbours)
-        for each in neighbours:
-            if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
-                folder = self._disk.path.relative_to(each.path).as_posix()
-                self.saves.inherit(
-                    saved, PersonalPast(each.in_owner, each.source, folder)
-                )
+        if others is not None:
+            self.saves.former.follow(others.readers(), self._vault_among(neighbours))
+            self.saves.inherit_bases(saved)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()
             self._queue(Followup(nodes={*keys, *nodes}, settled=paths))
         return bool(nodes)
+
+    def _vault_among(self, neighbours: Iterable[Neighbour]) -> EnclosingVault | None:
+        for each in neighbours:
+            if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
+                folder = self._disk.path.relative_to(each.path).as_posix()
+                return EnclosingVault(each.source, item_at(folder))
+        return None
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
         # A missing folder may be part of a mass deletion, so unlist none while files

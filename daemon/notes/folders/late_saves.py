@@ -4,26 +4,21 @@ Rule: such a file is an edit of that note. So it neither doubles a renamed note,
 replaces the one that has the path now, nor shares again what has left a shared folder.
 """
 
-from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum, auto
 from functools import partial
-from itertools import islice, pairwise
 from typing import Final, TypeAlias
 
 from msgspec.structs import replace
 
-from crdt.graph.ancestry import MAX_VERSIONS
 from crdt.graph.origin import item_in, item_tag, moved_to
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
-from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import (
     IGNORED,
     UNMARKED,
@@ -37,15 +32,19 @@ from daemon.notes.folders.disk.errors import (
     NameRefusedError,
     NoteChangedError,
 )
+from daemon.notes.folders.former_spaces import FormerNote, FormerSpaces
 from daemon.notes.folders.graph.departures import Edit
-from daemon.notes.folders.graph.first_meetings import past_versions
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.graph.left_paths import former_holders
+from daemon.notes.folders.graph.former_files import (
+    closest,
+    former_holders,
+    last_contents,
+)
 from daemon.notes.folders.graph.old_copies import based_file
+from daemon.notes.folders.graph.save_base import common_lines
 from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.personal_past import PersonalPast
 from daemon.notes.folders.reconcile.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text
 
@@ -77,9 +76,9 @@ class LateSaves:
         self._disk, self._graph, self._baseline = disk, graph, baseline
         self._renamed: dict[str, tuple[NodeKey, int]] = {}
         """The paths that notes have left, with the times."""
-        self._recalled: dict[str, tuple[NodeKey, int]] = {}
-        """Those from before the start. They count once their files have been read."""
-        self._personal: PersonalPast | None = None
+        self._recalled: dict[str, list[tuple[NodeKey, int]]] = {}
+        """The notes that left paths before the start, by the `item_tag` of these."""
+        self.former: Final = FormerSpaces(graph)
         self._paired: set[NodeKey] = set()
         self.new_paths: set[str] = set()
         """The paths to which saves were moved. The caller clears this set."""
@@ -92,15 +91,13 @@ class LateSaves:
         return {path: to for path, (to, time_ms) in found if time_ms > since_ms}
 
     def recall(self) -> None:
-        """After a start, find the paths that one note has left and another has now."""
+        """After a start, find the paths that notes have left."""
         since_ms = self._graph.wall_ms() - LATE_MS
         find = partial(former_holders, source=self._graph.source, since_ms=since_ms)
-        holders = self._graph.read(find)
-        for there in self._baseline.entries.values() if holders else ():
-            nodes = holders.get(item_tag(there.item), ())
-            node = next((each for each in nodes if each.key != there.node), None)
-            if node and is_note(there.path):
-                self._recalled[there.path] = node.key, node.updated_ms
+        self._recalled = {
+            tag: [(each.key, each.updated_ms) for each in nodes]
+            for tag, nodes in self._graph.read(find).items()
+        }
 
     def note_leaving(self, keys: Iterable[NodeKey]) -> None:
         """Record that some notes are about to leave the paths of their files."""
@@ -118,55 +115,81 @@ class LateSaves:
         """
         known = self._baseline.paths
         saved = [path for path, file in files.items() if file and is_note(path)]
-        for path in self._recalled.keys() & saved:
-            # An entry without a stat was inferred, and its file may be outdated.
-            if (there := self._baseline.at(path)) and there.file != UNMARKED:
-                self._renamed.setdefault(path, self._recalled.pop(path))
+        changed = self._changed(files)
+        holders = [*self.former.holders(changed)]
+        self._recall_paths(changed, holders)
         keys = {
             key
             for path in saved
             if path in self._renamed
             for key in self._take_renamed(path)
         }
+        for there, note in holders:
+            if there.node not in keys:
+                keys.update(self._take_former(there, note))
         new = {item_at(path): path for path in saved if path not in known}
         return keys or (self._take_moved(new, forward) if new and forward else keys)
 
-    def inherit(self, files: Scanned, personal: PersonalPast) -> None:
-        """Prepare the saves among a shared folder's `files` with the texts and paths
-        that its notes had in the vault around it.
+    def inherit_bases(self, files: Scanned) -> None:
+        """Offer the former texts of personal notes as merge bases for the changed
+        `files` of a shared folder.
         """
-        self._personal = personal = self._personal or personal  # it has a cache
-        entries = [
+        if self.former.vault is not None:
+            stale_saves = self._graph.intake.stale_saves
+            stale_saves.inherit(self._changed(files), self.former.overwritten)
+
+    def _changed(self, files: Scanned) -> list[BaselineEntry]:
+        """Return the entries of the notes whose files have changed."""
+        return [
             entry
             for path, file in files.items()
             if file and is_note(path) and (entry := self._baseline.at(path))
             if file.digest != entry.digest
-            if entry.file != UNMARKED  # else its base is older than those notes
+            if entry.file != UNMARKED  # else it is inferred, and the file may be older
         ]
-        self._graph.intake.stale_saves.inherit(entries, personal.overwritten)
-        since_ms = self._graph.wall_ms() - LATE_MS
-        for there in entries:
-            for path, time_ms in personal.renamed(there.path, since_ms):
-                if entry := self._baseline.at(path):
-                    self._renamed.setdefault(there.path, (entry.node, time_ms))
 
-    def _versions(self, entry: BaselineEntry, former_path: str) -> list[bytes]:
-        """Return a renamed note's `last_contents`, and then those from before its
-        folder was shared or unshared, which its history lacks.
+    def _recall_paths(
+        self,
+        entries: Iterable[BaselineEntry],
+        holders: Iterable[tuple[BaselineEntry, FormerNote]],
+    ) -> None:
+        """Record which notes left the paths of `entries` before the start, or in
+        another space.
         """
-        graph, personal = self._graph, self._personal
-        versions = graph.read(partial(last_contents, key=entry.node))
-        since_ms = graph.wall_ms() - LATE_MS
-        read = partial(graph.intake.stale_saves.replaced, node=entry.node)
-        older = graph.read(partial(read, after_ms=since_ms))
-        if personal is not None:
-            older += (
-                content
-                for path in (entry.path, former_path)  # it had one of them
-                for content, _ in personal.overwritten(path, since_ms)
-                if any(_resembles(content, each) for each in versions)
-            )
+        for there in entries:
+            for key, time_ms in self._recalled.get(item_tag(there.item), ()):
+                if key != there.node:
+                    self._renamed.setdefault(there.path, (key, time_ms))
+        for there, note in holders:
+            entry = note.item and self._baseline.at(note.item)
+            if entry and entry.node != there.node:
+                self._renamed.setdefault(there.path, (entry.node, note.time_ms))
+
+    def _versions(self, key: NodeKey, *paths: str) -> list[bytes]:
+        """Return a note's `last_contents`, and then those from before its folder was
+        shared or unshared. It had one of the `paths` then.
+        """
+        graph, since_ms = self._graph, self._graph.wall_ms() - LATE_MS
+        versions = graph.read(partial(last_contents, key=key))
+        read = partial(graph.intake.stale_saves.replaced, node=key, after_ms=since_ms)
+        older = graph.read(read) + [
+            content
+            for path in paths
+            for content, _ in self.former.overwritten(path, since_ms)
+            if _resembles_any(content, versions)
+        ]
         return [*versions, *(each for each in reversed(older) if each not in versions)]
+
+    def _take_former(self, there: BaselineEntry, note: FormerNote) -> list[NodeKey]:
+        """Set a file aside if it is a save of a `note` in the folder's former space."""
+        saved = self._content(there.path)
+        if _resembles(saved, self._graph.contents([there])[there.node]):
+            return []
+        is_own = _resembles_any(saved, self._versions(there.node))
+        if is_own or not _resembles_any(saved, note.contents()):
+            return []
+        self._renamed[there.path] = note.key, note.time_ms  # for its next saves
+        return self._move_aside(note.key, there, saved)
 
     def _take_renamed(self, path: str) -> list[NodeKey]:
         key, time_ms = self._renamed[path]
@@ -183,7 +206,7 @@ class LateSaves:
             return []  # it was renamed back
         if there and there.digest == content_digest(saved):
             return []  # it is the other note's own file
-        versions = self._versions(entry, path)
+        versions = self._versions(key, entry.path, path)
         held = graph.contents([there])[there.node] if there else b""
         if there and _resembles(own, held):
             return []  # the two notes have swapped their names back
@@ -191,12 +214,15 @@ class LateSaves:
         is_copy = saved in versions and there is None and path not in self._forwarded
         # A repeated save has no new line, and must not replace the other note either.
         is_save = _is_save_of(saved, versions) or (
-            (there or path in self._forwarded)
-            and any(_resembles(saved, e) for e in versions)
+            (there or path in self._forwarded) and _resembles_any(saved, versions)
         )
         if is_copy or not is_save or _resembles(saved, held):
             return []
-        if not graph.merge(key, Edit(closest(saved, versions), saved)):
+        base = closest(saved, versions)
+        is_unsure = common_lines(base, saved) != base and graph.read(
+            partial(graph.intake.stale_saves.has_short_past, key=key)
+        )
+        if not graph.merge(key, Edit(base, saved, is_base_inferred=is_unsure)):
             return self._set_aside(key, there, saved) if there else []
         self._forwarded[path] = entry.path, graph.wall_ms()
         if there is None:
@@ -213,14 +239,20 @@ class LateSaves:
     def _set_aside(
         self, key: NodeKey, there: BaselineEntry, saved: bytes
     ) -> list[NodeKey]:
+        """Call `_move_aside` if a save is of the note `key`, not of that `there`."""
+        versions = self._graph.read(partial(last_contents, key=key))
+        held = self._graph.contents([there])[there.node]
+        if _resembles(saved, held) or not _resembles_any(saved, versions):
+            return []
+        return self._move_aside(key, there, saved)
+
+    def _move_aside(
+        self, key: NodeKey, there: BaselineEntry, saved: bytes
+    ) -> list[NodeKey]:
         """Rename a file that an editor saved over another note's file, the entry
         `there`. Return that note, whose file is then written again.
         """
         graph, aside = self._graph, marked_path(there.path, key)
-        versions = graph.read(partial(last_contents, key=key))
-        held = graph.contents([there])[there.node]
-        if _resembles(saved, held) or not any(_resembles(saved, e) for e in versions):
-            return []
         while self._disk.has(aside):
             aside = marked_path(aside, key)
         graph.save([missing := replace(there, file=IGNORED)], [])  # it is no deletion
@@ -245,7 +277,7 @@ class LateSaves:
             if moved_to(node) is None or not is_recent:
                 continue
             saved = self._content(path)
-            versions = graph.read(partial(last_contents, key=node.key))
+            versions = self._versions(node.key, path)
             if node.key in self._baseline.entries or not _is_save_of(saved, versions):
                 continue
             mark = self._disk.mark(path) or UNMARKED
@@ -284,41 +316,6 @@ class LateSaves:
             self._disk.remove(path, content_digest(saved))
 
 
-def last_contents(replica: Replica, key: NodeKey) -> list[bytes]:
-    """Return the files of a note that an editor may still hold: its last versions from
-    the newest, and then those that lack the changes of other devices.
-    """
-    versions = [*islice(past_versions(replica, key), MAX_VERSIONS)]
-    return [*(content for content, _ in versions), *_without_arrivals(versions)]
-
-
-def _without_arrivals(versions: Sequence[tuple[bytes, int]]) -> Iterator[bytes]:
-    """Yield a note's contents with this device's edits, but without later remote ones.
-
-    An editor that did not reload has saved these. They were merged at once, so the
-    note's history lacks them.
-    """
-    held: list[bytes] = []
-    for (old, device), (new, _) in pairwise(reversed(versions)):
-        if device == OWN_DEVICE:
-            merges = (merge_texts(*map(_text, (old, each, new))) for each in held)
-            held = [each.text.encode() for each in merges if not each.conflicts]
-            yield from held
-        else:
-            held.append(old)
-
-
-def closest(saved: bytes, versions: Sequence[bytes]) -> bytes:
-    """Return the version from which a save differs least; of equal ones, the last."""
-    lines = Counter(saved.splitlines())
-
-    def distance(version: bytes) -> int:
-        other = Counter(version.splitlines())
-        return ((lines - other) + (other - lines)).total()
-
-    return min(reversed(versions), key=distance)
-
-
 def _is_save_of(saved: bytes, versions: Sequence[bytes]) -> bool:
     """Whether a file is a note's last version, edited or not.
 
@@ -333,9 +330,9 @@ def _resembles(one: bytes, other: bytes) -> bool:
     return _SAME_NOTE.holds(_own(one), _own(other))
 
 
+def _resembles_any(content: bytes, versions: Iterable[bytes]) -> bool:
+    return any(_resembles(content, each) for each in versions)
+
+
 def _own(content: bytes) -> str:
-    return own_text(_text(content), frozenset())
-
-
-def _text(content: bytes) -> str:
-    return content.decode(errors="replace")
+    return own_text(content.decode(errors="replace"), frozenset())

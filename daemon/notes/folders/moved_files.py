@@ -56,8 +56,6 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the marks of the files that its sync has just deleted."""
     had_file: Callable[[FileMark], bool]
     """Whether a file was one of its own when that last synced."""
-    in_owner: InOwner
-    """Reads its space."""
 
 
 class OtherSpaces(Protocol):
@@ -68,6 +66,9 @@ class OtherSpaces(Protocol):
 
     def neighbours(self) -> Sequence[Neighbour]:
         """Return the notes folders of the other spaces on this device."""
+
+    def readers(self) -> Mapping[str, InOwner]:
+        """Return the other spaces by name, also those without a folder."""
 
     def forward_save(
         self, node: Node, versions: Sequence[bytes], saved: bytes

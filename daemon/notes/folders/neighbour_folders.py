@@ -12,6 +12,7 @@ from crdt.graph.records import Node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes.folders.graph.twins import baseline_of
+from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kept_folder import KeptFolder
 from daemon.notes.folders.late_saves import KeptSave, SaveOutcome
 from daemon.notes.folders.moved_files import Neighbour
@@ -61,11 +62,14 @@ class NeighbourFolders:
                 kept.cycle.moved.new_inodes.all if kept else tuple,
                 kept.cycle.moved.removed.all if kept else tuple,
                 kept.cycle.baseline.has_file if kept else lambda _: False,
-                partial(_in_owner, space),
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()
         ]
+
+    def readers(self) -> dict[str, InOwner]:
+        others = self._own.other_spaces()
+        return {each.space or PERSONAL: partial(_in_owner, each) for each in others}
 
     def forward_save(
         self, node: Node, versions: Sequence[bytes], saved: bytes

@@ -46,7 +46,7 @@ from crdt.store.sources.replaced_contents import (
 )
 from daemon.formats.markdown.notes import text_of
 from daemon.notes.folders.graph.file_contents import ReadNote
-from daemon.notes.folders.graph.first_meetings import past_contents
+from daemon.notes.folders.graph.first_meetings import past_contents, was_made_here
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.save_base import (
     added_lines,
@@ -158,6 +158,14 @@ class StaleSaves:
             return False
         known = map(content_digest, past_contents(replica, node.key))
         return not has_all_versions(node, known)
+
+    def has_short_past(self, replica: Replica, key: NodeKey) -> bool:
+        """Whether an editor may hold a version of a note that its history here lacks:
+        the folder was restored recently, or added recently and did not make the note.
+        """
+        is_recent = self._settings(replica).added_ms > self._wall_ms() - LATE_MS
+        is_restored = self._recently_restored(replica) is not None
+        return is_restored or (is_recent and not was_made_here(replica, key))
 
     def _known_origin(
         self, replica: Replica, read: ReadNote, held: bytes

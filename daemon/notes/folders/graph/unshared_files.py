@@ -51,7 +51,7 @@ from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.graph.left_paths import former_holders
+from daemon.notes.folders.graph.former_files import former_holders
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner, in_groups

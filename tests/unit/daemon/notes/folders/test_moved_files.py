@@ -24,15 +24,16 @@ class OpeningSpace:
     def neighbours(self):
         return [self.folder] if self.is_open else []
 
+    def readers(self):
+        return {}
+
     def forward_save(self, _node, versions, _saved):
         assert not versions, "it would be merged with a wrong base"
         return KeptSave.EDIT
 
 
 def neighbour_at(path):
-    return Neighbour(
-        str(path), "id", "family", set, set, set, lambda _: False, lambda _: ()
-    )
+    return Neighbour(str(path), "id", "family", set, set, set, lambda _: False)
 
 
 def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):

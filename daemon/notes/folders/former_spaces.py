@@ -1,0 +1,126 @@
+"""Reads the space in which a folder's notes were before it was shared or unshared.
+
+An editor may still hold their texts from there, under their former paths. That past
+has other readers, so it is read when needed, and never enters the folder's store.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from posixpath import join
+from typing import Final
+
+import msgspec
+
+from crdt.graph.ancestry import Ancestry, ancestry_of
+from crdt.graph.moves import PERSONAL
+from crdt.graph.origin import item_in, item_tag, origin_of
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import BaselineEntry
+from daemon.notes.folders.graph.first_meetings import overwritten_contents
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.former_files import (
+    FormerHolders,
+    former_holders,
+    last_contents,
+)
+from daemon.notes.folders.graph.stale_saves import LATE_MS
+from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.note_paths import item_at
+
+
+class EnclosingVault(msgspec.Struct, frozen=True):
+    """The personal notes folder around a shared one."""
+
+    source: str
+    folder: str
+    """The shared folder's item in it."""
+
+
+class FormerNote(msgspec.Struct, frozen=True):
+    """A note of another space that has had a file's path."""
+
+    key: NodeKey
+    """Its key with its space, which no node here has."""
+    time_ms: int
+    item: str | None
+    """Its last item, if that is in the folder here."""
+    contents: Callable[[], list[bytes]]
+    """Returns its `last_contents`."""
+
+
+class FormerSpaces:
+    """The past of one folder's files in other spaces. All methods block."""
+
+    def __init__(self, graph: FolderGraph) -> None:
+        self._graph: Final = graph
+        self._readers: Mapping[str, InOwner] = {}
+        self.vault: EnclosingVault | None = None
+        self._holders: dict[tuple[str, str], FormerHolders] = {}
+        """By space and source. Later renames there do not concern this folder."""
+
+    def follow(
+        self, readers: Mapping[str, InOwner], vault: EnclosingVault | None
+    ) -> None:
+        """Set the person's other open spaces, by name, and the vault around this."""
+        self._readers, self.vault = readers, vault if PERSONAL in readers else None
+
+    def overwritten(self, path: str, since_ms: int) -> list[tuple[bytes, int]]:
+        """Return the `overwritten_contents` of the personal note at a shared path."""
+        if self.vault is None:
+            return []
+        item = join(self.vault.folder, item_at(path))
+        read = partial(overwritten_contents, source=self.vault.source, item=item)
+        return self._readers[PERSONAL](partial(read, since_ms=since_ms))
+
+    def holders(
+        self, entries: Sequence[BaselineEntry]
+    ) -> Iterator[tuple[BaselineEntry, FormerNote]]:
+        """Yield each entry with the notes that had its path in the former space."""
+        if self.vault is not None:
+            start = f"{self.vault.folder}/"
+            for each in entries:
+                nodes = self._nodes(PERSONAL, self.vault.source, start + each.item)
+                yield from ((each, self._note(PERSONAL, e, start)) for e in nodes)
+        elif self._readers and entries:
+            for each, ancestry in self._graph.read(partial(_ancestries, entries)):
+                yield from ((each, e) for e in self._before_unsharing(ancestry))
+
+    def _before_unsharing(self, ancestry: Ancestry) -> list[FormerNote]:
+        """Return the other notes that had the last path of an unshared note."""
+        read = self._readers.get(ancestry.space)
+        ancestor = read and read(partial(any_node, key=ancestry.key))
+        if not ancestor or (origin := origin_of(ancestor)) is None:
+            return []
+        nodes = self._nodes(ancestry.space, origin.source, origin.item)
+        return [self._note(ancestry.space, e) for e in nodes if e.key != ancestry.key]
+
+    def _nodes(self, space: str, source: str, item: str) -> Sequence[Node]:
+        since_ms = self._graph.wall_ms() - LATE_MS
+        if (space, source) not in self._holders:
+            find = partial(former_holders, source=source, since_ms=since_ms)
+            self._holders[space, source] = self._readers[space](find)
+        nodes = self._holders[space, source].get(item_tag(item), ())
+        return [each for each in nodes if each.updated_ms > since_ms]
+
+    def _note(self, space: str, node: Node, start: str = "") -> FormerNote:
+        """`start` is the common beginning of the folder's items in that space."""
+        item = item_in(node.metadata) or ""
+        return FormerNote(
+            NodeKey(f"{space} {node.key}"),
+            node.updated_ms,
+            item.removeprefix(start) if start and item.startswith(start) else None,
+            partial(self._readers[space], partial(last_contents, key=node.key)),
+        )
+
+
+def _ancestries(
+    entries: Sequence[BaselineEntry], replica: Replica
+) -> list[tuple[BaselineEntry, Ancestry]]:
+    return [
+        (each, ancestry)
+        for each in entries
+        if (node := any_node(replica, each.node)) and (ancestry := ancestry_of(node))
+    ]
