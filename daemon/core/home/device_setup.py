@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from crdt.confidential import Confidential
 from crdt.ids import DeviceId, NodeKey
 from crdt.store.database import Connection
+from crdt.store.erasures import read_erased
 from crdt.store.phones import read_phones
 from crdt.store.programs import (
     MAX_USES,
@@ -44,6 +45,7 @@ from crdt.store.sources.notes_folders import (
     write_agreed_folders,
     write_notes_folder,
 )
+from crdt.store.sources.replaced_contents import add_replaced, replaced_with_times
 from crdt.store.sources.waiting_folders import (
     WaitingFolder,
     read_waiting_folders,
@@ -180,6 +182,7 @@ def _is_untouched(folder: NotesFolder) -> bool:
 def _copy_baseline(
     former: Connection, former_number: int, store: Connection, number: int
 ) -> None:
+    erased = read_erased(store)
     for entry in read_agreed(former, former_number):
         # The file of a node that this graph never had is new, and not to be deleted.
         # The editor's files have no nodes in either.
@@ -190,6 +193,10 @@ def _copy_baseline(
         contents = (read_content(former, former_number, each) for each in versions)
         found = [(entry.node, each) for each in contents if each is not None]
         write_agreed(store, number, [entry], found)
+        # An open editor may still hold one of these, but erased text must not return.
+        for content, time_ms in replaced_with_times(former, former_number, entry.node):
+            if erased is None or erased.time_ms < time_ms:
+                add_replaced(store, number, entry.node, content, time_ms)
     write_agreed_folders(store, number, read_agreed_folders(former, former_number))
 
 
