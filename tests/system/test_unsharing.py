@@ -210,6 +210,26 @@ def test_a_stale_save_follows_a_swapped_name_across_a_change_of_space(
     assert files["B.md"].split() == f"For May. {trip} Call the farm.".split()
 
 
+def test_a_save_of_a_note_that_left_before_an_unsharing_replaces_no_other(house):
+    """Only the former space knows that the path was another note's."""
+    trip, cake = "Book the train.\nPack the tent.\n", "Melt it.\nBeat three eggs.\n"
+    ada, desk = two_computers(house, {"family/A.md": trip, "family/B.md": cake})
+    share(ada)
+    wait_calm(ada, desk)
+    for old, new in (("family/A.md", "Trip.md"), ("family/B.md", "family/A.md")):
+        (vault(ada) / old).rename(vault(ada) / new)
+        wait_calm(ada, desk)
+    run(ada, "space", "unshare", vault(ada) / "family")
+    wait_until(lambda: not any(vault(desk).rglob(MARKER_FILE)))
+    wait_calm(ada, desk)
+
+    save(desk, {"family/A.md": f"For May.\n{trip}"})
+
+    wait_until(lambda: "May" in str(files_of(ada)))
+    wait_calm(ada, desk)
+    assert files_of(ada)["family/A.md"] == cake
+
+
 def test_a_repeated_stale_save_keeps_a_line_from_before_a_sharing(house):
     """The personal note's past must not hide that the save was merged before."""
     first = "Book the train.\nPack the tent.\nBuy a map.\n"

@@ -20,7 +20,6 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
@@ -36,7 +35,6 @@ from daemon.notes.folders.disk.errors import (
     PASSING_MS,
     NoteChangedError,
 )
-from daemon.notes.folders.former_spaces import EnclosingVault
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
@@ -48,8 +46,8 @@ from daemon.notes.folders.late_saves import LateSaves
 from daemon.notes.folders.marker_check import MarkerCheck
 from daemon.notes.folders.moved_files import (
     MovedFiles,
-    Neighbour,
     OtherSpaces,
+    enclosing_vault,
     without_moved_in,
 )
 from daemon.notes.folders.note_paths import SyncKind, item_at
@@ -480,20 +478,14 @@ class FolderCycle:
         forward = others.forward_save if others and neighbours else None
         saved = without_moved_in(files, neighbours)
         if others is not None:
-            self.saves.former.follow(others.readers(), self._vault_among(neighbours))
+            vault = enclosing_vault(self._disk.path, neighbours)
+            self.saves.former.follow(others.readers(), vault)
             self.saves.inherit_bases(saved)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         if nodes:
             paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()
             self._queue(Followup(nodes={*keys, *nodes}, settled=paths))
         return bool(nodes)
-
-    def _vault_among(self, neighbours: Iterable[Neighbour]) -> EnclosingVault | None:
-        for each in neighbours:
-            if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
-                folder = self._disk.path.relative_to(each.path).as_posix()
-                return EnclosingVault(each.source, item_at(folder))
-        return None
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
         # A missing folder may be part of a mass deletion, so unlist none while files
@@ -582,7 +574,9 @@ class FolderCycle:
             for path, file in files.items()
             if file and path not in baseline.paths and path not in self._accepted
         }
-        erased = self._graph.erased({path: file.mark for path, file in new.items()})
+        marks = {path: file.mark for path, file in new.items()}
+        unknown = {at: e for at, e in marks.items() if not nodes.with_item(item_at(at))}
+        erased = self._graph.erased(marks) | self.saves.former.erased(unknown)
         has_new = any(e in nodes.visible and e not in baseline.entries for e in keys)
         return Known(
             baseline,

@@ -18,7 +18,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import BaselineEntry
+from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.notes.folders.graph.first_meetings import overwritten_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.former_files import (
@@ -26,8 +26,9 @@ from daemon.notes.folders.graph.former_files import (
     former_holders,
     last_contents,
 )
+from daemon.notes.folders.graph.old_copies import may_be_erased
 from daemon.notes.folders.graph.stale_saves import LATE_MS
-from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import item_at
 
 
@@ -74,6 +75,20 @@ class FormerSpaces:
         item = join(self.vault.folder, item_at(path))
         read = partial(overwritten_contents, source=self.vault.source, item=item)
         return self._readers[PERSONAL](partial(read, since_ms=since_ms))
+
+    def erased(self, new: Mapping[str, FileMark]) -> set[str]:
+        """Return the `new` files of a shared folder that may be old copies of erased
+        personal notes.
+        """
+        if (vault := self.vault) is None:
+            return set()
+        is_old = partial(may_be_erased, source=vault.source, added_ms=0)
+
+        def find(paths: Sequence[str], replica: Replica) -> list[str]:
+            return [e for e in paths if is_old(replica, join(vault.folder, e), new[e])]
+
+        read, groups = self._readers[PERSONAL], in_groups([*new], 1_000)
+        return {path for each in groups for path in read(partial(find, each))}
 
     def holders(
         self, entries: Sequence[BaselineEntry]

@@ -10,6 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import StoreError
+from crdt.graph.moves import PERSONAL
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.store.sources.departures import Destination
@@ -21,6 +22,7 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.former_spaces import EnclosingVault
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.late_saves import SaveOutcome
 from daemon.notes.folders.note_paths import is_synced, item_at
@@ -197,6 +199,17 @@ class MovedFiles:
         )
         found = self._renames.successors(missing, _contents(folder, new)) if new else {}
         return {key: _destination(folder, at, marks[at]) for at, key in found.items()}
+
+
+def enclosing_vault(
+    folder: Path, neighbours: Iterable[Neighbour]
+) -> EnclosingVault | None:
+    """Return the personal one of the `neighbours` that contains a folder."""
+    for each in neighbours:
+        if each.space == PERSONAL and folder.is_relative_to(each.path):
+            item = item_at(folder.relative_to(each.path).as_posix())
+            return EnclosingVault(each.source, item)
+    return None
 
 
 def without_moved_in(files: Scanned, neighbours: Sequence[Neighbour]) -> Scanned:

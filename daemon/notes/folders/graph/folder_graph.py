@@ -269,9 +269,10 @@ class FolderGraph:
         """Return the `new` files that may be old copies of erased nodes."""
 
         def find(paths: Sequence[str], replica: Replica) -> list[str]:
-            is_old = partial(old_copies.may_be_erased, replica, self._settings)
-            return [path for path in paths if is_old(path, new[path])]
+            return [path for path in paths if is_old(replica, path, new[path])]
 
+        source, added_ms = self._settings.source, self._settings.added_ms
+        is_old = partial(old_copies.may_be_erased, source=source, added_ms=added_ms)
         groups = in_groups([*new], 1_000)
         return {path for e in groups for path in self._in_owner(partial(find, e))}
 

@@ -26,7 +26,6 @@ from crdt.store.sources.notes_folders import (
     UNMARKED,
     BaselineEntry,
     FileMark,
-    NotesFolder,
     content_digest,
 )
 from daemon.attachments.described import described_file
@@ -162,15 +161,15 @@ def old_attachments(
 
 
 def may_be_erased(
-    replica: Replica, folder: NotesFolder, path: str, mark: FileMark
+    replica: Replica, path: str, mark: FileMark, *, source: str, added_ms: int
 ) -> bool:
     """Whether a new file may be an old copy of an erased node.
 
     An erasure leaves no hash. So it must have the first or last name of such a node,
-    and be older than the erasure, or have been in the folder when that was added. If
+    and be older than the erasure, or than the addition of its folder at `added_ms`. If
     another device erased it, an editor here may still save it for some time.
     """
-    item, source = item_at(path), folder.source
+    item = item_at(path)
     name = item[: -len(SUFFIX)] if is_note(item) else item
     key = replica.read_store(partial(item_key, source=source, item=item))
     for each in (key,) if key else (key_of(name), key_of(f"{source}/{name}")):
@@ -182,8 +181,6 @@ def may_be_erased(
             is_remote = origin and not replica.read_store(
                 partial(changed_here, keys=[node.key])
             )
-            until_ms = max(
-                (node.deleted_ms or 0) + LATE_MS * bool(is_remote), folder.added_ms
-            )
+            until_ms = max((node.deleted_ms or 0) + LATE_MS * bool(is_remote), added_ms)
             return mark.size > 0 and mark.time_ns // 1_000_000 <= until_ms
     return False
