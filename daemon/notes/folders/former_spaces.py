@@ -1,7 +1,7 @@
 """Reads the space in which a folder's notes were before it was shared or unshared.
 
 An editor may still hold their texts from there, under their former paths. That past
-has other readers, so it is read when needed, and never enters the folder's store.
+has other readers, so it is read when needed instead of being copied.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -104,13 +104,17 @@ class FormerSpaces:
                 yield from ((each, e) for e in self._before_unsharing(ancestry))
 
     def _before_unsharing(self, ancestry: Ancestry) -> list[FormerNote]:
-        """Return the other notes that had the last path of an unshared note."""
+        """Return the notes that left the space from an unshared note's last path.
+
+        The others are in the folder, and know their former paths.
+        """
         read = self._readers.get(ancestry.space)
         ancestor = read and read(partial(any_node, key=ancestry.key))
         if not ancestor or (origin := origin_of(ancestor)) is None:
             return []
         nodes = self._nodes(ancestry.space, origin.source, origin.item)
-        return [self._note(ancestry.space, e) for e in nodes if e.key != ancestry.key]
+        gone = (e for e in nodes if e.deleted_ms is not None and e.key != ancestry.key)
+        return [self._note(ancestry.space, each) for each in gone]
 
     def _nodes(self, space: str, source: str, item: str) -> Sequence[Node]:
         since_ms = self._graph.wall_ms() - LATE_MS

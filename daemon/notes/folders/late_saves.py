@@ -181,12 +181,18 @@ class LateSaves:
         return [*versions, *(each for each in reversed(older) if each not in versions)]
 
     def _take_former(self, there: BaselineEntry, note: FormerNote) -> list[NodeKey]:
-        """Set a file aside if it is a save of a `note` in the folder's former space."""
+        """Set a file aside if it is a save of a `note` that is only in the folder's
+        former space.
+        """
+        heir = self._baseline.at(note.item) if note.item else None
+        is_renamed = self._baseline.has_file(self._disk.mark(there.path) or UNMARKED)
+        if is_renamed or (heir and heir.node != there.node):
+            return []
         saved = self._content(there.path)
         if _resembles(saved, self._graph.contents([there])[there.node]):
             return []
-        is_own = _resembles_any(saved, self._versions(there.node))
-        if is_own or not _resembles_any(saved, note.contents()):
+        own = self._versions(there.node) if heir else ()  # it may be the very note
+        if _resembles_any(saved, own) or not _resembles_any(saved, note.contents()):
             return []
         self._renamed[there.path] = note.key, note.time_ms  # for its next saves
         return self._move_aside(note.key, there, saved)
@@ -219,9 +225,7 @@ class LateSaves:
         if is_copy or not is_save or _resembles(saved, held):
             return []
         base = closest(saved, versions)
-        is_unsure = common_lines(base, saved) != base and graph.read(
-            partial(graph.intake.stale_saves.has_short_past, key=key)
-        )
+        is_unsure = common_lines(base, saved) != base and self._may_lack_base(key, path)
         if not graph.merge(key, Edit(base, saved, is_base_inferred=is_unsure)):
             return self._set_aside(key, there, saved) if there else []
         self._forwarded[path] = entry.path, graph.wall_ms()
@@ -280,10 +284,7 @@ class LateSaves:
             versions = self._versions(node.key, path)
             if node.key in self._baseline.entries or not _is_save_of(saved, versions):
                 continue
-            mark = self._disk.mark(path) or UNMARKED
-            may_lack_base = graph.intake.stale_saves.may_lack_base
-            is_unsure = graph.read(partial(may_lack_base, node=node, file=mark))
-            has_base = saved in versions or not is_unsure
+            has_base = saved in versions or not self._may_lack_base(node.key, path)
             outcome = forward(node, versions if has_base else (), saved)
             is_copy = saved in versions and node.key not in self._paired
             if isinstance(outcome, str):
@@ -307,6 +308,12 @@ class LateSaves:
         find = partial(trashed_at, source=self._graph.source, items=[*paths])
         trashed = (e for e in replica.read_store(find) if moved_to(e) is not None)
         return found | {paths[item_in(e.metadata) or ""]: e for e in trashed}
+
+    def _may_lack_base(self, key: NodeKey, path: str) -> bool:
+        graph, mark = self._graph, self._disk.mark(path) or UNMARKED
+        node = graph.read(partial(any_node, key=key))
+        ask = graph.intake.stale_saves.may_lack_base
+        return node is None or graph.read(partial(ask, node=node, file=mark))
 
     def _content(self, path: str) -> bytes:
         return self._disk.contents([path], MAX_NOTE_BYTES).get(path, b"")

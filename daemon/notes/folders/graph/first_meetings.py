@@ -264,12 +264,6 @@ def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]
     return ((content, device) for content, device, _ in _replaced(replica, key))
 
 
-def was_made_here(replica: Replica, key: NodeKey) -> bool:
-    """Whether a node's history has its creation by this device."""
-    changes = _past(replica, key)
-    return any(e.before.was_absent and e.device == OWN_DEVICE for e in changes)
-
-
 def overwritten_contents(
     replica: Replica, source: str, item: str, since_ms: int
 ) -> list[tuple[bytes, int]]:

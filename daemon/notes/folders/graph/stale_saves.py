@@ -46,7 +46,7 @@ from crdt.store.sources.replaced_contents import (
 )
 from daemon.formats.markdown.notes import text_of
 from daemon.notes.folders.graph.file_contents import ReadNote
-from daemon.notes.folders.graph.first_meetings import past_contents, was_made_here
+from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.save_base import (
     added_lines,
@@ -133,7 +133,8 @@ class StaleSaves:
             return origin
         is_inferred = agreed.file == UNMARKED
         node = any_node(replica, agreed.node) if is_inferred else None
-        if node and self.may_lack_base(replica, node, read.mark):
+        moved = node if node and moved_to(node) is not None else None
+        if moved and self.may_lack_base(replica, moved, read.mark):
             kept = common_lines(held, read.content)
             dropped = _dropped(kept, read.content, held, ())
             return SaveOrigin(kept) if dropped is None else SaveOrigin(held, dropped)
@@ -149,23 +150,15 @@ class StaleSaves:
         return SaveOrigin(held, _dropped(loaded, read.content, held, ()) or ())
 
     def may_lack_base(self, replica: Replica, node: Node, file: FileMark) -> bool:
-        """Whether a file of a moved note may come from a version that only a lost
+        """Whether a note's file may come from a version that only a lost
         store had: the history has a gap, and the file is older than the folder's
         record, or that was restored recently.
         """
         is_older = file.time_ns // 1_000_000 <= self._settings(replica).added_ms
-        if moved_to(node) is None or not (is_older or self._recently_restored(replica)):
+        if not (is_older or self._recently_restored(replica)):
             return False
         known = map(content_digest, past_contents(replica, node.key))
         return not has_all_versions(node, known)
-
-    def has_short_past(self, replica: Replica, key: NodeKey) -> bool:
-        """Whether an editor may hold a version of a note that its history here lacks:
-        the folder was restored recently, or added recently and did not make the note.
-        """
-        is_recent = self._settings(replica).added_ms > self._wall_ms() - LATE_MS
-        is_restored = self._recently_restored(replica) is not None
-        return is_restored or (is_recent and not was_made_here(replica, key))
 
     def _known_origin(
         self, replica: Replica, read: ReadNote, held: bytes

@@ -238,6 +238,24 @@ def test_a_file_that_gets_its_name_back_is_no_late_save(two) -> None:
     assert laptop.read() == {"tea.md": "Green.\n", "milk.md": "From oats.\n"}
 
 
+def test_a_save_under_a_former_name_deletes_no_line_unseen_after_a_restore(two) -> None:
+    """A restored computer may have only the last version of a note."""
+    laptop, first = two[0], "Book the train.\nPack the tent.\nBuy a map.\n"
+    for text in (first, f"{first}Call the farm.\n"):
+        laptop.write("Plan.md", text)
+        exchange(*two)
+    laptop.replica.write_store(lambda store: store.execute("DELETE FROM node_past"))
+    laptop.settings = {"backup_ms": 1, "added_ms": laptop.device.now_ms}
+    laptop.begin()
+    rename(two[1], "Plan.md", "Trip.md")
+    exchange(*two)
+
+    laptop.write("Plan.md", f"For May.\n{first}")
+    laptop.settle()
+    assert laptop.read() == {"Trip.md": f"For May.\n{first}"}
+    assert any("farm" in str(each) for each in laptop.conflicts())
+
+
 TEMPLATES = {
     "headings": ("---\ntype: plant\n---\n## Name\n{}\n## Care\n## Uses\n", 0),
     "lines that other notes have": ("{}\n- [ ] water\n- [ ] cut\n- [ ] feed\n", 2),
