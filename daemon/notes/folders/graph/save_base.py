@@ -137,6 +137,14 @@ def common_lines(base: bytes, saved: bytes) -> bytes:
     return b"".join(each for each in lines if each.rstrip(b"\r\n") in kept)
 
 
+def without_deletions(base: bytes, held: bytes, saved: bytes) -> bytes:
+    """Return a base from which a save deletes no line of the file's previous content
+    `held`. A line that both have replaced stays in it, so that they conflict.
+    """
+    replaced = {*base.splitlines()} - {*held.splitlines()}
+    return common_lines(base, b"\n".join((saved, *replaced)))
+
+
 def with_common_changes(base: bytes, held: bytes, saved: bytes) -> bytes:
     """Return the base of a stale save with the changes that both the save and the
     file's previous content `held` have. The editor may have loaded these, so they must

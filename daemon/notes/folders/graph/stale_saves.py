@@ -54,6 +54,7 @@ from daemon.notes.folders.graph.save_base import (
     is_blind_edit,
     is_in_doubt,
     text_before,
+    without_deletions,
 )
 from daemon.notes.folders.in_owner import InOwner
 
@@ -191,7 +192,7 @@ class StaleSaves:
             is_earlier = older != held and is_blind_edit(saved, base, older)
             base = older if is_earlier else base
             if self._recently_restored(replica):
-                return SaveOrigin(common_lines(base, saved), loaded=base)
+                return SaveOrigin(without_deletions(base, held, saved), loaded=base)
             return SaveOrigin(base)
         node = visible_node(replica, agreed.node)
         listed = [*records_in(node.metadata).values()] if node else []
