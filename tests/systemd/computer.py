@@ -61,12 +61,12 @@ class Shell:
             time.sleep(0.3)
         return ended[1]
 
-    def log_in(self) -> "Shell":
-        """Start the manager of a person, as the docs advise; return her shell."""
-        self("loginctl enable-linger ada")
-        ada = Shell(self.pid, "ada")
-        ada.until("systemctl --user is-active default.target")
-        return ada
+    def log_in(self, account: str = "ada") -> "Shell":
+        """Start the manager of an account, as the docs advise; return its shell."""
+        self(f"loginctl enable-linger {account}")
+        shell = Shell(self.pid, account)
+        shell.until("systemctl --user is-active default.target")
+        return shell
 
 
 @contextmanager
