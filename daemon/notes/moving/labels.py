@@ -2,13 +2,14 @@
 
 from posixpath import basename
 
-from crdt.graph.origin import origin_of
+from crdt.graph.origin import Origin, origin_of
 from crdt.graph.records import Node
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from crdt.unicode_forms import normalized
 from daemon.formats.labels import label_of
 from daemon.formats.markdown import logseq, notes
+from daemon.formats.markdown.note_text import NoteText
 from daemon.notes.links.upgrade import uses_legacy_rules
 
 
@@ -21,16 +22,29 @@ def label_at(replica: Replica, node: Node, item: str) -> str:
         return node.label
     if not notes.is_note(origin.item):
         return file_label(item) if node.label == file_label(origin.item) else node.label
-    content = (origin.front or "") + body_text(replica, node.key)
-    text = notes.text_of(content.encode())
+    text = _text_of(replica, node, origin)
     if not notes.gives_label(_path_of(origin.item), text, node.label):
         return node.label
     return notes.label_in(_path_of(item), text, is_legacy=uses_legacy_rules(replica))
 
 
+def has_derived_label(replica: Replica, node: Node) -> bool:
+    """Whether a note's label follows from its file, by the current or legacy rules."""
+    origin = origin_of(node)
+    if origin is None or not notes.is_note(origin.item):
+        return False
+    text = _text_of(replica, node, origin)
+    return notes.gives_label(_path_of(origin.item), text, node.label)
+
+
 def file_label(item: str) -> str:
     """Return the label of a file that is no note."""
     return label_of(basename(item)) or item
+
+
+def _text_of(replica: Replica, node: Node, origin: Origin) -> NoteText:
+    content = (origin.front or "") + body_text(replica, node.key)
+    return notes.text_of(content.encode())
 
 
 def _path_of(item: str) -> str:

@@ -39,7 +39,7 @@ from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.folders.reconcile.actions import GiveItem
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.links.upgrade import uses_legacy_rules
-from daemon.notes.moving.labels import label_at
+from daemon.notes.moving.labels import has_derived_label, label_at
 
 
 class NewNames:
@@ -85,9 +85,24 @@ class NewNames:
                 key, first = first, key
                 item = marked_path(self._item_of(key), key)
             if first and self._content(first) == self._content(key) != b"":
-                yield MergeNode(key, first)
+                yield from self._merging(key, first)
             else:
                 yield from self.renaming({key: item})
+
+    def _merging(self, key: NodeKey, into: NodeKey) -> Iterator[Executable]:
+        """Yield commands that merge the nodes of two equal files."""
+        replica = self._replica
+        node, kept = visible_node(replica, key), visible_node(replica, into)
+        # A merge appends a differing label to the text. Equal files have different
+        # labels if one was read by the legacy rules.
+        if (
+            node
+            and kept
+            and node.label != kept.label
+            and has_derived_label(replica, node)
+        ):
+            yield PatchNode(key, label=kept.label)
+        yield MergeNode(key, into)
 
     def _is_revived(self, key: NodeKey) -> bool:
         node = visible_node(self._replica, key)
