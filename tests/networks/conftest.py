@@ -2,11 +2,14 @@
 
 import os
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
+from tests.networks.browsers import forward
 from tests.networks.lab import Lab, open_lab
+from tests.support.daemons.browser import chromium, one_time_address, open_address
 from tests.support.daemons.namespaces import new_namespace
 from tests.support.runs.requirements import require, unavailable
 
@@ -41,3 +44,16 @@ def lab(nats: str) -> Iterator[Lab]:
     require("ip", "nft", "conntrack", "miniupnpd")
     with open_lab(*nats.split(":")) as built:
         yield built
+
+
+@pytest.fixture
+def open_app():
+    with chromium() as browser, ExitStack() as cleanup:
+
+        def opened(device):
+            forward(cleanup, device)
+            page = cleanup.enter_context(browser.new_context()).new_page()
+            open_address(page, one_time_address(device.api))
+            return page
+
+        yield opened
