@@ -92,6 +92,8 @@ class QueueDeps(msgspec.Struct, frozen=True):
     owner: Owner
     reader: VectorSearch
     read: Read
+    reading: asyncio.Lock
+    """Held during each `read`. Whoever holds it may replace the searched vectors."""
     sharing: VectorSharing
     power: PowerSource
 
@@ -112,6 +114,7 @@ class EmbeddingQueue(RunningPart):
         self._owner = deps.owner
         self._reader = deps.reader
         self._read = deps.read
+        self._reading = deps.reading
         self._sharing = deps.sharing
         self._power = deps.power
         self._by_transformer = TextBatches(embedder)
@@ -410,8 +413,10 @@ class EmbeddingQueue(RunningPart):
         is_settled = await self._read(
             lambda reader: reader.is_model_complete(model.number)
         )
+        delete = self._delete_others(model.number)
         while not is_settled:
-            is_settled = not await self._owner.run(self._delete_others(model.number))
+            async with self._reading:  # a search of the former vectors would find none
+                is_settled = not await self._owner.run(delete)
 
     def _delete_others(self, model: int) -> Callable[[Replica], bool]:
         """Return a step that deletes some vectors of other models.

@@ -144,7 +144,10 @@ class Meaning(RunningPart):
         """Use the model in `folder`. If that is None, search by meaning is off, and
         `cause_if_none` is the reason to show.
         """
-        self._queue_deps = QueueDeps(owner, reader, self.read, sharing, power)
+        self._reading = asyncio.Lock()
+        self._queue_deps = QueueDeps(
+            owner, reader, self.read, self._reading, sharing, power
+        )
         self._reader = reader
         self._threads = threads
         self._make_embedder = make_embedder
@@ -213,7 +216,8 @@ class Meaning(RunningPart):
     async def read(self, question: Callable[[VectorSearch], Result]) -> Result:
         """Run `question` in the reader thread, and return its result."""
         loop = asyncio.get_running_loop()
-        return await loop.run_in_executor(self._threads, question, self._reader)
+        async with self._reading:
+            return await loop.run_in_executor(self._threads, question, self._reader)
 
     async def status(self) -> MeaningStatus:
         backlog = await self.read(VectorSearch.backlog)
@@ -269,6 +273,9 @@ class Meaning(RunningPart):
         self._cache[cache_key] = vector
         if len(self._cache) > _CACHED:
             self._cache.popitem(last=False)
+        now = await self.read(VectorSearch.answering_model)
+        if now is not None and now.tag != model.tag:  # the model changed meanwhile
+            return await self._embed_question(text)
         return _question(vector, model)
 
     async def nearest(

@@ -2,11 +2,13 @@
 
 import asyncio
 import os
+import threading
 import time
 from collections.abc import AsyncIterator, Sequence
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from random import Random
 
@@ -19,6 +21,7 @@ from consensus.errors import NoModelError
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.graph.events import Event
 from crdt.ids import MAX_BODY_BYTES
+from crdt.read_model.meaning import embeddings
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
@@ -372,6 +375,64 @@ async def test_a_question_from_before_the_end_of_an_upgrade_is_answered(monkeypa
             await it.caught_up()
 
             assert (await it.meaning.find(question, 1))[0].node.key == "bus"
+
+
+async def test_a_search_that_runs_as_an_upgrade_ends_is_answered(monkeypatch):
+    """The former vectors stay until the search that has chosen them is done."""
+    with scratch_folder() as place:
+        async with desk(place / "home", model_folder(place)) as it:
+            await it.put(bus="the bus is late")
+            await it.caught_up()
+            question = await it.meaning.question("late bus", 30)
+        loop, search, chosen = asyncio.get_running_loop(), Future(), threading.Event()
+        in_loop = partial(asyncio.run_coroutine_threadsafe, loop=loop)
+        is_complete = VectorSearch.is_model_complete
+        finish = embeddings.finish_model_change
+
+        def find_slowly(reader):
+            query = question.query(reader)
+            chosen.set()
+            for _ in range(20):  # the owner does whatever it is given meanwhile
+                in_loop(it.owner.run(bool)).result()
+            return reader.find(query, 1)
+
+        def begin_the_search(reader, model):
+            if not search.done():
+                search.set_result(in_loop(it.meaning.read(find_slowly)))
+                in_loop(asyncio.sleep(0)).result()
+            return is_complete(reader, model)
+
+        def finish_late(connection, model):
+            assert chosen.wait(30)
+            return finish(connection, model)
+
+        monkeypatch.setattr(embedding_queue, "is_published", lambda _: True)
+        monkeypatch.setattr(VectorSearch, "is_model_complete", begin_the_search)
+        monkeypatch.setattr(embeddings, "finish_model_change", finish_late)
+        async with desk(place / "home", model_folder(place)) as it:
+            found = await asyncio.wrap_future(await asyncio.wrap_future(search))
+
+            assert [each.node.key for each in found] == ["bus"]
+
+
+async def test_a_question_that_outlasts_its_model_goes_to_the_next(monkeypatch):
+    """The former model may still be loading when the new one has embedded all."""
+    with scratch_folder() as place:
+        async with desk(place / "home", model_folder(place, "old")) as it:
+            await it.put(bus="the bus is late")
+            await it.caught_up()
+            old, former = (await it.meaning.status()).model, it.meaning.embedder
+            embed = former.embed
+
+            async def embed_late(texts, **options):
+                new = model_folder(place, "model-640")
+                await it.meaning.use(new, cause_if_none=TURNED_OFF)
+                await it.answered_by(other_than=old)
+                return await embed(texts, **options)
+
+            monkeypatch.setattr(former, "embed", embed_late)
+
+            assert await it.near("late bus") == ["bus"]
 
 
 async def test_the_model_changes_while_all_goes_on() -> None:
