@@ -102,11 +102,13 @@ def pause_outside(connection: Connection) -> None:
         shared = read_folders(connection)
         write_folders(connection, [replace(each, access="none") for each in shared])
         forget_removed(connection)  # those folders may have synced again since
+        last_ms = connection.execute("SELECT max(updated_ms) FROM node").get or 0
         for number, folder in read_notes_folders(connection).items():
             # Its baseline stays, but counts only for files that prove to be the same.
             paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)
             if not folder.is_restored:
-                paused = replace(paused, was_paused=folder.is_paused)
+                was_paused = folder.is_paused
+                paused = replace(paused, was_paused=was_paused, last_change_ms=last_ms)
             write_notes_folder(connection, paused, number)
         if (schedule := read_schedule(connection)) is not None:
             write_schedule(connection, replace(schedule, is_paused=True))

@@ -5,7 +5,8 @@ import shutil
 import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
-from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.daemons import node_path, wait_until
+from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.households import (
     attention,
     files_of,
@@ -181,3 +182,27 @@ def test_what_the_person_had_paused_stays_paused(house, lost):
     assert [len(each.get("/v1/status")["paused"]) for each in apis(new)] == [0, 1]
     run(new, "folder", "resume", vault(lost))
     check_whole(new, lost)
+
+
+def test_a_restore_does_not_repeat_a_deletion_that_was_undone(house):
+    """Of two missing files, only the one that the person deleted there counts."""
+    lost = house.first("ada")
+    desk = house.further(lost, "desk")
+    kept = {"Diary.md": "Private.\n", "Roof.md": "400.\n"}
+    save(lost, kept | {"Old.md": "Over.\n"})
+    house.keep_vaults(lost, desk)
+    wait_calm(lost, desk)
+    wait_until(lambda: lost.api.get(node_path("Old"))["sync"]["safe_on"] == 2)
+    lost.stop()  # now its store says that it has synced with another device
+    run(start(lost), "backup", house.folder / "backup")
+    assert desk.api.request("DELETE", node_path("Roof")).status == 204
+    wait_until(lambda: "Roof.md" not in files_of(lost))
+    lost.stop()
+    (vault(lost) / "Old.md").unlink()
+    assert desk.api.request("POST", node_path("Roof", "/restore")).status == 200
+
+    new = house.regained("new", "ada", "restore", house.folder / "backup")
+    run(new, "peers", "--add", f"127.0.0.1:{peer_port(desk)}")
+    assert resume(new) == {"missing": []}
+
+    wait_until(lambda: files_of(lost) == files_of(desk) == kept)

@@ -62,6 +62,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Whether only its baseline is kept, in case the person adds it again."""
     backup_ms: int = 0
     """If it is the very folder of a restored backup: the newest time of a file then."""
+    last_change_ms: int = 0
+    """If it came from a backup: the newest `updated_ms` of a node in that backup."""
 
 
 YOUNG: Final = -1

@@ -367,7 +367,11 @@ class NotesFolders(RunningPart):
             # A restored folder at the same path leaves its baseline to this one.
             same = (e for e in gone if e.folder.path == folder.path)
             kept = next((e for e in same if e.folder.source == folder.source), None)
-            folder = replace(folder, inode=kept.folder.inode if kept else 0)
+            folder = replace(
+                folder,
+                inode=kept.folder.inode if kept else 0,
+                last_change_ms=kept.folder.last_change_ms if kept else 0,
+            )
 
             def store(connection: Connection) -> int:
                 for each in gone:

@@ -150,7 +150,7 @@ class FolderGraph:
         if not self._is_read_only():
             adopt_exported(self._in_owner, self._source, disk)
         self.pair_old_copies(disk, disk.scan(is_synced).keys() - restored.saved_later())
-        restored.complete(self._source.folder)
+        restored.complete(self._source.folder, self._settings.last_change_ms)
         self._update(is_joining=False, inode=disk.check(), backup_ms=restored.backup_ms)
 
     def pair_old_copies(

@@ -9,6 +9,8 @@ The files may have synced on after the backup, so any entry may be outdated. Rul
 3. A later version of a note is the base of its file only if the file has each of its
    changes since the backup. Else a merge could delete lines that the file never had.
 4. A change that arrives later is compared with the file by `CompareSave`.
+5. A missing file deletes no node that has changed since the backup, even if its text is
+   the same. The file may have gone when the node was deleted or moved, and it is back.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -114,11 +116,12 @@ class RestoredBaseline:
             found |= self._graph.read(partial(self._saved_later, group, files))
         return found
 
-    def complete(self, folder: int) -> None:
+    def complete(self, folder: int, last_change_ms: int) -> None:
         """Store the entries of deleted files, and the texts that edited ones had.
 
         Call it when the other files are paired: a missing one may have been renamed.
-        `folder` is the folder's number in the store.
+        `folder` is the folder's number in the store, and `last_change_ms` is the time
+        of the backup's last change of a node.
         """
         if not self._is_original:
             return
@@ -127,7 +130,8 @@ class RestoredBaseline:
         missing = [e for e in self._missing if taken.isdisjoint((e.node, e.path))]
         has_peers = graph.read(lambda replica: any(replica.acknowledged.values()))
         for group in in_groups(missing if has_peers else []):
-            gone = graph.unchanged(graph.read(partial(_in_place, group)))
+            old = graph.read(partial(_not_changed_after, last_change_ms, group))
+            gone = graph.unchanged(old)
             graph.save(
                 gone, [(e.node, former[e.node]) for e in gone if is_note(e.path)]
             )
@@ -186,6 +190,13 @@ def _has_changes(file: bytes, before: bytes, after: bytes) -> bool:
     lines, old, new = ({*each.splitlines()} for each in (file, before, after))
     is_reordered = old == new and before != after  # lines would not show that change
     return new - old <= lines and lines.isdisjoint(old - new) and not is_reordered
+
+
+def _not_changed_after(
+    time_ms: int, entries: Sequence[BaselineEntry], replica: Replica
+) -> list[BaselineEntry]:
+    nodes = ((e, visible_node(replica, e.node)) for e in _in_place(entries, replica))
+    return [each for each, node in nodes if node and node.updated_ms <= time_ms]
 
 
 def _in_place(
