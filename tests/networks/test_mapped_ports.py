@@ -52,6 +52,7 @@ def test_two_devices_of_one_home_get_two_ports(lab: Lab, protocol) -> None:
     devices = [lab.person(name, lab.home) for name in ("desk", "laptop")]
     for each in devices:
         each.command("peers", "--map-port", "on")
+    wait_until(lambda: all(outer(each)["announced"] for each in devices), 30)
 
     assert lab.home.mapped() == {
         int(outer(each)["announced"].split(":")[1]): f"{lab.address(each)}:7374"
