@@ -123,9 +123,10 @@ class Phone:
 
     def kill(self) -> None:
         """End all processes of the browser at once, as a phone does."""
-        os.killpg(
-            int((self._folder / f"{self.machine.name}.pid").read_text()), signal.SIGKILL
-        )
+        group = int((self._folder / f"{self.machine.name}.pid").read_text())
+        # Playwright crashes if it saves a trace while it cleans up after a browser.
+        with self.page.context.expect_event("close"):
+            os.killpg(group, signal.SIGKILL)
         self.close()
 
     @contextmanager
