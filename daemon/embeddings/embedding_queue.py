@@ -93,7 +93,7 @@ class QueueDeps(msgspec.Struct, frozen=True):
     reader: VectorSearch
     read: Read
     reading: asyncio.Lock
-    """Held during each `read`. Whoever holds it may replace the searched vectors."""
+    """Keeps queries of the `VectorSearch` apart from a switch of its model."""
     sharing: VectorSharing
     power: PowerSource
 

@@ -63,7 +63,7 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     backup_ms: int = 0
     """If it is the very folder of a restored backup: the newest time of a file then."""
     last_change_ms: int = 0
-    """If it came from a backup: the newest `updated_ms` of a node in that backup."""
+    """Of a restored folder: the time of the last change of any node in the backup."""
 
 
 YOUNG: Final = -1

@@ -10,7 +10,7 @@ The files may have synced on after the backup, so any entry may be outdated. Rul
    changes since the backup. Else a merge could delete lines that the file never had.
 4. A change that arrives later is compared with the file by `CompareSave`.
 5. A missing file deletes no node that has changed since the backup, even if its text is
-   the same. The file may have gone when the node was deleted or moved, and it is back.
+   the same. Sync may have removed the file while the node was in the trash.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -195,6 +195,7 @@ def _has_changes(file: bytes, before: bytes, after: bytes) -> bool:
 def _not_changed_after(
     time_ms: int, entries: Sequence[BaselineEntry], replica: Replica
 ) -> list[BaselineEntry]:
+    """Return the entries whose nodes are in place, and have no later change."""
     nodes = ((e, visible_node(replica, e.node)) for e in _in_place(entries, replica))
     return [each for each, node in nodes if node and node.updated_ms <= time_ms]
 

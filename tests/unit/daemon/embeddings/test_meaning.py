@@ -357,13 +357,18 @@ async def test_the_former_model_answers_until_the_new_one_is_through() -> None:
             assert await it.near("late bus") == ["bus"]
 
 
+async def asked_before_an_upgrade(place):
+    """Embed a note in a new home, and return an embedded search text that finds it."""
+    async with desk(place / "home", model_folder(place)) as it:
+        await it.put(bus="the bus is late")
+        await it.caught_up()
+        return await it.meaning.question("late bus", 30)
+
+
 async def test_a_question_from_before_the_end_of_an_upgrade_is_answered(monkeypatch):
     """The model is the same, so its vector fits the new kind of vectors, too."""
     with scratch_folder() as place:
-        async with desk(place / "home", model_folder(place)) as it:
-            await it.put(bus="the bus is late")
-            await it.caught_up()
-            question = await it.meaning.question("late bus", 30)
+        question = await asked_before_an_upgrade(place)
 
         monkeypatch.setattr(embedding_queue, "is_published", lambda _: True)
         async with desk(place / "home", model_folder(place)) as it:
@@ -380,10 +385,7 @@ async def test_a_question_from_before_the_end_of_an_upgrade_is_answered(monkeypa
 async def test_a_search_that_runs_as_an_upgrade_ends_is_answered(monkeypatch):
     """The former vectors stay until the search that has chosen them is done."""
     with scratch_folder() as place:
-        async with desk(place / "home", model_folder(place)) as it:
-            await it.put(bus="the bus is late")
-            await it.caught_up()
-            question = await it.meaning.question("late bus", 30)
+        question = await asked_before_an_upgrade(place)
         loop, search, chosen = asyncio.get_running_loop(), Future(), threading.Event()
         in_loop = partial(asyncio.run_coroutine_threadsafe, loop=loop)
         is_complete = VectorSearch.is_model_complete
