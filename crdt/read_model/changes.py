@@ -173,8 +173,14 @@ def _rows(
     sequences: tuple[int, int, int],
     limit: int,
 ) -> list[Any]:
-    bounds = dict(zip(("after", "start", "last"), sequences, strict=True))
-    values = {**bounds, "program": program, "limit": limit}
+    after, start, last = sequences
+    values: dict[str, int | str] = {
+        "after": after,
+        "start": start,
+        "last": last,
+        "program": program,
+        "limit": limit,
+    }
     return connection.execute(_ENTRIES, values).fetchall()
 
 
